@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.probe.SlowSeconds.Second;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.internal.FindingData;
 import java.util.ArrayList;
@@ -69,9 +70,12 @@ final class Findings {
       threads().forEach(suspect -> all.add(suspect.times(awake)));
     }
     List<Suspect> ranked = distinct(all);
+    if (ranked.isEmpty()) {
+      fullCapacity().ifPresent(ranked::add);
+    }
     // A full heap that causes no pauses may be harmless.
     fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
-    return (ranked.isEmpty() ? fullCapacity() : ranked.stream())
+    return ranked.stream()
         .<Finding>map(
             one -> new FindingData(seconds.when() + ", " + one.text(), one.metric(), one.share()))
         .toList();
@@ -79,6 +83,9 @@ final class Findings {
 
   /** Says what was measured, for a run without findings. */
   String nothingStandsOut() {
+    if (evidence.isEmpty() && requests.coverage().isEmpty()) {
+      return seconds.when() + ", the probes had no data";
+    }
     Stream<String> capacities =
         ofKind(Kind.SHARE).stream().limit(MAX_CAPACITIES).map(Evidence::text);
     return Stream.of(
@@ -107,9 +114,10 @@ final class Findings {
 
   /** What the dumps show, and what series of threads add to that. */
   private List<Suspect> threads() {
-    List<Suspect> sampled = requests.suspects(ofKind(Kind.WAITING));
+    List<Evidence> waits = new ArrayList<>(ofKind(Kind.WAITING));
+    List<Suspect> sampled = requests.suspects(waits);
     Stream<Suspect> reported =
-        Stream.concat(ofKind(Kind.WAITING).stream(), ofKind(Kind.RUNNING).stream())
+        Stream.concat(waits.stream(), ofKind(Kind.RUNNING).stream())
             .filter(this::holdsUpRequests)
             .map(wait -> wait.suspect(wait.excess() / seconds.moreWaiting()))
             .filter(wait -> sampled.stream().noneMatch(wait::repeats));
@@ -129,7 +137,6 @@ final class Findings {
   /** Takes the last value, since a JVM that is out of memory stops answering. */
   private Optional<Suspect> fullHeap() {
     int end = seconds.slow().getLast().slot().toSecond();
-    String text = "the heap was still %s full after garbage collection";
     return series.stream()
         .filter(heap -> heap.metric().kind() == Kind.RETAINED_SHARE)
         .flatMap(
@@ -137,22 +144,22 @@ final class Findings {
                 heap.points().reversed().stream()
                     .filter(point -> point.fromSecond() < end)
                     .limit(1)
-                    .map(last -> Math.min(1, last.max()))
-                    .map(
-                        full ->
-                            new Suspect(
-                                heap.metric(), text.formatted(Formats.percent(full)), full, full)))
+                    .map(last -> heap(heap.metric(), Math.min(1, last.max()))))
         .filter(heap -> heap.level() >= FULL)
         .max(comparingDouble(Suspect::level));
   }
 
+  private static Suspect heap(TargetMetric metric, double used) {
+    String text = "the heap was still " + Formats.percent(used) + " full after garbage collection";
+    return new Suspect(metric, text, used, used);
+  }
+
   /** The last resort: the fullest capacity, if it was used up in the slow seconds only. */
-  private Stream<Suspect> fullCapacity() {
+  private Optional<Suspect> fullCapacity() {
     return ofKind(Kind.SHARE).stream()
         .filter(use -> use.slow() >= FULL && use.slow() - use.before() >= NOTABLE)
         .max(comparingDouble(Evidence::excess))
-        .map(use -> use.suspect(use.excess()))
-        .stream();
+        .map(use -> use.suspect(use.excess()));
   }
 
   /** Ranks the suspects, and drops those that repeat a stronger one. */

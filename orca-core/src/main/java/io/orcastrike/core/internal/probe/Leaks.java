@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -34,15 +35,24 @@ final class Leaks {
     this.length = length;
   }
 
-  /** Returns a warning for each leak, given the load after warm-up. */
+  /** Returns a warning for each leak, given the load after warm-up, which is not empty. */
   static List<String> of(List<LoadSlot> load, List<TargetSeries> series) {
-    int from = load.isEmpty() ? 0 : load.getFirst().fromSecond();
-    Leaks leaks = new Leaks(from, load.isEmpty() ? 0 : load.getLast().toSecond() - from);
-    if (leaks.length < MIN_SECONDS
-        || leaks.started(load, PARTS - 1) > leaks.started(load, 1) * (1 + MIN_GROWTH)) {
+    int from = load.getFirst().fromSecond();
+    int to = load.getLast().toSecond();
+    Leaks whole = new Leaks(from, to - from);
+    if (whole.length < MIN_SECONDS
+        || whole.started(load, PARTS - 1) > whole.started(load, 1) * (1 + MIN_GROWTH)) {
       return List.of(); // a rising load needs more of everything
     }
-    return series.stream().flatMap(each -> leaks.warning(each).stream()).toList();
+    List<String> warnings = new ArrayList<>();
+    for (TargetSeries each : series) {
+      // The old generation may be collected only once it has filled.
+      int first = Math.max(from, each.points().getFirst().fromSecond());
+      if (to - first >= whole.length / 2) {
+        new Leaks(first, to - first).warning(each).ifPresent(warnings::add);
+      }
+    }
+    return warnings;
   }
 
   private long started(List<LoadSlot> load, int part) {

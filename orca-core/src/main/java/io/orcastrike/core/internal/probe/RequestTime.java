@@ -68,11 +68,11 @@ final class RequestTime {
             .limit(3)
             .map(same -> same.any().root().site().label())
             .collect(joining(" and "));
-    String text = "in %s, a deadlock blocked %s";
+    String threads = Formats.plural(Math.round(stuck.count()), "request thread");
     return Optional.of(
         new Suspect(
             Activity.DEADLOCK.metric(history.source()),
-            text.formatted(sites, Formats.plural(Math.round(stuck.count()), "request thread")),
+            "in " + sites + ", a deadlock blocked " + threads,
             stuck.count(),
             stuck.count() / last.count()));
   }
@@ -102,7 +102,8 @@ final class RequestTime {
    * Returns the causes with a notable part of the threads' time, if the threads account for a
    * notable part of the waiting.
    *
-   * @param reported waits that other probes report. They may know a pool's size
+   * @param reported waits that other probes report. One of a pool that is named here adds the
+   *     pool's size, and is removed
    */
   List<Suspect> suspects(List<Evidence> reported) {
     List<Group> groups = groups();
@@ -119,7 +120,10 @@ final class RequestTime {
           && group.threads().only(RequestTime::isStuck).count() == 0
           && named.add(group.cause())) {
         Threads lead = lead(group);
-        String text = describe(group, lead, withPoolSize(lead, reported), named);
+        Optional<Evidence> same = samePool(lead, reported);
+        same.ifPresent(reported::remove);
+        String activity = same.map(wait -> wait.metric().description()).orElse(activity(lead));
+        String text = describe(group, lead, activity, named);
         if (suspects.isEmpty() && fullPool > 0) {
           text +=
               "; all %s that could run requests were busy"
@@ -174,13 +178,12 @@ final class RequestTime {
     return thread.activity().metric(history.source());
   }
 
-  private static String withPoolSize(Threads lead, List<Evidence> reported) {
+  /** Finds the longest wait that another probe describes in the same words, and then some more. */
+  private static Optional<Evidence> samePool(Threads lead, List<Evidence> reported) {
     return reported.stream()
         .filter(wait -> lead.any().activity() == Activity.POOL)
-        .filter(wait -> Suspect.isNear(wait.slow(), lead.count()))
-        .min(Comparator.comparingDouble(wait -> Math.abs(wait.slow() - lead.count())))
-        .map(wait -> wait.metric().description())
-        .orElse(activity(lead));
+        .filter(wait -> wait.metric().description().startsWith(activity(lead)))
+        .max(Comparator.comparingDouble(Evidence::slow));
   }
 
   /** Begins with the threads' own site only if that is the cause, and they are not its victims. */

@@ -20,11 +20,7 @@ record Suspect(TargetMetric metric, String text, double level, double share) {
     return text.equals(other.text)
         || (metric.kind() == other.metric.kind()
             && !metric.source().equals(other.metric.source())
-            && isNear(level, other.level));
-  }
-
-  static boolean isNear(double one, double other) {
-    return Math.min(one, other) >= Math.max(one, other) / 2;
+            && Math.min(level, other.level) >= Math.max(level, other.level) / 2);
   }
 
   /** Returns {@code 1.5 threads were}. */

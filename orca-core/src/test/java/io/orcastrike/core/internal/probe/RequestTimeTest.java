@@ -72,7 +72,7 @@ class RequestTimeTest {
 
   @Test
   void namesPoolOnceWithItsSizeAndItsHolders() {
-    String pool = "waiting for a connection from main (size 10)";
+    String pool = POOL.description() + " (size 10)";
     target
         .dumps(
             whenSlow(
@@ -84,7 +84,7 @@ class RequestTimeTest {
                     RESERVE,
                     100)),
             0)
-        .series("metrics", WAITING, pool, second -> second < 15 ? 0 : 140);
+        .series("metrics", WAITING, pool, second -> second < 15 ? 0 : 400);
 
     assertThat(texts())
         .containsExactly(

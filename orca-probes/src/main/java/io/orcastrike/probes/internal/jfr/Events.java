@@ -168,7 +168,15 @@ final class Events {
         pinnedAt.isEmpty()
             ? ""
             : " in " + Collections.max(pinnedAt.entrySet(), Map.Entry.comparingByValue()).getKey();
-    pinned = ended.pause("jfr_pinned", "blocked by pinned virtual threads" + site, pinned);
+    // Virtual threads stand still only while every carrier is pinned. There is one for each
+    // processor.
+    double carriers = Math.min(1, pinned / ended.length);
+    ended.set(
+        "jfr_pinned",
+        Kind.PAUSED,
+        "blocked by pinned virtual threads" + site,
+        Math.pow(carriers, processors));
+    pinned -= carriers * ended.length;
     ended.set(
         "jfr_gc_stall",
         Kind.WAITING,
@@ -199,9 +207,6 @@ final class Events {
     }
   }
 
-  /**
-   * With every carrier pinned, all virtual threads stand still. There is one for each processor.
-   */
   private void pinned(RecordedEvent event) {
     pinned += seconds(event.getDuration()) / processors;
     if (event.getStackTrace() != null) {

@@ -157,11 +157,13 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** JMX passes on the errors of the target. */
+  /** JMX wraps the errors of the target, whereas a bare one may be this JVM's own. */
   private void failed(String consequence, Throwable failure) {
     if (sampled.getCount() > 0) {
       recorder.warn(consequence + reason(failure));
-      if (isCausedBy(failure, OutOfMemoryError.class) && reason(failure).contains("heap space")) {
+      if (failure instanceof Exception
+          && isCausedBy(failure, OutOfMemoryError.class)
+          && reason(failure).contains("heap space")) {
         Gauges.outOfMemory(target.name(), recorder);
       }
     }

@@ -53,10 +53,10 @@ record Doing(Activity activity, String description) {
     int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
     Optional<Call> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
     if (pool.isPresent()) {
-      return pool(pool.get(), hikariPool);
+      return pool(stack, pool.get(), hikariPool);
     }
     if (jdk.has(Role.SEMAPHORE)) {
-      return peer(stack).orElse(new Doing(Activity.PERMIT));
+      return peer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore"));
     }
     return peer(stack)
         .orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
@@ -66,23 +66,26 @@ record Doing(Activity activity, String description) {
     return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")");
   }
 
-  private static Doing pool(Call pool, String hikariPool) {
+  /** Only the holders of a database's connections can be told from their stacks. */
+  private static Doing pool(Stack stack, Call pool, String hikariPool) {
+    boolean isDatabase = stack.insideLibraries().has(Role.DATA_SOURCE);
     String name =
         Stream.of(Call.simpleName(pool.frame().type()).split("\\$"))
             .filter(part -> part.contains("Pool"))
             .findFirst()
             .orElse("a pool");
     return new Doing(
-        Activity.POOL,
+        isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
-                pool.shortName().contains("Conn") ? "a connection" : "an object",
+                isDatabase || pool.shortName().contains("Conn") ? "a connection" : "an object",
                 name.equals(RequestThreads.HIKARI) ? hikariPool : name));
   }
 
   private static Optional<Doing> peer(Stack stack) {
-    return stack
-        .peer()
+    return stack.insideLibraries().calls().stream()
+        .flatMap(call -> call.peer().stream())
+        .findFirst()
         .map(
             peer ->
                 new Doing(peer == Peer.HTTP ? Activity.HTTP : Activity.SOCKET, peer.description()));

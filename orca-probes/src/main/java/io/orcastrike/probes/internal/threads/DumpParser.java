@@ -2,9 +2,11 @@ package io.orcastrike.probes.internal.threads;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ final class DumpParser {
   private static final Pattern MONITOR =
       Pattern.compile("- ([a-z() -]+?) +<(([^@>]*)[^>]*)>(?: \\(a (?:\\S+ for )?(.*)\\))?");
 
+  private static final String UNKNOWN_MONITOR = "no object reference available";
   private static final String STATE = "java.lang.Thread.State: ";
 
   private final List<String> packages;
@@ -43,13 +46,16 @@ final class DumpParser {
     List<DumpedThread> threads = new ArrayList<>();
     DumpedThread current = null;
     boolean inDeadlocks = false;
+    Set<String> deadlocked = new HashSet<>();
     for (String line : (Iterable<String>) lines::iterator) {
       if (line.length() > MAX_LINE) {
         continue;
       }
       inDeadlocks |= line.startsWith("Found one Java-level deadlock");
       if (inDeadlocks) {
-        markDeadlocked(threads, line);
+        if (line.startsWith("\"") && deadlocked.size() < threads.size()) {
+          deadlocked.add(line);
+        }
       } else if (line.isEmpty() || !Character.isWhitespace(line.charAt(0))) {
         current = header(line).orElse(null);
         if (current != null) {
@@ -59,15 +65,11 @@ final class DumpParser {
         read(current, line.strip());
       }
     }
-    return threads;
-  }
-
-  private static void markDeadlocked(List<DumpedThread> threads, String line) {
-    if (line.startsWith("\"")) {
-      threads.stream()
-          .filter(thread -> !thread.awaited.isEmpty() && line.equals('"' + thread.name + "\":"))
-          .forEach(thread -> thread.isDeadlocked = true);
+    for (DumpedThread thread : threads) {
+      thread.isDeadlocked =
+          !thread.awaited.isEmpty() && deadlocked.contains('"' + thread.name + "\":");
     }
+    return threads;
   }
 
   private static Optional<DumpedThread> header(String line) {
@@ -119,7 +121,7 @@ final class DumpParser {
     }
     String verb = monitor.group(1);
     String address = monitor.group(2);
-    if (!verb.equals("locked")) {
+    if (!verb.equals("locked") || thread.awaited.equals(UNKNOWN_MONITOR)) {
       thread.awaited = address;
     } else if (!address.equals(thread.awaited)) {
       thread.heldMonitors.add(address);

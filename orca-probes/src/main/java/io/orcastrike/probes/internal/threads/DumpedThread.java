@@ -34,7 +34,8 @@ final class DumpedThread {
   }
 
   boolean handlesRequest() {
-    return stack.has(Role.DISPATCHER);
+    return stack.has(Role.DISPATCHER)
+        || (stack.has(Role.NETTY_READ) && calls.stream().anyMatch(Call::isApplication));
   }
 
   boolean isParked() {

@@ -6,12 +6,10 @@ import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +25,18 @@ final class RequestThreads {
   private static final Pattern HOUSEKEEPER = Pattern.compile("(.+)[ :]housekeeper");
   private static final int MAX_CHAIN = 3;
 
+  /** Jetty's pool also runs a few selectors, which look like the idle loops of other servers. */
+  private static final int BUSY_PER_SELECTOR = 8;
+
   private final List<DumpedThread> all;
   private final List<DumpedThread> requests;
   private final String hikariPool;
   private final Map<String, DumpedThread> owners = new HashMap<>();
   private final Map<DumpedThread, Doing> activities = new HashMap<>();
   private final List<DumpedThread> inDatabase;
-  private final Map<Peer, List<DumpedThread>> byPeer = new EnumMap<>(Peer.class);
+  private final Map<Long, DumpedThread> byId = new HashMap<>();
   private final List<DumpedThread> mounted;
 
-  /** The number of carriers if all of them are busy; else 0. */
   private final int busyCarriers;
 
   private int turn;
@@ -45,20 +45,21 @@ final class RequestThreads {
    * Takes a dump.
    *
    * @param virtual its virtual threads, if they could be read
-   * @param processors how many carriers there are at least when all of them are busy
+   * @param busyCarriers the number of carriers if all of them have been busy for some time; else 0
    */
-  RequestThreads(List<DumpedThread> platform, List<DumpedThread> virtual, int processors) {
-    List<DumpedThread> carriers = platform.stream().filter(thread -> thread.isCarrying).toList();
+  RequestThreads(List<DumpedThread> platform, List<DumpedThread> virtual, int busyCarriers) {
+
     all = new ArrayList<>(virtual);
     platform.stream().filter(thread -> virtual.isEmpty() || !thread.isCarrying).forEach(all::add);
     requests = all.stream().filter(DumpedThread::handlesRequest).toList();
     hikariPool = hikariPool(platform);
+    platform.forEach(thread -> byId.put(thread.id, thread));
     all.forEach(thread -> thread.heldMonitors.forEach(monitor -> owners.put(monitor, thread)));
     mounted =
         requests.stream()
             .filter(thread -> thread.isCarrying || (thread.isVirtual && !isUnmounted(thread)))
             .toList();
-    busyCarriers = carriers.size() >= processors && !mounted.isEmpty() ? carriers.size() : 0;
+    this.busyCarriers = mounted.isEmpty() ? 0 : busyCarriers;
     inDatabase =
         requests.stream()
             .filter(thread -> thread.stack.has(Role.DATABASE))
@@ -67,7 +68,8 @@ final class RequestThreads {
   }
 
   private static boolean isUnmounted(DumpedThread thread) {
-    return thread.stack.topIs(Role.UNMOUNTED) || thread.state.equals("BLOCKED");
+    return thread.stack.topIs(Role.UNMOUNTED)
+        || !(thread.state.isEmpty() || thread.state.equals("RUNNABLE"));
   }
 
   /** Hikari names a thread after each pool. With several, a stack does not tell which is meant. */
@@ -91,9 +93,10 @@ final class RequestThreads {
 
   /** Adds an owner, unless the lock has passed to one of its waiters since the dump. */
   void addOwner(DumpedThread waiter, long ownerId) {
-    all.stream()
-        .filter(owner -> owner.id == ownerId && !owner.awaited.equals(waiter.awaited))
-        .forEach(owner -> owners.put(waiter.awaited, owner));
+    DumpedThread owner = byId.get(ownerId);
+    if (owner != null && !owner.awaited.equals(waiter.awaited)) {
+      owners.put(waiter.awaited, owner);
+    }
   }
 
   ThreadDump dump() {
@@ -131,22 +134,10 @@ final class RequestThreads {
   private @Nullable DumpedThread blocker(DumpedThread thread, Activity activity) {
     return switch (activity) {
       case LOCK -> owners.get(thread.awaited);
-      case POOL -> inTurn(holders(thread));
+      case POOL -> inTurn(inDatabase);
       case CARRIER -> inTurn(mounted);
       default -> null;
     };
-  }
-
-  /** The users of an HTTP or Redis client's pool are the threads that wait for the same peer. */
-  private List<DumpedThread> holders(DumpedThread waiter) {
-    Optional<Peer> peer = waiter.stack.peer();
-    return peer.isEmpty() ? inDatabase : byPeer.computeIfAbsent(peer.get(), this::waitingFor);
-  }
-
-  private List<DumpedThread> waitingFor(Peer peer) {
-    return requests.stream()
-        .filter(thread -> doing(thread).description().equals(peer.description()))
-        .toList();
   }
 
   /** Spreads the waiting threads evenly over those that hold what they need. */
@@ -154,7 +145,7 @@ final class RequestThreads {
     return holders.isEmpty() ? null : holders.get(turn++ % holders.size());
   }
 
-  /** Returns the busy threads of a pool without an idle one. Some pools also run selectors. */
+  /** Returns the busy threads of a pool without an idle one. */
   private int fullPool() {
     int largest = 0;
     for (List<DumpedThread> pool :
@@ -164,7 +155,8 @@ final class RequestThreads {
             .values()) {
       List<DumpedThread> others = pool.stream().filter(each -> !each.handlesRequest()).toList();
       int busy = pool.size() - others.size();
-      if (busy > others.size() && others.stream().noneMatch(DumpedThread::isParked)) {
+      if (busy > Math.max(1, BUSY_PER_SELECTOR * others.size())
+          && others.stream().noneMatch(DumpedThread::isParked)) {
         largest = Math.max(largest, busy);
       }
     }

@@ -29,11 +29,18 @@ enum Role {
           + "|org\\.springframework\\.web\\.(servlet|method|filter|reactive\\.result)\\."
           + "|com\\.sun\\.net\\.httpserver\\.Filter|org\\.eclipse\\.jetty\\.server\\.Server\\.handle"
           + "|io\\.undertow\\.server\\.Connectors|io\\.grpc\\.stub\\.ServerCalls"
-          + "|io\\.netty\\.channel\\.AbstractChannelHandlerContext\\.\\w+ChannelRead"
+          + "|reactor\\.netty\\.http\\.server\\.|io\\.micronaut\\.http\\.server\\."
           + "|io\\.vertx\\.ext\\.web\\.|org\\.jboss\\.resteasy\\.(core|reactive\\.server)\\."
           + "|org\\.glassfish\\.jersey\\.server\\.|io\\.helidon\\.webserver\\.http\\."),
-  /** Its caller is a filter or an aspect, which only passes the request on. */
-  CHAIN(".*\\.(doFilter|proceed)$"),
+  /** Below it, an event loop handles what a server or a client has read. */
+  NETTY_READ("io\\.netty\\.channel\\.AbstractChannelHandlerContext\\.\\w+ChannelRead"),
+  /** Whatever calls it, such as a filter, only passes the request on. */
+  CHAIN(
+      ".*(Chain\\.doFilter|HttpServlet\\.service|Valve\\.invoke|ServletHandler\\.handle)$"
+          + "|io\\.grpc\\.stub\\.ServerCalls"),
+  /** Its direct caller is an aspect, which only passes the call on. */
+  PROCEED(".*\\.proceed$"),
+  DATA_SOURCE(".*(DataSource|HikariPool)\\.getConnection$"),
   /** Its thread holds a database connection. */
   DATABASE(
       "(org\\.(postgresql|mariadb|h2|hsqldb)|com\\.(mysql|microsoft\\.sqlserver)|oracle\\.jdbc)\\."

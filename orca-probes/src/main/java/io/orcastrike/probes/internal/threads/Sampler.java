@@ -46,6 +46,13 @@ public final class Sampler {
   /** The weight of the latest pause in the average. */
   private static final double LATEST = 0.25;
 
+  /** A pause counts as at most so many usual ones, or a single long one would end the profile. */
+  private static final double OUTLIER = 4;
+
+  /** The carriers of a small machine are often all busy by chance. */
+  private static final int MIN_BUSY_DUMPS = 3;
+
+  private static final int CHECK_EVERY = 10;
   private static final int MAX_THREADS = 5_000;
   private static final long MAX_FILE_MEGABYTES = 100;
 
@@ -57,6 +64,9 @@ public final class Sampler {
   private volatile double usualPauseNanos = 2e6;
   private volatile @Nullable String unseenVirtualThreads;
   private volatile boolean sawPlatformRequest;
+  private volatile boolean sawVirtualRequest;
+  private long skipped;
+  private long busyDumps;
 
   /**
    * Creates a sampler.
@@ -91,7 +101,8 @@ public final class Sampler {
 
   /** Notes for how long a dump has paused the JVM, which decides when the next ones are taken. */
   public synchronized void paused(Instant time, Duration pause) {
-    usualPauseNanos = (1 - LATEST) * usualPauseNanos + LATEST * pause.toNanos();
+    double nanos = Math.min((double) pause.toNanos(), OUTLIER * usualPauseNanos);
+    usualPauseNanos = (1 - LATEST) * usualPauseNanos + LATEST * nanos;
     if (recorder instanceof DumpRecorder dumps) {
       dumps.paused(source, time, pause);
     }
@@ -102,36 +113,49 @@ public final class Sampler {
       throws IOException, JMException, InterruptedException {
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(server, ThreadMXBean.class);
     Instant previous = Instant.now();
-    Duration took;
+    long rest;
     do {
       if (threads.getThreadCount() > MAX_THREADS) {
         throw new IOException("the JVM has over 5,000 threads, so a dump would pause it too long");
       }
       Instant begin = Instant.now();
-      ThreadDump dump = dump(server, threads, processors);
-      record(dump, previous, begin);
+      List<DumpedThread> platform = parser.parse(command(server, "threadPrint").lines());
+      Instant printed = Instant.now();
+      List<DumpedThread> virtual = needsVirtual(platform) ? virtual(server) : List.of();
+      sawVirtualRequest |= virtual.stream().anyMatch(DumpedThread::handlesRequest);
+      // Writing and reading the text takes processors too, so the sampler rests twice as long.
+      rest =
+          Math.min(2 * Duration.between(begin, printed).toNanos(), MAX_REST.toNanos())
+              + 2 * Duration.between(printed, Instant.now()).toNanos();
+      var requests = new RequestThreads(platform, virtual, busyCarriers(platform, processors));
+      addOwners(requests, threads);
+      record(requests.dump(), previous, begin);
       previous = begin;
-      took = Duration.between(begin, Instant.now());
-    } while (!end.await(interval(took), NANOSECONDS));
+    } while (!end.await(interval(rest), NANOSECONDS));
   }
 
-  /** Making and reading the text takes processors too, so the sampler rests at least as long. */
-  private long interval(Duration took) {
-    double rest = Math.clamp(2 * took.toNanos(), MIN_INTERVAL.toNanos(), MAX_REST.toNanos());
-    double mean = Math.max(rest, usualPauseNanos / PAUSE_BUDGET);
+  private long interval(long rest) {
+    double mean =
+        Math.max((double) Math.max(rest, MIN_INTERVAL.toNanos()), usualPauseNanos / PAUSE_BUDGET);
     return (long) (mean * ThreadLocalRandom.current().nextDouble(0.5, 1.5));
   }
 
-  private ThreadDump dump(MBeanServerConnection server, ThreadMXBean threads, int processors)
-      throws IOException, JMException {
-    List<DumpedThread> platform = parser.parse(command(server, "threadPrint").lines());
-    boolean hasRequests =
+  /** Where only platform threads have had requests, the virtual ones are checked now and then. */
+  private boolean needsVirtual(List<DumpedThread> platform) {
+    sawPlatformRequest |=
         platform.stream().anyMatch(each -> !each.isCarrying && each.handlesRequest());
-    sawPlatformRequest |= hasRequests;
-    boolean hasVirtual = platform.stream().anyMatch(each -> each.name.startsWith("VirtualThread-"));
-    List<DumpedThread> virtual =
-        hasVirtual && !hasRequests && unseenVirtualThreads == null ? virtual(server) : List.of();
-    RequestThreads requests = new RequestThreads(platform, virtual, processors);
+    return unseenVirtualThreads == null
+        && platform.stream().anyMatch(each -> each.name.startsWith("VirtualThread-"))
+        && (sawVirtualRequest || !sawPlatformRequest || skipped++ % CHECK_EVERY == 0);
+  }
+
+  private int busyCarriers(List<DumpedThread> platform, int processors) {
+    int carrying = (int) platform.stream().filter(thread -> thread.isCarrying).count();
+    busyDumps = carrying >= processors ? busyDumps + 1 : 0;
+    return busyDumps >= MIN_BUSY_DUMPS ? carrying : 0;
+  }
+
+  private static void addOwners(RequestThreads requests, ThreadMXBean threads) {
     Map<String, DumpedThread> oneOfEachLock = new HashMap<>();
     requests.withUnknownOwner().forEach(waiter -> oneOfEachLock.put(waiter.awaited, waiter));
     List<DumpedThread> waiters = List.copyOf(oneOfEachLock.values());
@@ -144,7 +168,6 @@ public final class Sampler {
         }
       }
     }
-    return requests.dump();
   }
 
   private List<DumpedThread> virtual(MBeanServerConnection server) throws IOException, JMException {
@@ -177,8 +200,10 @@ public final class Sampler {
   private void record(ThreadDump dump, Instant from, Instant to) {
     Map<Activity, Integer> counts = new EnumMap<>(Activity.class);
     dump.threads().forEach((thread, count) -> counts.merge(thread.activity(), count, Integer::sum));
-    for (Activity activity : Activity.values()) {
-      recorder.set(activity.metric(source), from, to, counts.getOrDefault(activity, 0));
+    if (!missesRequests()) {
+      for (Activity activity : Activity.values()) {
+        recorder.set(activity.metric(source), from, to, counts.getOrDefault(activity, 0));
+      }
     }
     if (recorder instanceof DumpRecorder dumps) {
       dumps.dumped(source, to, dump);
@@ -187,9 +212,14 @@ public final class Sampler {
 
   /** Warns if the requests may have been on virtual threads that could not be seen. */
   public void finish() {
-    String why = unseenVirtualThreads;
-    if (why != null && !sawPlatformRequest) {
-      recorder.warn("the JVM's waiting virtual threads are not in the profile, because " + why);
+    if (missesRequests()) {
+      recorder.warn(
+          "the JVM's waiting virtual threads are not in the profile, because "
+              + unseenVirtualThreads);
     }
+  }
+
+  private boolean missesRequests() {
+    return unseenVirtualThreads != null && (sawVirtualRequest || !sawPlatformRequest);
   }
 }

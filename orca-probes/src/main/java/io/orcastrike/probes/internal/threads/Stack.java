@@ -38,17 +38,13 @@ record Stack(List<Call> calls) {
             .toList());
   }
 
-  /** Returns what the client that the application has called talks to. */
-  Optional<Peer> peer() {
-    return insideLibraries().calls.stream().flatMap(call -> call.peer().stream()).findFirst();
-  }
-
   /** Returns the application's innermost method, or else the library that has the time. */
   Site site() {
     List<Call> own =
         IntStream.range(0, calls.size())
+            .takeWhile(at -> calls.get(at).isApplication() || !calls.get(at).is(Role.CHAIN))
             .filter(at -> calls.get(at).isApplication())
-            .filter(at -> at == 0 || !calls.get(at - 1).is(Role.CHAIN))
+            .filter(at -> at == 0 || !calls.get(at - 1).is(Role.PROCEED))
             .mapToObj(calls::get)
             .toList();
     if (own.isEmpty()) {

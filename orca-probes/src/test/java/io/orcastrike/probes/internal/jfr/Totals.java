@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Sums each metric over time. */
 public final class Totals implements Probe.Recorder, DumpRecorder {
-  final Map<String, Double> sums = new ConcurrentHashMap<>();
+  public final Map<String, Double> sums = new ConcurrentHashMap<>();
   final Map<String, String> descriptions = new ConcurrentHashMap<>();
   public final List<ThreadDump> dumps = new CopyOnWriteArrayList<>();
   final List<Duration> pauses = new CopyOnWriteArrayList<>();

@@ -55,22 +55,29 @@ class RequestThreadsTest {
   }
 
   @Test
-  void takesHoldersOfHttpPoolFromItsOwnClient() {
-    String client = "org.apache.hc.client5.http.impl.classic.InternalHttpClient.doExecute ";
+  void takesNoThreadInTheDatabaseForHolderOfOtherPool() {
+    String pool = "org.apache.hc.core5.pool.StrictConnPool$1.get ";
     ThreadDump dump =
         dump(
-            thread(
-                "exec-1",
-                PARK
-                    + "org.apache.hc.core5.pool.StrictConnPool$1.get "
-                    + client
-                    + "com.shop.Pay.charge"
-                    + TOMCAT),
-            thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve" + TOMCAT),
-            thread("exec-3", "sun.nio.ch.Net.poll " + client + "com.shop.Mail.send" + TOMCAT));
+            thread("exec-1", PARK + pool + "com.shop.Pay.charge" + TOMCAT),
+            thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve" + TOMCAT));
 
-    assertThat(first(dump).activity()).isEqualTo(Activity.POOL);
-    assertThat(first(dump).root().site().method()).isEqualTo("com.shop.Mail.send");
+    assertThat(first(dump).description()).isEqualTo("waiting for a connection from StrictConnPool");
+    assertThat(first(dump).blocker()).isNull();
+  }
+
+  @Test
+  void takesEventLoopForRequestOnlyInTheApplication() {
+    String read = " io.netty.channel.AbstractChannelHandlerContext.fireChannelRead";
+    ThreadDump dump =
+        dump(
+            thread("loop-1", "io.lettuce.core.protocol.CommandHandler.decode" + read),
+            thread("loop-2", "com.shop.Handler.channelRead" + read));
+
+    assertThat(dump.threads().keySet())
+        .extracting(thread -> thread.site().method())
+        .containsExactly("com.shop.Handler.channelRead");
+    assertThat(dump.fullPool()).isZero();
   }
 
   @Test
@@ -125,6 +132,8 @@ class RequestThreadsTest {
 
     assertThat(first(dump(blocked, waits)).description()).isEqualTo("waiting for a lock (Stock)");
     assertThat(first(dump(blocked, waits)).blocker()).isNull();
+    String compiled = waits.replace("on" + lock, "on <no object reference available>\n");
+    assertThat(first(dump(blocked, compiled)).blocker()).isNull();
   }
 
   /** Java 21 gives no state for a virtual thread. */
@@ -146,7 +155,7 @@ class RequestThreadsTest {
 
     assertThat(new RequestThreads(parse(carrier), parse(virtual), 1).dump().threads().keySet())
         .allMatch(thread -> thread.root().site().label().equals("Hasher.hash (line 3)"));
-    assertThat(new RequestThreads(parse(carrier), parse(virtual), 2).dump().threads().keySet())
+    assertThat(new RequestThreads(parse(carrier), parse(virtual), 0).dump().threads().keySet())
         .extracting(SampledThread::activity)
         .containsExactly(Activity.RUNNING, Activity.SOCKET);
   }
@@ -162,7 +171,7 @@ class RequestThreadsTest {
   }
 
   private ThreadDump dump(String... threads) {
-    return new RequestThreads(parse(String.join("\n", threads)), List.of(), 2).dump();
+    return new RequestThreads(parse(String.join("\n", threads)), List.of(), 0).dump();
   }
 
   private static SampledThread first(ThreadDump dump) {

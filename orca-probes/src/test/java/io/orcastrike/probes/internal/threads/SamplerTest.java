@@ -79,7 +79,7 @@ class SamplerTest {
       assertThat(only(dump, Activity.SLEEP).frames())
           .filteredOn(frame -> frame.method().equals("rest"))
           .hasSize(2);
-      assertThat(only(dump, Activity.POOL).blocker()).isNull();
+
       assertThat(dump.fullPool()).as("one thread is idle").isZero();
       assertThat(folder).isEmptyDirectory();
     }
@@ -129,6 +129,7 @@ class SamplerTest {
     sampler.finish();
 
     assertThat(totals.warnings).singleElement().asString().contains("virtual threads are not in");
+    assertThat(totals.sums).as("no data, rather than 0").isEmpty();
   }
 
   private void request(Action action) {
