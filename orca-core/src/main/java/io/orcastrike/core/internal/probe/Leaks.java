@@ -11,8 +11,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Finds what keeps growing under a steady load: higher in each quarter of the run than in the one
- * before, and in the last quarter at no less than half of its overall rate.
+ * Finds what keeps growing under a steady load: clearly higher in each quarter of the run than in
+ * the one before, and within the last quarter at no less than half of its overall rate.
  *
  * <p>A rate is the slope between the medians of two halves (Brown and Mood, 1951), which spikes do
  * not move.
@@ -82,7 +82,8 @@ final class Leaks {
     double[] levels = parts.stream().mapToDouble(part -> median(part, Point::mean)).toArray();
     double rate = rate(all);
     double least = Math.max(MIN_GROWTH * levels[0], kind == Kind.RETAINED_COUNT ? MIN_COUNT : 0);
-    if (IntStream.range(1, PARTS).anyMatch(part -> levels[part] <= levels[part - 1])
+    double meanStep = (levels[PARTS - 1] - levels[0]) / (PARTS - 1);
+    if (IntStream.range(1, PARTS).anyMatch(part -> levels[part] - levels[part - 1] <= meanStep / 4)
         || rate(parts.getLast()) < rate / 2
         || rate * length < least) {
       return Optional.empty();

@@ -76,8 +76,7 @@ final class Gauges {
           "jfr_open_files",
           Kind.RETAINED_COUNT,
           "open files",
-          from,
-          files.getOpenFileDescriptorCount());
+          from, (double) files.getOpenFileDescriptorCount());
     }
   }
 
@@ -85,7 +84,7 @@ final class Gauges {
   private void pollHeap(MemoryUsage usage) {
     if (usage != null && usage.getUsed() != liveBytes) {
       liveBytes = usage.getUsed();
-      set("jfr_live_heap", Kind.RETAINED_BYTES, "live heap", last, liveBytes);
+      set("jfr_live_heap", Kind.RETAINED_BYTES, "live heap", last, (double) liveBytes);
       if (usage.getMax() > 0) {
         recorder.set(heapShare(source), last, last, 1.0 * liveBytes / usage.getMax());
       }

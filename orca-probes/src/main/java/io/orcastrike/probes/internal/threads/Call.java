@@ -71,6 +71,13 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
     return roles.contains(role);
   }
 
+  /** Tells whether it is in the same method, and not at an earlier line. */
+  boolean isAtOrAfter(Call other) {
+    return frame.line() >= other.frame.line()
+        && frame.method().equals(other.frame.method())
+        && frame.type().equals(other.frame.type());
+  }
+
   boolean isApplication() {
     return frame.application();
   }

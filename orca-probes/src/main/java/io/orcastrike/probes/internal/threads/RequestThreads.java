@@ -91,12 +91,27 @@ final class RequestThreads {
         .toList();
   }
 
-  /** Adds an owner, unless the lock has passed to one of its waiters since the dump. */
+  /**
+   * Adds the owner that a lock had just after the dump. If it has passed to one of its waiters by
+   * then, the dump's owner is the only thread that is further on in the method that takes it.
+   */
   void addOwner(DumpedThread waiter, long ownerId) {
-    DumpedThread owner = byId.get(ownerId);
-    if (owner != null && !owner.awaited.equals(waiter.awaited)) {
-      owners.put(waiter.awaited, owner);
+    DumpedThread later = byId.get(ownerId);
+    if (later == null) {
+      return;
     }
+    List<DumpedThread> found = later.awaited.equals(waiter.awaited) ? furtherOn(waiter) : List.of(later);
+    if (found.size() == 1) {
+      owners.put(waiter.awaited, found.getFirst());
+    }
+  }
+
+  private List<DumpedThread> furtherOn(DumpedThread waiter) {
+    Call locking = waiter.calls.get(Math.min(waiter.stack.insideJdk().calls().size(), waiter.calls.size() - 1));
+    return requests.stream()
+        .filter(thread -> !thread.awaited.equals(waiter.awaited))
+        .filter(thread -> thread.calls.stream().anyMatch(call -> call.isAtOrAfter(locking)))
+        .toList();
   }
 
   ThreadDump dump() {
