@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>OK and the {@linkplain GrpcChannel#expect expected} codes end it normally; any other status is
- * a loss. Closing cancels it; if the last message is still unanswered, closing first does as {@link
- * #halfClose}. Of the messages that no wait has taken, the newest 1,000 are kept, up to 1 MiB.
+ * a loss. Closing cancels it, but first waits up to a second for the status if nothing has arrived
+ * since the last message was sent. Of the messages that no wait has taken, the newest 1,000 are
+ * kept, up to 1 MiB.
  *
  * <p>Safe for use by many threads, if one at a time sends.
  *
@@ -128,7 +129,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
    * @throws IllegalStateException on a server stream, or after {@link #halfClose}
    */
   public void send(Q message) throws IOException, InterruptedException, TimeoutException {
-    if (halfClosed) {
+    if (halfClosed && !state.isClosing()) {
       throw new IllegalStateException(
           "cannot send on %s: it is half-closed".formatted(state.name()));
     }
@@ -223,7 +224,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   /** Cancelling at once would discard what the test has sent, or hide how the server answers it. */
   private void awaitStatus() {
     if ((halfClosed || unanswered) && !method.getType().clientSendsOneMessage()) {
-      halfClose();
+      // A server that answers only once would take half of an upload for all of it.
+      if (!method.getType().serverSendsOneMessage() && !Thread.currentThread().isInterrupted()) {
+        halfClose();
+      }
       try {
         await(() -> !state.isOpen(), OpenCalls.STATUS_WAIT);
       } catch (InterruptedException e) {
