@@ -33,7 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * What the probes cost the target: its processor time per request, with each probe switched on and
  * off in turn within one process. The target gets 500 requests a second. Each sorts numbers and
- * then waits 3 ms, 40 frames deep, as for a database; Flight Recorder records every such wait.
+ * then waits 3 ms, 40 frames deep, as for a database.
  */
 public final class ProbeCost {
   private static final int CLIENTS = 10;

@@ -69,7 +69,14 @@ final class ResultFile {
   }
 
   private void renameEarlierFiles() throws IOException {
-    for (String name : List.of("result.json", "report.html", "junit.xml", "summary.md")) {
+    for (String name :
+        List.of(
+            "result.json",
+            "report.html",
+            "junit.xml",
+            "summary.md",
+            "profile-slow.collapsed",
+            "profile-fast.collapsed")) {
       Path earlier = file.resolveSibling(name);
       if (Files.exists(earlier)) {
         Files.move(

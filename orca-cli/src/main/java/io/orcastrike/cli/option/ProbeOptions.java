@@ -49,8 +49,8 @@ public final class ProbeOptions {
       paramLabel = "HOST:PORT|PID",
       converter = JvmConverter.class,
       description =
-          "Watch the target's JVM with Flight Recorder, by its JMX port or process id; may be"
-              + " repeated. Credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
+          "Watch the target's JVM with thread dumps and Flight Recorder, by its JMX port or process"
+              + " id; may be repeated. Credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
   List<String> jvms = new ArrayList<>();
 
   @Option(
@@ -76,6 +76,10 @@ public final class ProbeOptions {
   public void applyTo(Orca.Builder builder, Console console) throws CliException {
     if (metrics.isEmpty() && !series.isEmpty()) {
       throw LoadOptions.slip("--metrics-series requires --metrics", EXAMPLE);
+    }
+    if (jvms.isEmpty() && (noSampling || !packages.isEmpty())) {
+      throw LoadOptions.slip(
+          "--jvm-packages and --jvm-no-sampling require --jvm", "orca run --help");
     }
     for (int i = 0; i < metrics.size(); i++) {
       builder.probe(prometheus(metrics.get(i), i + 1, console));

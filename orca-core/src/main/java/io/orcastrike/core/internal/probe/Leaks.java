@@ -48,7 +48,7 @@ final class Leaks {
     for (TargetSeries each : series) {
       // The old generation may be collected only once it has filled.
       int first = Math.max(from, each.points().getFirst().fromSecond());
-      if (to - first >= whole.length / 2) {
+      if (to - first >= whole.length / PARTS) {
         new Leaks(first, to - first).warning(each).ifPresent(warnings::add);
       }
     }

@@ -178,12 +178,14 @@ final class RequestTime {
     return thread.activity().metric(history.source());
   }
 
-  /** Finds the longest wait that another probe describes in the same words, and then some more. */
+  /** Returns the series of the same pool, whose description adds its size, unless several fit. */
   private static Optional<Evidence> samePool(Threads lead, List<Evidence> reported) {
-    return reported.stream()
-        .filter(wait -> lead.any().activity() == Activity.POOL)
-        .filter(wait -> wait.metric().description().startsWith(activity(lead)))
-        .max(Comparator.comparingDouble(Evidence::slow));
+    List<Evidence> fitting =
+        reported.stream()
+            .filter(wait -> lead.any().activity() == Activity.POOL && wait.slow() > 0)
+            .filter(wait -> wait.metric().description().startsWith(activity(lead)))
+            .toList();
+    return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
   }
 
   /** Begins with the threads' own site only if that is the cause, and they are not its victims. */

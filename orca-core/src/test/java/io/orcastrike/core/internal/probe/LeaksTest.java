@@ -35,6 +35,7 @@ class LeaksTest {
         IntStream.range(0, seconds)
             .filter(s -> s % every == 0)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), 0))
+            .filter(point -> !Double.isNaN(point.mean()))
             .toList();
     return Leaks.of(
         load, List.of(new TargetSeries(new TargetMetric("shop", "n", kind, "it"), points)));
@@ -71,6 +72,13 @@ class LeaksTest {
           .as("seed %s", seed)
           .hasSize(1);
     }
+  }
+
+  /** G1 begins to collect the old generation when the heap is about half full. */
+  @Test
+  void findsLeakFromLateCollections() {
+    assertThat(warnings(Kind.RETAINED_BYTES, s -> s < 800 ? Double.NaN : s * MB)).hasSize(1);
+    assertThat(warnings(Kind.RETAINED_BYTES, s -> s < 1_000 ? Double.NaN : s * MB)).isEmpty();
   }
 
   @Test

@@ -168,8 +168,7 @@ final class Events {
         pinnedAt.isEmpty()
             ? ""
             : " in " + Collections.max(pinnedAt.entrySet(), Map.Entry.comparingByValue()).getKey();
-    // Virtual threads stand still only while every carrier is pinned. There is one for each
-    // processor.
+    // Virtual threads stand still only while every carrier is pinned, one for each processor.
     double carriers = Math.min(1, pinned / ended.length);
     ended.set(
         "jfr_pinned",

@@ -76,7 +76,8 @@ final class Gauges {
           "jfr_open_files",
           Kind.RETAINED_COUNT,
           "open files",
-          from, (double) files.getOpenFileDescriptorCount());
+          from,
+          (double) files.getOpenFileDescriptorCount());
     }
   }
 

@@ -100,14 +100,17 @@ final class RequestThreads {
     if (later == null) {
       return;
     }
-    List<DumpedThread> found = later.awaited.equals(waiter.awaited) ? furtherOn(waiter) : List.of(later);
+    List<DumpedThread> found =
+        later.awaited.equals(waiter.awaited) ? furtherOn(waiter) : List.of(later);
     if (found.size() == 1) {
       owners.put(waiter.awaited, found.getFirst());
     }
   }
 
   private List<DumpedThread> furtherOn(DumpedThread waiter) {
-    Call locking = waiter.calls.get(Math.min(waiter.stack.insideJdk().calls().size(), waiter.calls.size() - 1));
+    Call locking =
+        waiter.calls.get(
+            Math.min(waiter.stack.insideJdk().calls().size(), waiter.calls.size() - 1));
     return requests.stream()
         .filter(thread -> !thread.awaited.equals(waiter.awaited))
         .filter(thread -> thread.calls.stream().anyMatch(call -> call.isAtOrAfter(locking)))

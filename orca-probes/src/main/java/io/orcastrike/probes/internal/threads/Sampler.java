@@ -43,6 +43,9 @@ public final class Sampler {
   /** A dump that took longer was held up by the target, and is no reason to look away. */
   private static final Duration MAX_REST = Duration.ofSeconds(3);
 
+  /** Writing many virtual threads takes long even in a healthy JVM. */
+  private static final Duration MAX_VIRTUAL_REST = Duration.ofSeconds(10);
+
   /** The weight of the latest pause in the average. */
   private static final double LATEST = 0.25;
 
@@ -120,13 +123,14 @@ public final class Sampler {
       }
       Instant begin = Instant.now();
       List<DumpedThread> platform = parser.parse(command(server, "threadPrint").lines());
-      Instant printed = Instant.now();
+
       List<DumpedThread> virtual = needsVirtual(platform) ? virtual(server) : List.of();
       sawVirtualRequest |= virtual.stream().anyMatch(DumpedThread::handlesRequest);
       // Writing and reading the text takes processors too, so the sampler rests twice as long.
       rest =
-          Math.min(2 * Duration.between(begin, printed).toNanos(), MAX_REST.toNanos())
-              + 2 * Duration.between(printed, Instant.now()).toNanos();
+          Math.min(
+              2 * Duration.between(begin, Instant.now()).toNanos(),
+              (virtual.isEmpty() ? MAX_REST : MAX_VIRTUAL_REST).toNanos());
       var requests = new RequestThreads(platform, virtual, busyCarriers(platform, processors));
       addOwners(requests, threads);
       record(requests.dump(), previous, begin);

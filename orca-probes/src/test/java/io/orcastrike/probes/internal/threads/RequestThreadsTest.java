@@ -138,9 +138,11 @@ class RequestThreadsTest {
 
   @Test
   void findsOwnerOfLockThatHasChangedHandsSinceTheDump() {
-    String lock = PARK + "java.util.concurrent.locks.ReentrantLock.lock com.shop.Rates.get" + TOMCAT;
+    String lock =
+        PARK + "java.util.concurrent.locks.ReentrantLock.lock com.shop.Rates.get" + TOMCAT;
     String owner = thread("exec-1", POSTGRESQL + "com.shop.Rates.get" + TOMCAT);
-    String waiter = thread("exec-2", lock).replace("#21", "#22") + "\t- parking to wait for  <0x07> (a Sync)\n";
+    String waiter =
+        thread("exec-2", lock).replace("#21", "#22") + "\t- parking to wait for  <0x07> (a Sync)\n";
     var requests = new RequestThreads(parse(waiter + "\n" + owner), List.of(), 0);
 
     requests.addOwner(requests.withUnknownOwner().getFirst(), 22);

@@ -17,7 +17,7 @@ function drawFlames(profile, figure, search) {
   const threads = (samples) => `${threeDigits(samples / profile.dumps[seconds])} threads`;
   const share = (samples) => `${threads(samples)}, ${percentNumber(samples / root.value)}%`;
   const caption = (text) => { figure.querySelector('[role=status]').textContent = text; };
-  const whole = `${threads(root.value)} on average`;
+  const whole = stacks.length === 0 ? 'no request threads were seen' : `${threads(root.value)} on average`;
   caption(whole);
   box.replaceChildren();
   if (stacks.length === 0) return;
