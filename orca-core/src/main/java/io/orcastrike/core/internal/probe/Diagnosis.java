@@ -56,7 +56,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     int from = load.getFirst().fromSecond();
     int to = load.getLast().toSecond();
     return history.profile(
-        seconds.isSlow(),
+        RequestTime.slowSeconds(history, seconds),
         seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast());
   }
 }

@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
 import static io.orcastrike.core.internal.probe.Suspect.threadsWere;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Formats;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Where the request threads of all JVMs spent more time in the slow seconds than in the fast ones.
@@ -34,8 +37,8 @@ final class RequestTime {
   private final Threads fast = new Threads();
   private int slowDumps;
 
-  /** The size of a thread pool that was full in most slow dumps, while requests queued; or 0. */
-  private int fullPool;
+  /** Says why requests queued for the threads in most slow dumps; empty if they did not. */
+  private String bottleneck = "";
 
   private record Group(String cause, Threads threads, double excess) {}
 
@@ -43,15 +46,33 @@ final class RequestTime {
     this.histories = histories;
     this.seconds = seconds;
     for (DumpHistory history : histories) {
-      List<ThreadDump> dumps = history.of(seconds.isSlow());
+      List<ThreadDump> dumps = history.of(slowSeconds(history, seconds));
       slow.add(dumps);
       fast.add(history.of(seconds.isFast()));
       slowDumps = Math.max(slowDumps, dumps.size());
-      int[] pools = dumps.stream().mapToInt(ThreadDump::fullPool).sorted().toArray();
-      fullPool = Math.max(fullPool, pools.length == 0 ? 0 : pools[pools.length / 2]);
+      bottleneck = bottleneck.isEmpty() ? bottleneck(dumps) : bottleneck;
     }
-    // A pool that grows on demand has no idle threads either.
-    fullPool = seconds.waiting() > slow.count() * (1 + NOTABLE) ? fullPool : 0;
+    bottleneck = seconds.waiting() > slow.count() * (1 + NOTABLE) ? bottleneck : "";
+  }
+
+  /** Dumps of a busy JVM are rare, so the seconds in which it became slow may have to stand in. */
+  static IntPredicate slowSeconds(DumpHistory history, SlowSeconds seconds) {
+    boolean isEnough = history.of(seconds.isSlow()).size() >= MIN_SAMPLES;
+    return isEnough || seconds.slow().isEmpty() ? seconds.isSlow() : seconds.isNearlySlow();
+  }
+
+  /** A pool that grows on demand has no idle threads either, but does not keep its size. */
+  private static String bottleneck(List<ThreadDump> dumps) {
+    int most = Math.max(MIN_SAMPLES, Math.ceilDiv(dumps.size(), 2));
+    if (dumps.stream().filter(ThreadDump::blocksEventLoop).count() >= most) {
+      return "; that blocked an event loop";
+    }
+    return dumps.stream().collect(groupingBy(ThreadDump::fullPool, counting())).entrySet().stream()
+        .filter(size -> size.getKey() > 0 && size.getValue() >= most)
+        .map(size -> Formats.plural(size.getKey(), "thread"))
+        .map(threads -> "; all " + threads + " that could run requests were busy")
+        .findFirst()
+        .orElse("");
   }
 
   /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
@@ -108,7 +129,7 @@ final class RequestTime {
   List<Suspect> suspects(List<Evidence> reported) {
     List<Group> groups = groups();
     double excess = groups.stream().mapToDouble(Group::excess).sum();
-    double explained = fullPool > 0 ? 1 : Math.min(1, excess / seconds.moreWaiting());
+    double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
     if (explained < NOTABLE && excess < Findings.MANY_THREADS) {
       return List.of();
     }
@@ -124,11 +145,7 @@ final class RequestTime {
         same.ifPresent(reported::remove);
         String activity = same.map(wait -> wait.metric().description()).orElse(activity(lead));
         String text = describe(group, lead, activity, named);
-        if (suspects.isEmpty() && fullPool > 0) {
-          text +=
-              "; all %s that could run requests were busy"
-                  .formatted(Formats.plural(fullPool, "thread"));
-        }
+        text += suspects.isEmpty() ? bottleneck : "";
         double share = explained * group.excess() / excess;
         suspects.add(new Suspect(metric(lead), text, lead.count(), share));
       }
@@ -138,7 +155,7 @@ final class RequestTime {
 
   /** A full pool cannot have more threads than before, so all that occupies it counts. */
   private List<Group> groups() {
-    Map<String, Threads> before = fullPool > 0 ? Map.of() : fast.by(RequestTime::cause);
+    Map<String, Threads> before = bottleneck.isEmpty() ? fast.by(RequestTime::cause) : Map.of();
     List<Group> groups = new ArrayList<>();
     slow.by(RequestTime::cause)
         .forEach(
@@ -171,7 +188,7 @@ final class RequestTime {
         histories.stream()
             .filter(
                 one ->
-                    one.of(seconds.isSlow()).stream()
+                    one.of(slowSeconds(one, seconds)).stream()
                         .anyMatch(dump -> dump.threads().containsKey(thread)))
             .findFirst()
             .orElseThrow();
@@ -189,7 +206,7 @@ final class RequestTime {
   }
 
   /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
-  private static String describe(Group group, Threads lead, String activity, Set<String> named) {
+  private String describe(Group group, Threads lead, String activity, Set<String> named) {
     Threads usual = lead.usual(RequestTime::method);
     if (!method(usual.any()).equals(group.cause())) {
       return threadsWere(lead.count()) + " " + activity + chain(lead, named);
@@ -212,13 +229,11 @@ final class RequestTime {
   }
 
   /** Says who holds what threads of one activity wait for, and notes their methods as named. */
-  private static String chain(Threads waiting, Set<String> named) {
+  private String chain(Threads waiting, Set<String> named) {
     Activity activity = waiting.any().activity();
     Threads blockers = waiting.blockers();
     if (blockers.count() < NOTABLE * waiting.count()) {
-      return activity == Activity.POOL
-          ? "; no request was seen to use one, so they may have leaked"
-          : "";
+      return activity == Activity.POOL ? withoutHolders() : "";
     }
     Threads inMethod = blockers.usual(RequestTime::method);
     Threads usual = inMethod.usual(SampledThread::activity);
@@ -236,6 +251,18 @@ final class RequestTime {
             label(usual),
             activity(usual),
             chain(usual, named));
+  }
+
+  /** A request can hold a connection outside of a transaction, as in an open session in view. */
+  private String withoutHolders() {
+    return slow
+        .only(thread -> thread.root().activity() != Activity.POOL)
+        .ranked(RequestTime::method)
+        .stream()
+        .filter(others -> others.count() >= 1)
+        .findFirst()
+        .map(others -> "; its connections may be held in " + label(others) + ", or have leaked")
+        .orElse("; no request was seen to use one, so they may have leaked");
   }
 
   private static boolean isMost(Threads part, Threads all) {

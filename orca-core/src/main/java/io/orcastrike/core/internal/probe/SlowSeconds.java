@@ -39,6 +39,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /** A slow start that is over by this second is a cold start. */
   private static final int COLD_SECONDS = 10;
 
+  private static final int ONSET_SECONDS = 10;
+
   /**
    * One slot of the load.
    *
@@ -101,6 +103,13 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   IntPredicate isSlow() {
     return contains(slow);
+  }
+
+  /** Selects all but the fast seconds, from shortly before the first slow one to the last. */
+  IntPredicate isNearlySlow() {
+    int from = slow.getFirst().slot.fromSecond() - ONSET_SECONDS;
+    int to = slow.getLast().slot.toSecond();
+    return isFast().negate().and(second -> second >= from && second < to);
   }
 
   IntPredicate isFast() {

@@ -78,7 +78,7 @@ public final class DumpHistory {
         .forEach(
             (thread, count) -> threads.merge(share(harmless.apply(thread)), count, Integer::sum));
     size += 2 + threads.size();
-    dumps.add(new Timed(second, new ThreadDump(threads, dump.fullPool())));
+    dumps.add(new Timed(second, new ThreadDump(threads, dump.fullPool(), dump.blocksEventLoop())));
   }
 
   private SampledThread share(SampledThread thread) {

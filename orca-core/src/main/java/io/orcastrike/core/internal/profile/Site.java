@@ -5,6 +5,6 @@ package io.orcastrike.core.internal.profile;
  *
  * @param method identifies it, whatever the line
  * @param label such as {@code Cart.add (line 12)}
- * @param caller the application's next method in another class, such as {@code Shop.buy}; or empty
+ * @param caller the application's next method in another class, as a label; or empty
  */
 public record Site(String method, String label, String caller) {}

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
@@ -123,6 +124,45 @@ class RequestTimeTest {
         .asString()
         .startsWith("in Billing.reserve (line 88), 4 threads")
         .endsWith("all 4 threads that could run requests were busy");
+  }
+
+  @Test
+  void doesNotCallGrowingPoolFull() {
+    target.dumps(second -> new ThreadDump(Map.of(RESERVE, 1 + second), 1 + second, false));
+
+    assertThat(texts()).singleElement().asString().doesNotContain("busy");
+  }
+
+  @Test
+  void namesOneThreadThatBlocksAnEventLoop() {
+    target.dumps(
+        second -> new ThreadDump(second < 15 ? Map.of() : Map.of(RESERVE, 1), 0, second >= 15));
+
+    assertThat(texts())
+        .containsExactly(
+            "in Billing.reserve (line 88), 1 thread was waiting for the network; that blocked an"
+                + " event loop");
+  }
+
+  @Test
+  void usesDumpsOfTheOnsetIfTheSlowestSecondsHaveNone() {
+    TargetModel worsening = new TargetModel(start -> start < 10 ? 0.01 : start < 15 ? 0.5 : 5);
+    worsening.dumps(
+        s -> s < 15 ? new ThreadDump(Map.of(RESERVE, s < 10 ? 1 : 50), 0, false) : null);
+
+    assertThat(worsening.findings(true))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .contains("Billing.reserve");
+  }
+
+  @Test
+  void namesPossibleHolderOutsideOfTransaction() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
+
+    assertThat(texts().getFirst())
+        .endsWith("may be held in Billing.reserve (line 88), or have leaked");
   }
 
   @Test

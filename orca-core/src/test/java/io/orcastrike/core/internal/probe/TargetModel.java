@@ -64,9 +64,15 @@ final class TargetModel {
 
   /** Adds a dump for each second, and the series that a JVM always has. */
   TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
+    return dumps(s -> new ThreadDump(threads.apply(s), fullPool, false));
+  }
+
+  /** Adds the dumps of those seconds for which there is one. */
+  TargetModel dumps(IntFunction<ThreadDump> dump) {
     DumpHistory history = new DumpHistory("jvm", text -> text);
     IntStream.range(0, SECONDS)
-        .forEach(s -> history.add(s, new ThreadDump(threads.apply(s), fullPool)));
+        .filter(s -> dump.apply(s) != null)
+        .forEach(s -> history.add(s, dump.apply(s)));
     dumps.add(history);
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
   }

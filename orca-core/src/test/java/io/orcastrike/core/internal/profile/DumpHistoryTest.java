@@ -22,7 +22,7 @@ class DumpHistoryTest {
             Activity.POOL,
             "waiting for " + method,
             null);
-    return new ThreadDump(Map.of(thread, 2), 0);
+    return new ThreadDump(Map.of(thread, 2), 0, false);
   }
 
   @Test

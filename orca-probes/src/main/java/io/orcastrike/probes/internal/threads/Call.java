@@ -55,7 +55,8 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
 
   /** Tells whether a class is a lambda's or a proxy, whose name differs between starts. */
   static boolean isGenerated(String type) {
-    return Stream.of("$$", "$HibernateProxy", "_Subclass", "_ClientProxy", "java.lang.invoke.")
+    return Stream.of(
+            "$$", "$Proxy", "$HibernateProxy", "_Subclass", "_ClientProxy", "java.lang.invoke.")
         .anyMatch(type::contains);
   }
 
@@ -86,10 +87,5 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   String topLevelType() {
     int nested = frame.type().indexOf('$');
     return nested > 0 ? frame.type().substring(0, nested) : frame.type();
-  }
-
-  /** Returns {@code Cart.add}. */
-  String shortName() {
-    return new Frame(frame.type(), frame.method(), 0, false).label();
   }
 }

@@ -78,7 +78,7 @@ record Doing(Activity activity, String description) {
         isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
-                isDatabase || pool.shortName().contains("Conn") ? "a connection" : "an object",
+                isDatabase || pool.frame().label().contains("Conn") ? "a connection" : "an object",
                 name.equals(RequestThreads.HIKARI) ? hikariPool : name));
   }
 

@@ -88,7 +88,9 @@ final class DumpParser {
   }
 
   private void read(DumpedThread thread, String line) {
-    if (line.startsWith("- ")) {
+    if (line.startsWith("- waiting on the Class initialization monitor")) {
+      thread.monitorType = "class initialization";
+    } else if (line.startsWith("- ")) {
       readMonitor(thread, line);
     } else if (line.startsWith(STATE)) {
       thread.state = line.substring(STATE.length()).split(" ", 2)[0];

@@ -38,6 +38,11 @@ final class DumpedThread {
         || (stack.has(Role.NETTY_READ) && calls.stream().anyMatch(Call::isApplication));
   }
 
+  /** The JDK starts each of these threads when a virtual thread first needs it. */
+  boolean servesVirtualThreads() {
+    return isCarrying || name.startsWith("VirtualThread-") || name.equals("Read-Poller");
+  }
+
   boolean isParked() {
     return stack.topIs(Role.PARK) || stack.topIs(Role.UNMOUNTED);
   }

@@ -120,7 +120,8 @@ final class RequestThreads {
   ThreadDump dump() {
     Map<SampledThread, Integer> threads = new LinkedHashMap<>();
     requests.forEach(thread -> threads.merge(sample(thread, 1), 1, Integer::sum));
-    return new ThreadDump(threads, Math.max(busyCarriers, fullPool()));
+    boolean onLoop = requests.stream().anyMatch(thread -> thread.stack.has(Role.EVENT_LOOP));
+    return new ThreadDump(threads, Math.max(busyCarriers, fullPool()), onLoop);
   }
 
   private SampledThread sample(DumpedThread thread, int depth) {
@@ -163,7 +164,7 @@ final class RequestThreads {
     return holders.isEmpty() ? null : holders.get(turn++ % holders.size());
   }
 
-  /** Returns the busy threads of a pool without an idle one. */
+  /** Returns the size of a pool without an idle thread, or 0. */
   private int fullPool() {
     int largest = 0;
     for (List<DumpedThread> pool :
@@ -175,7 +176,7 @@ final class RequestThreads {
       int busy = pool.size() - others.size();
       if (busy > Math.max(1, BUSY_PER_SELECTOR * others.size())
           && others.stream().noneMatch(DumpedThread::isParked)) {
-        largest = Math.max(largest, busy);
+        largest = Math.max(largest, pool.size());
       }
     }
     return largest;

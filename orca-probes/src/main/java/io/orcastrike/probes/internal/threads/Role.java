@@ -11,7 +11,7 @@ enum Role {
           + "|tools\\.jackson|ch\\.qos|net\\.bytebuddy|software\\.amazon|datadog"
           + "|org\\.(springframework(?!\\.samples)|hibernate|eclipse|jboss|glassfish|slf4j|xnio"
           + "|postgresql|mariadb|h2|hsqldb|jooq|jdbi|mybatis|bson|bouncycastle|thymeleaf|attoparser"
-          + "|unbescape|aspectj|antlr|yaml|wildfly|redisson|ehcache|HdrHistogram|LatencyUtils)"
+          + "|mindrot|unbescape|aspectj|antlr|yaml|wildfly|redisson|ehcache|HdrHistogram|LatencyUtils)"
           + "|org\\.apache\\.(catalina|coyote|tomcat|juli|jasper|el|commons|http|hc|logging|log4j"
           + "|kafka|ibatis|cxf|activemq|camel|lucene|poi|pdfbox|velocity|xerces|avro|shiro|groovy)"
           + "|com\\.(zaxxer|mysql|mongodb|google|fasterxml|rabbitmq|mchange|nimbusds|amazonaws"
@@ -40,6 +40,7 @@ enum Role {
           + "|io\\.grpc\\.stub\\.ServerCalls"),
   /** Its direct caller is an aspect, which only passes the call on. */
   PROCEED(".*\\.proceed$"),
+  EVENT_LOOP("io\\.netty\\.util\\.concurrent\\.SingleThreadEventExecutor"),
   DATA_SOURCE(".*(DataSource|HikariPool)\\.getConnection$"),
   /** Its thread holds a database connection. */
   DATABASE(

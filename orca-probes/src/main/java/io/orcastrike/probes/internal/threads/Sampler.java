@@ -68,6 +68,7 @@ public final class Sampler {
   private volatile @Nullable String unseenVirtualThreads;
   private volatile boolean sawPlatformRequest;
   private volatile boolean sawVirtualRequest;
+  private boolean hasVirtual;
   private long skipped;
   private long busyDumps;
 
@@ -148,15 +149,16 @@ public final class Sampler {
   private boolean needsVirtual(List<DumpedThread> platform) {
     sawPlatformRequest |=
         platform.stream().anyMatch(each -> !each.isCarrying && each.handlesRequest());
+    hasVirtual |= platform.stream().anyMatch(DumpedThread::servesVirtualThreads);
     return unseenVirtualThreads == null
-        && platform.stream().anyMatch(each -> each.name.startsWith("VirtualThread-"))
+        && hasVirtual
         && (sawVirtualRequest || !sawPlatformRequest || skipped++ % CHECK_EVERY == 0);
   }
 
   private int busyCarriers(List<DumpedThread> platform, int processors) {
     int carrying = (int) platform.stream().filter(thread -> thread.isCarrying).count();
     busyDumps = carrying >= processors ? busyDumps + 1 : 0;
-    return busyDumps >= MIN_BUSY_DUMPS ? carrying : 0;
+    return busyDumps >= MIN_BUSY_DUMPS ? processors : 0;
   }
 
   private static void addOwners(RequestThreads requests, ThreadMXBean threads) {

@@ -56,7 +56,7 @@ record Stack(List<Call> calls) {
         own.stream()
             .filter(call -> !call.topLevelType().equals(site.topLevelType()))
             .findFirst()
-            .map(Call::shortName)
+            .map(call -> call.frame().label())
             .orElse("");
     return new Site(
         site.frame().type() + "." + site.frame().method(), site.frame().label(), caller);

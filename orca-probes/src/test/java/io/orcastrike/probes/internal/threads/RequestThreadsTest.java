@@ -41,6 +41,7 @@ class RequestThreadsTest {
             thread(
                 "exec-2",
                 POSTGRESQL
+                    + "com.shop.$Proxy121.findById "
                     + "com.shop.Billing.reserve com.shop.Billing$$SpringCGLIB$$0.reserve"
                     + " com.shop.Orders.lambda$buy$0"
                     + TOMCAT),
@@ -51,7 +52,9 @@ class RequestThreadsTest {
     assertThat(waiter.description()).isEqualTo("waiting for a connection from main");
     assertThat(waiter.root().description()).isEqualTo("waiting for PostgreSQL");
     assertThat(waiter.root().site())
-        .isEqualTo(new Site("com.shop.Billing.reserve", "Billing.reserve (line 7)", "Orders.buy"));
+        .isEqualTo(
+            new Site(
+                "com.shop.Billing.reserve", "Billing.reserve (line 7)", "Orders.buy (line 7)"));
   }
 
   @Test
