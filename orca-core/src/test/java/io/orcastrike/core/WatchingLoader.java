@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import java.time.Duration;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
@@ -12,6 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Tells how many class loaders of the tests that it has opened are still reachable. */
 final class WatchingLoader implements TestLoader {
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+
   private final Queue<WeakReference<ClassLoader>> loaders = new ConcurrentLinkedQueue<>();
   private final TestLoader loader;
 
@@ -50,9 +53,13 @@ final class WatchingLoader implements TestLoader {
     return loaders.stream().filter(each -> !each.refersTo(null)).count();
   }
 
-  /** Some threads end just after they have said so. */
+  /**
+   * Collects until no loader is held, for a bounded time. Some threads end just after they have
+   * said so, and the JIT compiler holds the classes that it has seen until it is done with a method.
+   */
   void collect() {
-    for (int i = 0; i < 50 && held() > 0; i++) {
+    long until = System.nanoTime() + PATIENCE.toNanos();
+    while (held() > 0 && System.nanoTime() < until) {
       System.gc();
     }
   }
