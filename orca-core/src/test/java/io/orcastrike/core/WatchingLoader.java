@@ -1,12 +1,12 @@
 package io.orcastrike.core;
 
-import java.time.Duration;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -55,7 +55,8 @@ final class WatchingLoader implements TestLoader {
 
   /**
    * Collects until no loader is held, for a bounded time. Some threads end just after they have
-   * said so, and the JIT compiler holds the classes that it has seen until it is done with a method.
+   * said so, and the JIT compiler holds the classes that it has seen until it is done with a
+   * method.
    */
   void collect() {
     long until = System.nanoTime() + PATIENCE.toNanos();
