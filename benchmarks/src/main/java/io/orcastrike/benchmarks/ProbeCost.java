@@ -133,6 +133,9 @@ public final class ProbeCost {
     public void add(TargetMetric metric, Instant from, Instant to, double value) {}
 
     @Override
+    public void count(String source, String name, Instant from, Instant to, double amount) {}
+
+    @Override
     public void warn(String text) {
       System.err.println(text);
     }

@@ -211,6 +211,25 @@ public sealed interface Metric {
   }
 
   /**
+   * Returns what an iteration costs the system under test, after the warm-up and summed over all
+   * watched processes. It is rounded to a tenth, or to as many decimals as the bound has. Not
+   * available in windows.
+   */
+  static PerIteration perIteration(Cost cost) {
+    return new PerIteration(cost.id());
+  }
+
+  /**
+   * Returns the increase of a counter on the target's metrics page; otherwise as {@link
+   * #perIteration(Cost)}.
+   *
+   * @param counter such as {@code cache_gets_total{result="miss"}}; matching series are added up
+   */
+  static PerIteration perIteration(String counter) {
+    return new PerIteration(counter);
+  }
+
+  /**
    * Returns the number of a ledger's writes that were acknowledged, but not found. Without a
    * threshold, it must be 0. Not available in windows.
    */
@@ -245,11 +264,14 @@ public sealed interface Metric {
       case Counter counter -> Threshold.Kind.COUNTER;
       case Distribution distribution -> Threshold.Kind.DISTRIBUTION;
       case OfTarget target -> Threshold.Kind.TARGET;
+      case PerIteration cost -> Threshold.Kind.COST;
       case OfLedger ledger -> Threshold.Kind.LEDGER;
     };
   }
 
-  /** Returns the name of the step, check, custom metric, target's metric or ledger, if any. */
+  /**
+   * Returns the name of the step, check, custom metric, target's metric, cost or ledger, if any.
+   */
   default Optional<String> subject() {
     return switch (this) {
       case Latency latency -> latency.of().step();
@@ -263,6 +285,7 @@ public sealed interface Metric {
       case Counter counter -> Optional.of(counter.name());
       case Distribution distribution -> Optional.of(distribution.name());
       case OfTarget target -> Optional.of(target.name());
+      case PerIteration cost -> Optional.of(cost.name());
       case OfLedger ledger -> Optional.of(ledger.ledger());
     };
   }
@@ -448,6 +471,23 @@ public sealed interface Metric {
     @Override
     public String toString() {
       return (isMax ? "targetMax(" : "targetMean(") + name + ")";
+    }
+  }
+
+  /**
+   * What an iteration costs the system under test.
+   *
+   * @param name the {@linkplain Cost#id id} of a well-known cost, or a counter
+   */
+  record PerIteration(String name) implements Metric {
+    /** Passes if the metric is at most the bound. */
+    public Threshold atMost(double bound) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, bound);
+    }
+
+    @Override
+    public String toString() {
+      return "perIteration(" + name + ")";
     }
   }
 

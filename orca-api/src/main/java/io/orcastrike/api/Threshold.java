@@ -50,6 +50,8 @@ public record Threshold(
     DISTRIBUTION(Unit.NONE),
     /** A metric that a probe reads from the system under test. */
     TARGET(Unit.NONE),
+    /** What an iteration costs the system under test. */
+    COST(Unit.NONE),
     /** The lost, duplicated or unexpected writes of a ledger. */
     LEDGER(Unit.NONE),
     /** The violations of a final check, 0 or 1. It occurs only in results. */
@@ -70,7 +72,7 @@ public record Threshold(
     public boolean hasWindows() {
       return switch (this) {
         case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
-        case SLOWDOWN, FAILED_TIME, LOST_CONNECTIONS, TARGET, LEDGER, FINAL_CHECK -> false;
+        case SLOWDOWN, FAILED_TIME, LOST_CONNECTIONS, TARGET, COST, LEDGER, FINAL_CHECK -> false;
       };
     }
 
@@ -84,6 +86,7 @@ public record Threshold(
             COUNTER,
             DISTRIBUTION,
             TARGET,
+            COST,
             LEDGER,
             FINAL_CHECK ->
             false;

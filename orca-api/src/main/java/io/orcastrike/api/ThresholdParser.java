@@ -134,6 +134,10 @@ final class ThresholdParser {
         check("", comparison);
         yield new Metric.OfTarget(metric.equals("targetMax"), name());
       }
+      case "perIteration" -> {
+        check("", Comparison.AT_MOST);
+        yield new Metric.PerIteration(name());
+      }
       case "lost", "duplicated", "unexpected" -> {
         check("", Comparison.AT_MOST);
         yield new Metric.OfLedger(Anomaly.valueOf(metric.toUpperCase(Locale.ROOT)), name());
@@ -142,7 +146,7 @@ final class ThresholdParser {
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
                   + " throughput, dropped, failedTime, slowdown, counter, targetMax, targetMean,"
-                  + " lostConnections, lost, duplicated or unexpected");
+                  + " perIteration, lostConnections, lost, duplicated or unexpected");
     };
   }
 

@@ -69,6 +69,10 @@ final class ThresholdRules {
             "unknown ledger \"%s\"; the plan verifies %s".formatted(of.ledger(), plan.ledgers()));
         checkNotNegative("a count");
       }
+      case Metric.PerIteration cost -> {
+        mistakes.checkName("counter", cost.name());
+        checkNotNegative("a cost");
+      }
       case Metric.Dropped dropped -> dropped.workload().ifPresent(this::checkWorkload);
       case Metric.FailedTime failedTime -> {
         checkWorkload(failedTime.workload());

@@ -55,6 +55,8 @@ class ThresholdParserTest {
         Metric.lostConnections().below(0.01),
         Metric.lostConnections(name).atMost(1),
         Metric.slowdown().below(2),
+        Metric.perIteration(Cost.SQL_STATEMENTS).atMost(5),
+        Metric.perIteration(name).atMost(0.25),
         Metric.slowdown(name).below(1.5),
         Metric.counter(name).above(-5),
         Metric.counter(name).below(1e15),

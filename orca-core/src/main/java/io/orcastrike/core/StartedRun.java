@@ -91,7 +91,12 @@ final class StartedRun implements Run {
             log,
             asked.bundle,
             new RunSinks(asked.sinks, folder.path()),
-            new RunProbes(asked.probes, asked.clock, test.plan().targetMetrics(), test.mask()),
+            new RunProbes(
+                asked.probes,
+                asked.clock,
+                test.plan().targetMetrics(),
+                test.plan().measuredFrom(),
+                test.mask()),
             isLocal ? asked.drones : asked.swarmSize);
     StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);

@@ -85,6 +85,12 @@ public interface RunReport {
   /** Returns each series over time. */
   List<TimeSeries> timeSeries();
 
+  /** Returns the probes, in the order in which they were added. */
+  List<ProbeResult> probes();
+
+  /** Returns what an iteration cost the target: well-known costs, then counters by name. */
+  List<CostResult> costs();
+
   /** Returns what the probes measured of the system under test; at most 300 points each. */
   List<TargetSeries> targetSeries();
 
@@ -128,6 +134,11 @@ public interface RunReport {
   /** Returns the stats of a series, if it has any measurements. */
   default Optional<SeriesStats> find(SeriesKey key) {
     return series().stream().filter(candidate -> candidate.key().equals(key)).findFirst();
+  }
+
+  /** Returns the cost of that {@linkplain CostResult#name name}, if a probe measured it. */
+  default Optional<CostResult> cost(String name) {
+    return costs().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /** Returns the result of the named ledger, if the plan has it and the load began. */

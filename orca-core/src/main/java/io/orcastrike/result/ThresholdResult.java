@@ -23,8 +23,8 @@ public interface ThresholdResult {
   Threshold.Kind kind();
 
   /**
-   * Returns the name of the step, check, custom metric, target's metric, ledger or final check; may
-   * be empty.
+   * Returns the name of the step, check, custom metric, target's metric, cost, ledger or final
+   * check; may be empty.
    */
   String subject();
 

@@ -1,5 +1,7 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Cost;
+import io.orcastrike.result.CostResult;
 import io.orcastrike.result.TargetMetric;
 import java.time.Instant;
 import java.util.Set;
@@ -38,7 +40,7 @@ public interface Probe {
    * <p>Safe for use by many threads, and never blocks for long.
    */
   interface Recorder {
-    /** Returns the names of the target's metrics that the plan's thresholds check. */
+    /** Returns the names of the target's metrics and costs that the plan's thresholds check. */
     Set<String> required();
 
     /**
@@ -54,6 +56,16 @@ public interface Probe {
      * first value of the source.
      */
     void add(TargetMetric metric, Instant from, Instant to, double value);
+
+    /**
+     * Records by how much a counter grew between two readings. The result has it as a {@linkplain
+     * CostResult cost} per iteration. A probe may have 100 counters, plus those that thresholds
+     * name. An amount that is not finite is dropped.
+     *
+     * @param source where it is read; the counters of one name in all sources are added up
+     * @param name the {@linkplain Cost#id id} of a well-known cost, or any other name
+     */
+    void count(String source, String name, Instant from, Instant to, double amount);
 
     /** Adds a warning to the result. Repeats are dropped, as is all beyond the probe's tenth. */
     void warn(String text);

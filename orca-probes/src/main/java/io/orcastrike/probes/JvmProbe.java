@@ -1,5 +1,6 @@
 package io.orcastrike.probes;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.probes.internal.jfr.JmxFilter;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
@@ -11,8 +12,9 @@ import java.util.Map;
 
 /**
  * Watches a JVM of version 17 or newer over JMX. Thread dumps show where its requests wait and run,
- * and Flight Recorder its garbage collections and its use of the processors. Nothing is installed
- * in the target.
+ * and Flight Recorder its garbage collections and its use of the processors. It also measures the
+ * {@linkplain Cost bytes and processor time} of an iteration, unless the target is this JVM.
+ * Nothing is installed in the target.
  *
  * <p>If the leader dies, the recording in the target stops within two minutes.
  *

@@ -2,6 +2,7 @@ package io.orcastrike.probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.probes.internal.prometheus.MetricsEndpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.SeriesSelector;
@@ -22,8 +23,8 @@ import javax.net.ssl.SSLContext;
  *
  * <p>It records Micrometer's series for CPU, heap, garbage collection, and the pools of Hikari,
  * Tomcat and executors, plus those that thresholds or {@link #series} name. Counters are recorded
- * as rates per second. A page may have 10 MB and take 10 s; redirects are not followed. Failed
- * scrapes cost one warning.
+ * as rates per second, and as {@linkplain Cost costs} per iteration. A page may have 10 MB and take
+ * 10 s; redirects are not followed. Failed scrapes cost one warning.
  *
  * <p>Immutable: each setting returns a copy.
  */

@@ -14,6 +14,7 @@ public final class ResultRecords {
           DroneStatsData.class,
           DroneStatusData.class,
           ErrorGroupData.class,
+          CostResultData.class,
           FindingData.class,
           IntervalData.class,
           LedgerResultData.class,

@@ -2,6 +2,7 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
@@ -11,6 +12,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
@@ -55,6 +57,8 @@ public record RunReportData(
     List<DroneLoss> losses,
     List<Interval> timeline,
     List<TimeSeries> timeSeries,
+    List<ProbeResult> probes,
+    List<CostResult> costs,
     List<TargetSeries> targetSeries,
     List<Finding> findings,
     List<Profile> profiles,
@@ -80,6 +84,8 @@ public record RunReportData(
     losses = List.copyOf(losses);
     timeline = List.copyOf(timeline);
     timeSeries = List.copyOf(timeSeries);
+    probes = List.copyOf(probes);
+    costs = List.copyOf(costs);
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
     profiles = List.copyOf(profiles);

@@ -287,7 +287,7 @@ public final class Leader {
     probes.stop();
     if (load.isPresent()) {
       takeFromProbes(load.get());
-      load.get().results().add(probes.takeDumps());
+      load.get().results().add(probes.takeTotals());
       load.get().end();
       log.sync();
     }

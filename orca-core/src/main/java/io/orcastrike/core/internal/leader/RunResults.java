@@ -8,10 +8,11 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.TargetHistory;
-import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -58,7 +59,8 @@ public final class RunResults {
   private final RunEvaluator evaluator;
   private final WriteHistory writes;
   private final TargetHistory target;
-  private final List<DumpHistory> dumps = new ArrayList<>();
+  private final CostHistory costs;
+  private ProbeTotals probed = ProbeTotals.NONE;
 
   /**
    * Creates the results of a run.
@@ -110,6 +112,7 @@ public final class RunResults {
     this.maxLag = maxLag;
     this.evaluator = evaluator;
     this.target = target;
+    this.costs = new CostHistory(target, () -> plan.get().measuredFrom());
     this.writes =
         new WriteHistory(
             plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());
@@ -129,11 +132,12 @@ public final class RunResults {
   /** Adds what the probes have recorded. */
   public void add(ProbeBatch batch) {
     target.add(batch);
+    costs.add(batch);
   }
 
-  /** Adds the probes' thread dumps. */
-  public void add(List<DumpHistory> histories) {
-    dumps.addAll(histories);
+  /** Adds what the probes hand over at the end. */
+  public void add(ProbeTotals totals) {
+    probed = totals;
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -213,6 +217,7 @@ public final class RunResults {
    */
   public RunReport report(
       RunInfo info, RunEnd end, Map<String, Long> stoppedMicros, List<DroneResult> drones) {
+    costs.end();
     Measurements run = measurements(stoppedMicros);
     Evaluation evaluation = evaluator.evaluate(run, end);
     PlanOrder order = PlanOrder.of(run.plan().plan());
@@ -231,7 +236,7 @@ public final class RunResults {
         Diagnosis.of(
             target.load(run.plan().measuredFrom()),
             target.series(0),
-            dumps,
+            probed.dumps(),
             evaluation.failedOnSpeed());
     warnings.addAll(diagnosis.warnings());
     return RunReportData.builder(info, evaluation.verdict())
@@ -252,6 +257,8 @@ public final class RunResults {
         .drones(drones)
         .timeline(aggregation.intervals())
         .timeSeries(order.timeSeries(aggregation.timeSeries()))
+        .probes(probed.probes())
+        .costs(run.costs())
         .targetSeries(target.thinned())
         .findings(diagnosis.findings())
         .profiles(diagnosis.profiles())
@@ -267,6 +274,7 @@ public final class RunResults {
         aggregation.drones(),
         names,
         workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6,
-        target);
+        target,
+        costs.results(probed.methods()));
   }
 }

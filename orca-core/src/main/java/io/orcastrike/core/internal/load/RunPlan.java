@@ -79,12 +79,16 @@ public final class RunPlan {
 
   /** Returns the names of the steps, checks and custom metrics that thresholds refer to. */
   public Set<String> thresholdNames() {
-    return subjects(kind -> kind != Threshold.Kind.TARGET && kind != Threshold.Kind.LEDGER);
+    return subjects(kind -> !isProbed(kind) && kind != Threshold.Kind.LEDGER);
   }
 
-  /** Returns the names of the target's metrics that thresholds check. */
+  /** Returns the names of the target's metrics and costs that thresholds check. */
   public Set<String> targetMetrics() {
-    return subjects(kind -> kind == Threshold.Kind.TARGET);
+    return subjects(RunPlan::isProbed);
+  }
+
+  private static boolean isProbed(Threshold.Kind kind) {
+    return kind == Threshold.Kind.TARGET || kind == Threshold.Kind.COST;
   }
 
   private Set<String> subjects(Predicate<Threshold.Kind> selected) {

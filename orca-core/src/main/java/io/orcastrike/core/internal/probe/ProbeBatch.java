@@ -10,7 +10,8 @@ import java.util.List;
  *
  * @param definitions the series that are new, or whose description has changed
  */
-public record ProbeBatch(List<Definition> definitions, List<Sample> samples) {
+public record ProbeBatch(
+    List<Definition> definitions, List<Sample> samples, List<Increase> increases) {
 
   /**
    * Gives a series its number.
@@ -36,9 +37,17 @@ public record ProbeBatch(List<Definition> definitions, List<Sample> samples) {
     }
   }
 
+  /**
+   * By how much a counter grew between two readings.
+   *
+   * @param from in seconds of the run; negative before the load
+   */
+  public record Increase(String source, String name, double from, double to, double amount) {}
+
   /** Copies the lists. */
   public ProbeBatch {
     definitions = List.copyOf(definitions);
     samples = List.copyOf(samples);
+    increases = List.copyOf(increases);
   }
 }

@@ -1,19 +1,28 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
+import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.DumpRecorder;
+import io.orcastrike.core.internal.profile.MethodWeights;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +43,7 @@ final class ProbeBuffer {
   private static final int MAX_METRICS = 100;
 
   private static final int MAX_WARNINGS = 10;
+  private static final int MAX_INCREASES = 100_000;
   private static final int MAX_TEXT = 300;
   private static final int MAX_WARNING = 1_000;
 
@@ -42,10 +52,14 @@ final class ProbeBuffer {
 
   private final Clock clock;
   private final Set<String> required;
+  private final int measuredFrom;
   private final UnaryOperator<String> mask;
   private final Map<List<String>, Series> known = new HashMap<>();
   private final Map<Integer, Definition> changed = new LinkedHashMap<>();
   private final Map<List<Integer>, Sample> samples = new LinkedHashMap<>();
+  private final List<Increase> increases = new ArrayList<>();
+  private final List<OfProbe> probes = new ArrayList<>();
+  private final Map<Cost, MethodWeights> methods = new EnumMap<>(Cost.class);
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, DumpHistory> dumps = new LinkedHashMap<>();
   private @Nullable Instant start;
@@ -53,9 +67,10 @@ final class ProbeBuffer {
   /** What is needed to notice that a metric has changed. */
   private record Series(int number, Kind kind, String description) {}
 
-  ProbeBuffer(Clock clock, Set<String> required, UnaryOperator<String> mask) {
+  ProbeBuffer(Clock clock, Set<String> required, int measuredFrom, UnaryOperator<String> mask) {
     this.clock = clock;
     this.required = required;
+    this.measuredFrom = measuredFrom;
     this.mask = mask;
   }
 
@@ -66,19 +81,28 @@ final class ProbeBuffer {
 
   /** Removes and returns what was recorded, if anything. */
   synchronized Optional<ProbeBatch> take() {
-    if (samples.isEmpty()) {
+    if (samples.isEmpty() && increases.isEmpty()) {
       return Optional.empty();
     }
-    ProbeBatch batch = new ProbeBatch(List.copyOf(changed.values()), List.copyOf(samples.values()));
+    ProbeBatch batch =
+        new ProbeBatch(List.copyOf(changed.values()), List.copyOf(samples.values()), increases);
     changed.clear();
     samples.clear();
+    increases.clear();
     return Optional.of(batch);
   }
 
-  /** Removes and returns the thread dumps. They are too large for the journal. */
-  synchronized List<DumpHistory> takeDumps() {
-    List<DumpHistory> taken = List.copyOf(dumps.values());
+  /** Removes and returns what is not part of any batch. */
+  synchronized ProbeTotals takeTotals() {
+    Map<String, List<CostResult.Method>> largest = new HashMap<>();
+    methods.forEach((cost, weights) -> largest.put(cost.id(), weights.largest(mask)));
+    ProbeTotals taken =
+        new ProbeTotals(
+            probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
+            List.copyOf(dumps.values()),
+            largest);
     dumps.clear();
+    methods.clear();
     return taken;
   }
 
@@ -87,18 +111,23 @@ final class ProbeBuffer {
   }
 
   /** Returns a recorder with limits of its own. */
-  Probe.Recorder recorder(String probe) {
-    return new OfProbe(probe);
+  synchronized Probe.Recorder recorder(String probe, String type) {
+    probes.add(new OfProbe(probe, type));
+    return probes.getLast();
   }
 
   private final class OfProbe implements Probe.Recorder, DumpRecorder {
     private final String probe;
+    private final String type;
+    private final Set<List<String>> counters = new HashSet<>();
+    private boolean hasData;
     private int metrics;
     private int warned;
     private boolean sawInfinity;
 
-    OfProbe(String probe) {
+    OfProbe(String probe, String type) {
       this.probe = probe;
+      this.type = type;
     }
 
     @Override
@@ -114,6 +143,40 @@ final class ProbeBuffer {
     @Override
     public void add(TargetMetric metric, Instant from, Instant to, double value) {
       record(metric, true, from, to, value);
+    }
+
+    @Override
+    public void count(String source, String name, Instant from, Instant to, double amount) {
+      synchronized (ProbeBuffer.this) {
+        if (start == null
+            || !to.isAfter(start)
+            || !to.isAfter(from)
+            || !(Math.abs(amount) <= 1e18)) {
+          return;
+        }
+        List<String> key = List.of(TextClipper.name(mask.apply(source), MAX_TEXT), harmless(name));
+        boolean fits =
+            counters.contains(key)
+                || counters.size() < (required.contains(name) ? 2 : 1) * MAX_METRICS;
+        if (fits && increases.size() < MAX_INCREASES) {
+          counters.add(key);
+          hasData |= seconds(start, to) > measuredFrom;
+          increases.add(
+              new Increase(
+                  key.getFirst(), key.getLast(), seconds(start, from), seconds(start, to), amount));
+        } else {
+          warn("it has too many counters, so some costs are left out");
+        }
+      }
+    }
+
+    @Override
+    public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
+      synchronized (ProbeBuffer.this) {
+        if (start != null && seconds(start, time) >= measuredFrom) {
+          methods.computeIfAbsent(cost, any -> new MethodWeights()).add(site, weight);
+        }
+      }
     }
 
     @Override
@@ -148,6 +211,7 @@ final class ProbeBuffer {
         begin = Math.max(0, begin);
         Series series = begin < end ? seriesOf(metric, isSum) : null;
         if (series != null) {
+          hasData |= end > measuredFrom;
           spread(series.number(), begin, end, finite(metric, value));
         }
       }
@@ -215,14 +279,19 @@ final class ProbeBuffer {
     }
 
     /** Masks before it clips, since a part of a secret would not be recognized. */
-    private TargetMetric harmless(TargetMetric metric) {
-      String name = mask.apply(metric.name());
-      if (name.length() > MAX_TEXT && !required.contains(name)) {
-        warn("names of series longer than %s characters are clipped".formatted(MAX_TEXT));
+    private String harmless(String name) {
+      String masked = mask.apply(name);
+      if (masked.length() <= MAX_TEXT || required.contains(masked)) {
+        return masked;
       }
+      warn("names of series longer than %s characters are clipped".formatted(MAX_TEXT));
+      return TextClipper.name(masked, MAX_TEXT);
+    }
+
+    private TargetMetric harmless(TargetMetric metric) {
       return new TargetMetric(
           TextClipper.name(mask.apply(metric.source()), MAX_TEXT),
-          required.contains(name) ? name : TextClipper.name(name, MAX_TEXT),
+          harmless(metric.name()),
           metric.kind(),
           TextClipper.text(mask.apply(metric.description()), MAX_TEXT));
     }

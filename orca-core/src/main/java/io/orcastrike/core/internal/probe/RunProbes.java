@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.probe;
 
-import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -34,13 +33,18 @@ public final class RunProbes implements AutoCloseable {
    * Prepares the probes.
    *
    * @param required the target's metrics that thresholds check
+   * @param measuredFrom the second at which the warm-up is planned to end
    * @param mask takes the test's secrets out of a text
    */
   public RunProbes(
-      List<Probe> probes, Clock clock, Set<String> required, UnaryOperator<String> mask) {
+      List<Probe> probes,
+      Clock clock,
+      Set<String> required,
+      int measuredFrom,
+      UnaryOperator<String> mask) {
     this.probes = List.copyOf(probes);
     this.clock = clock;
-    this.buffer = new ProbeBuffer(clock, required, mask);
+    this.buffer = new ProbeBuffer(clock, required, measuredFrom, mask);
   }
 
   /** Starts all probes, and waits until they are ready or have failed. */
@@ -69,9 +73,9 @@ public final class RunProbes implements AutoCloseable {
     return buffer.take();
   }
 
-  /** Removes and returns the thread dumps of each JVM. */
-  public List<DumpHistory> takeDumps() {
-    return buffer.takeDumps();
+  /** Removes and returns what is not part of any batch. */
+  public ProbeTotals takeTotals() {
+    return buffer.takeTotals();
   }
 
   /** Tells the probes to stop, and waits until they have delivered what they still had. */
@@ -112,7 +116,7 @@ public final class RunProbes implements AutoCloseable {
 
     Watch(Probe probe) {
       this.probe = probe;
-      this.recorder = buffer.recorder(probe.name());
+      this.recorder = buffer.recorder(probe.name(), probe.getClass().getSimpleName());
     }
 
     @SuppressWarnings("try") // the session is only closed

@@ -120,6 +120,21 @@ public final class TargetHistory {
     return load.stream().filter(each -> each.fromSecond() >= fromSecond).toList();
   }
 
+  /** Returns the mean of the iterations that started and that ended between two times. */
+  double iterations(double from, double to) {
+    double sum = 0;
+    for (int at = (int) (from / grain); at < load.size() && load.get(at).fromSecond() < to; at++) {
+      LoadSlot slot = load.get(at);
+      double overlap = Math.min(to, slot.toSecond()) - Math.max(from, slot.fromSecond());
+      sum +=
+          (slot.started() + slot.succeeded() + slot.failed())
+              / 2.0
+              * Math.max(0, overlap)
+              / slot.seconds();
+    }
+    return sum;
+  }
+
   /** Returns all series from a second on, at full resolution. */
   public List<TargetSeries> series(int fromSecond) {
     return series(series.values().stream(), Math.ceilDiv(Math.max(0, fromSecond), grain), 1);

@@ -1,11 +1,13 @@
 package io.orcastrike.core.internal.profile;
 
+import io.orcastrike.api.Cost;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * Takes thread dumps. The recorder that a run gives to its probes is one. Times are by the leader's
- * wall clock, and those before the load are dropped.
+ * Takes thread dumps and other samples of stacks. The recorder that a run gives to its probes is
+ * one. Times are by the leader's wall clock, and those before the load are dropped.
  *
  * <p>Safe for use by many threads.
  */
@@ -15,4 +17,12 @@ public interface DumpRecorder {
 
   /** Records for how long a dump paused a JVM. */
   void paused(String source, Instant time, Duration pause);
+
+  /**
+   * Records a sample of a cost. Those of the warm-up are dropped.
+   *
+   * @param site without a line or a caller; empty if it is unknown
+   * @param weight above 0
+   */
+  void sampled(Cost cost, Instant time, Optional<Site> site, double weight);
 }

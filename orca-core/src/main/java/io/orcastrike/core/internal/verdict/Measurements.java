@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.probe.TargetHistory;
+import io.orcastrike.result.CostResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -20,6 +21,7 @@ import java.util.function.ToDoubleFunction;
  * @param names the drones' names, in the same order
  * @param stopped by workload, the seconds after which no more iterations could start
  * @param target what the probes have measured
+ * @param costs what an iteration has cost the target
  */
 public record Measurements(
     RunPlan plan,
@@ -27,7 +29,8 @@ public record Measurements(
     List<DroneAggregator> drones,
     List<String> names,
     ToDoubleFunction<String> stopped,
-    TargetHistory target) {
+    TargetHistory target,
+    List<CostResult> costs) {
   private static final int STEPS_PER_SECOND = 10;
 
   LoadClock clock() {

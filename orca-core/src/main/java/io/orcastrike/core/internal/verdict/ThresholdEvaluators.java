@@ -65,6 +65,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case Metric.Counter counter ->
           bySecond.apply(new TotalReader(threshold, slowdowns, Selector.ALL));
       case Metric.OfTarget target -> new TargetEvaluator(threshold, origin, target);
+      case Metric.PerIteration cost -> new CostEvaluator(threshold, origin, cost);
       case Metric.OfLedger ledger -> new LedgerEvaluator(threshold, origin, ledger);
     };
   }

@@ -162,7 +162,7 @@ class LeaderJournalTest {
             new NotingLog(),
             Optional.empty(),
             new RunSinks(List.of(), Optional.empty()),
-            new RunProbes(List.of(), Clock.system(), Set.of(), text -> text),
+            new RunProbes(List.of(), Clock.system(), Set.of(), 0, text -> text),
             DRONES);
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();

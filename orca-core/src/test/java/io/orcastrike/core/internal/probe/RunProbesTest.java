@@ -1,15 +1,19 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.perIteration;
 import static io.orcastrike.api.Metric.targetMax;
 import static io.orcastrike.api.Metric.targetMean;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Script;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
@@ -69,6 +73,35 @@ class RunProbesTest {
   }
 
   @Test
+  void roundsCostsForThresholds() throws Exception {
+    Probe counting =
+        new Fake(
+            "shop",
+            recorder ->
+                () ->
+                    recorder.count(
+                        "shop",
+                        "sqlStatements",
+                        Instant.EPOCH,
+                        Instant.now().plusSeconds(9),
+                        6 * 5.04));
+
+    RunReport report =
+        run(
+            counting,
+            perIteration(Cost.SQL_STATEMENTS).atMost(5),
+            Threshold.parse("perIteration(sqlStatements) <= 5.01"),
+            perIteration(Cost.HTTP_CALLS).atMost(1));
+
+    assertThat(report.totals().succeeded()).isEqualTo(6);
+    assertThat(report.probes()).containsExactly(new ProbeResult("Fake", true));
+    assertThat(report.thresholds().subList(0, 3))
+        .extracting(ThresholdResult::state, ThresholdResult::observedText)
+        .containsExactly(
+            tuple(State.PASSED, "5"), tuple(State.FAILED, "5.04"), tuple(State.NO_DATA, "no data"));
+  }
+
+  @Test
   void warnsAboutFailingProbeAndPasses() throws Exception {
     RunReport report =
         run(
@@ -105,7 +138,7 @@ class RunProbesTest {
   }
 
   private static RunProbes probes(Probe probe) {
-    return new RunProbes(List.of(probe), Clock.system(), Set.of(), text -> text);
+    return new RunProbes(List.of(probe), Clock.system(), Set.of(), 0, text -> text);
   }
 
   private static void pool(Probe.Recorder recorder, String pool, double pending) {

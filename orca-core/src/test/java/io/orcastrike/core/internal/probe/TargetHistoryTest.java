@@ -27,8 +27,8 @@ class TargetHistoryTest {
   private static final TargetMetric QUEUE = metric("queue");
 
   private final ProbeBuffer buffer =
-      new ProbeBuffer(Clock.system(), Set.of("needed"), text -> text.replace("hunter2", "***"));
-  private final Probe.Recorder recorder = buffer.recorder("shop");
+      new ProbeBuffer(Clock.system(), Set.of("needed"), 0, text -> text.replace("hunter2", "***"));
+  private final Probe.Recorder recorder = buffer.recorder("shop", "Probe");
   private final TargetHistory history = new TargetHistory(Set.of("queue"), second -> second >= 61);
 
   TargetHistoryTest() {

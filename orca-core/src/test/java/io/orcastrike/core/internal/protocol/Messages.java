@@ -61,7 +61,8 @@ final class Messages {
                         0,
                         new TargetMetric(HOSTILE, HOSTILE, TargetMetric.Kind.WAITING, HOSTILE),
                         true)),
-                List.of(new ProbeBatch.Sample(0, 7, 8, 1.5, 0.5, 3)))),
+                List.of(new ProbeBatch.Sample(0, 7, 8, 1.5, 0.5, 3)),
+                List.of(new ProbeBatch.Increase(HOSTILE, HOSTILE, -0.5, 0.5, 9)))),
         new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, 0), 1, 9, full, true),
         new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));
   }

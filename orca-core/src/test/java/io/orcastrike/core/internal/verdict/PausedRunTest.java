@@ -206,6 +206,7 @@ class PausedRunTest {
         .add(
             new ProbeBatch(
                 List.of(new ProbeBatch.Definition(series, metric, false)),
-                List.of(new ProbeBatch.Sample(series, from, to, value, 1, value))));
+                List.of(new ProbeBatch.Sample(series, from, to, value, 1, value)),
+                List.of()));
   }
 }

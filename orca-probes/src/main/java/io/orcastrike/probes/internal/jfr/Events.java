@@ -1,22 +1,22 @@
 package io.orcastrike.probes.internal.jfr;
 
+import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
-import jdk.jfr.consumer.RecordedStackTrace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,8 @@ final class Events {
   private final Recorder recorder;
   private final Sampler sampler;
 
-  // The events of a chunk share their stack traces.
-  private final Map<RecordedStackTrace, String> sites = new WeakHashMap<>();
+  private final RecordedStacks stacks;
+  private final CostSamples costs;
   private final Map<String, Double> pinnedAt = new HashMap<>();
 
   // Seconds that are not recorded yet.
@@ -74,10 +74,12 @@ final class Events {
     }
   }
 
-  Events(String source, Recorder recorder, Sampler sampler) {
+  Events(String source, Recorder recorder, Sampler sampler, List<String> packages) {
     this.source = source;
     this.recorder = recorder;
     this.sampler = sampler;
+    stacks = new RecordedStacks(packages);
+    costs = new CostSamples(recorder, stacks);
   }
 
   private record Type(String name, Map<String, String> settings, Consumer<RecordedEvent> action) {}
@@ -94,10 +96,30 @@ final class Events {
         new Type("ExecuteVMOperation", ALL, this::operation));
   }
 
-  /** Listens to a stream, and returns the settings for its recording. */
-  Map<String, String> subscribe(EventStream stream) {
+  private List<Type> sampleTypes() {
+    return List.of(
+        new Type(
+            "ObjectAllocationSample",
+            Map.of("throttle", "150/s", "stackTrace", "true"),
+            event -> costs.allocation(event, time(event))),
+        new Type(
+            "ExecutionSample",
+            Map.of("period", "20 ms"),
+            event -> costs.execution(event, time(event))));
+  }
+
+  /**
+   * Listens to a stream, and returns the settings for its recording.
+   *
+   * @param samplesCosts whether to sample allocation and execution too
+   */
+  Map<String, String> subscribe(EventStream stream, boolean samplesCosts) {
+    List<Type> types = new ArrayList<>(types());
+    if (samplesCosts) {
+      types.addAll(sampleTypes());
+    }
     Map<String, String> settings = new HashMap<>();
-    for (Type type : types()) {
+    for (Type type : types) {
       String name = "jdk." + type.name();
       settings.put(name + "#enabled", "true");
       type.settings().forEach((key, value) -> settings.put(name + "#" + key, value));
@@ -138,6 +160,9 @@ final class Events {
 
   /** Ignores all further events. */
   synchronized void end() {
+    if (!ended) {
+      costs.finish();
+    }
     ended = true;
     notifyAll();
   }
@@ -209,7 +234,7 @@ final class Events {
   private void pinned(RecordedEvent event) {
     pinned += seconds(event.getDuration()) / processors;
     if (event.getStackTrace() != null) {
-      String site = sites.computeIfAbsent(event.getStackTrace(), sampler::site);
+      String site = stacks.label(event.getStackTrace());
       if (pinnedAt.size() < MAX_SITES || pinnedAt.containsKey(site)) {
         pinnedAt.merge(site, seconds(event.getDuration()), Double::sum);
       }

@@ -1,16 +1,21 @@
 package io.orcastrike.probes.internal.jfr;
 
+import io.orcastrike.probes.internal.threads.Sampler;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
 import javax.management.MBeanServerConnection;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
@@ -56,10 +61,26 @@ final class RemoteRecording implements AutoCloseable {
     }
   }
 
+  /**
+   * Asks for deeper stacks, unless the target has its own setting. That has an effect only if
+   * Flight Recorder has not been used in the target yet.
+   */
+  static void raiseStackDepth(MBeanServerConnection server) throws IOException {
+    List<String> options =
+        ManagementFactory.getPlatformMXBean(server, RuntimeMXBean.class).getInputArguments();
+    try {
+      if (options.stream().noneMatch(option -> option.contains("stackdepth="))) {
+        Sampler.command(server, "jfrConfigure", "stackdepth=" + CostSamples.STACK_DEPTH);
+      }
+    } catch (JMException | JMRuntimeException | SecurityException e) {
+      // If stacks are then cut, a warning names the option.
+    }
+  }
+
   /** Returns when the recording is running. */
-  void start(Events events) throws IOException, InterruptedException {
+  void start(Events events, boolean samplesCosts) throws IOException, InterruptedException {
     String marker = UUID.randomUUID().toString();
-    Map<String, String> settings = new HashMap<>(events.subscribe(stream));
+    Map<String, String> settings = new HashMap<>(events.subscribe(stream, samplesCosts));
     settings.put(MARKER, marker);
     stream.setSettings(settings); // at once: successive calls of enable() lose the samples
     id = find(info -> info.getState().equals("NEW") && marker.equals(markerOf(info))).getId();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -60,7 +61,7 @@ public final class Session implements AutoCloseable {
     // Only its owner can read it.
     folder = Files.createTempDirectory("orca-jfr-" + ProcessHandle.current().pid() + "-");
     sampler = new Sampler(target.name(), packages, recorder, folder);
-    events = new Events(target.name(), recorder, sampler);
+    events = new Events(target.name(), recorder, sampler, packages);
     watcher = daemon().unstarted(this::watch);
   }
 
@@ -129,21 +130,29 @@ public final class Session implements AutoCloseable {
     }
     Gauges polled = new Gauges(target.name(), recorder, server);
     RemoteRecording.requireFlightRecorder(server);
+    Optional<ThreadCosts> costs = ThreadCosts.of(target.name(), recorder, server);
+    if (costs.isPresent()) {
+      RemoteRecording.raiseStackDepth(server);
+    }
     connected = true;
     remedy = "check that the target is not overloaded, and can write to its temporary folder";
     try (RemoteRecording opened = new RemoteRecording(server, folder)) {
       recording = opened;
-      opened.start(events);
+      opened.start(events, costs.isPresent());
       events.begin(opened.clockOffset(), polled.processors());
+      costs.ifPresent(ThreadCosts::poll);
       if (samples) {
         daemon().start(() -> sample(server, polled.processors()));
       }
       started.complete(true);
+      boolean isLast;
       do {
         polled.poll();
         opened.requireReader();
         opened.renew();
-      } while (!closing.await(1, SECONDS));
+        isLast = closing.await(1, SECONDS);
+        costs.ifPresent(ThreadCosts::poll);
+      } while (!isLast);
     }
   }
 

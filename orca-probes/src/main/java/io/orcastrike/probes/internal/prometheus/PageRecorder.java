@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ final class PageRecorder {
   private final List<SeriesSelector> selectors = new ArrayList<>();
   private final List<SeriesSelector> unseen;
   private final Rates rates;
+  private final Rates costs;
 
   /** The counters of earlier pages, in case a page lacks their type. */
   private final Set<String> counters = new HashSet<>();
@@ -38,7 +40,13 @@ final class PageRecorder {
     recorder.required().forEach(this::require);
     selectors.addAll(named);
     unseen = new ArrayList<>(named);
-    rates = new Rates(recorder, interval);
+    rates = new Rates(recorder, recorder::set, interval);
+    costs = new Rates(recorder, this::count, interval);
+  }
+
+  private void count(TargetMetric cost, Instant from, Instant to, double rate) {
+    double seconds = Duration.between(from, to).toNanos() / 1e9;
+    recorder.count(source, cost.name(), from, to, rate * seconds);
   }
 
   private void require(String name) {
@@ -52,6 +60,7 @@ final class PageRecorder {
   /** Returns the metrics to read from a page. */
   Set<String> metrics() {
     Set<String> metrics = new HashSet<>(Readings.KNOWN);
+    Readings.COSTS.values().forEach(selector -> metrics.add(selector.metric()));
     selectors.forEach(selector -> metrics.add(selector.metric()));
     return metrics;
   }
@@ -68,8 +77,12 @@ final class PageRecorder {
     Instant from = previous == null ? to.minus(interval) : previous;
     readings.gauges().forEach((metric, value) -> recorder.set(metric, from, to, value));
     rates.add(new Rates.Sample(to, scrape.latency(), readings.startTime(), readings.counters()));
+    costs.add(new Rates.Sample(to, scrape.latency(), readings.startTime(), readings.costs()));
     unseen.removeIf(selector -> !page.series(selector).isEmpty());
-    sawSeries |= !readings.gauges().isEmpty() || !readings.counters().isEmpty();
+    sawSeries |=
+        !readings.gauges().isEmpty()
+            || !readings.counters().isEmpty()
+            || !readings.costs().isEmpty();
     previous = to;
   }
 
@@ -81,11 +94,13 @@ final class PageRecorder {
   /** Notes that the counters on the next page may not continue those on the last. */
   void interrupt() {
     rates.interrupt();
+    costs.interrupt();
   }
 
   /** Records what is held back, and warns of series that no page had. */
   void end() {
     rates.end();
+    costs.end();
     if (!unseen.isEmpty()) {
       List<String> names = unseen.stream().map(SeriesSelector::text).toList();
       recorder.warn(

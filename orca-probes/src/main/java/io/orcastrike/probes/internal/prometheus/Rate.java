@@ -5,7 +5,6 @@ import static java.util.Comparator.comparingDouble;
 import io.orcastrike.probes.internal.prometheus.Counter.Increase;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
-import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,6 +44,11 @@ final class Rate {
    */
   record Step(Instant from, Instant to, Instant restart, Duration patience) {}
 
+  /** Takes the rate per second of each period. */
+  interface Output {
+    void accept(TargetMetric metric, Instant from, Instant to, double rate);
+  }
+
   private static final class Period {
     final Instant from;
     final Instant to;
@@ -65,7 +69,7 @@ final class Rate {
   }
 
   private final TargetMetric metric;
-  private final Recorder recorder;
+  private final Output output;
   private final Consumer<Increase> rejected;
   private final Map<String, Counter> counters = new HashMap<>();
   private final Deque<Period> held = new ArrayDeque<>();
@@ -73,9 +77,9 @@ final class Rate {
   /** The possible increases of the counters that wait for the next page. */
   private final Map<String, List<Increase>> undecided = new HashMap<>();
 
-  Rate(TargetMetric metric, Recorder recorder, Consumer<Increase> rejected) {
+  Rate(TargetMetric metric, Output output, Consumer<Increase> rejected) {
     this.metric = metric;
-    this.recorder = recorder;
+    this.output = output;
     this.rejected = rejected;
   }
 
@@ -174,7 +178,7 @@ final class Rate {
       Period period = held.remove();
       if (!Double.isNaN(period.rate)) {
         double value = metric.kind() == Kind.PAUSED ? Math.min(1, period.rate) : period.rate;
-        recorder.set(metric, period.from, period.to, value);
+        output.accept(metric, period.from, period.to, value);
       }
     }
   }

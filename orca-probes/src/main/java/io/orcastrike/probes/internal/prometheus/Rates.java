@@ -29,6 +29,7 @@ final class Rates {
   private static final double START_SLACK = 2;
 
   private final Recorder recorder;
+  private final Rate.Output output;
   private final Duration patience;
   private final Map<TargetMetric, Rate> rates = new HashMap<>();
   private @Nullable Sample previous;
@@ -50,8 +51,9 @@ final class Rates {
       double startTime,
       Map<TargetMetric, Map<String, Double>> counters) {}
 
-  Rates(Recorder recorder, Duration interval) {
+  Rates(Recorder recorder, Rate.Output output, Duration interval) {
     this.recorder = recorder;
+    this.output = output;
     patience = interval.multipliedBy(PATIENCE);
   }
 
@@ -148,7 +150,7 @@ final class Rates {
           "the page has too many counters, so some are left out; add them up, as in name{}");
       return;
     }
-    Rate rate = new Rate(metric, recorder, increase -> reject(metric, increase));
+    Rate rate = new Rate(metric, output, increase -> reject(metric, increase));
     if (absentUntil.isAfter(began)) {
       rate.absent(began, absentUntil); // many counters appear only with their first event
     }

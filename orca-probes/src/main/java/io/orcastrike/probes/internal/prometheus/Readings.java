@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
@@ -48,6 +49,16 @@ final class Readings {
           EXECUTOR_ACTIVE,
           EXECUTOR_SIZE);
 
+  /** The counters of the well-known costs. */
+  static final Map<Cost, SeriesSelector> COSTS =
+      Map.of(
+          Cost.SQL_STATEMENTS, SeriesSelector.of("hibernate_statements_total{status=\"prepared\"}"),
+          Cost.REPOSITORY_CALLS,
+              SeriesSelector.of("spring_data_repository_invocations_seconds_count"),
+          Cost.BORROWED_CONNECTIONS,
+              SeriesSelector.of("hikaricp_connections_acquire_seconds_count"),
+          Cost.HTTP_CALLS, SeriesSelector.of("http_client_requests_seconds_count"));
+
   private static final SeriesSelector HEAP = SeriesSelector.of(MEMORY + "{area=\"heap\"}");
 
   /** Older versions of Micrometer list the concurrent cycles of ZGC and Shenandoah as pauses. */
@@ -63,6 +74,8 @@ final class Readings {
   private final Map<TargetMetric, Double> gauges = new LinkedHashMap<>();
   private final Map<TargetMetric, Map<String, Double>> counters = new LinkedHashMap<>();
 
+  private final Map<TargetMetric, Map<String, Double>> costs = new LinkedHashMap<>();
+
   private Readings(String source, MetricsPage page) {
     this.source = source;
     this.page = page;
@@ -75,6 +88,10 @@ final class Readings {
     readings.addConnectionPools();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
+    COSTS.forEach((cost, counter) -> readings.addCost(cost.id(), counter));
+    named.stream()
+        .filter(selector -> page.isCounter(selector.metric()))
+        .forEach(counter -> readings.addCost(counter.text(), counter));
     return readings;
   }
 
@@ -86,6 +103,11 @@ final class Readings {
   /** Returns for each rate the counters that it adds up. */
   Map<TargetMetric, Map<String, Double>> counters() {
     return counters;
+  }
+
+  /** Returns for each cost the counters that it adds up. */
+  Map<TargetMetric, Map<String, Double>> costs() {
+    return costs;
   }
 
   /** Returns when the process started, in seconds since the epoch; NaN if unknown. */
@@ -196,8 +218,22 @@ final class Readings {
     }
   }
 
-  /** A value that no counter can have counts as missing. */
   private void addRate(String name, Kind kind, String description, List<SeriesName> series) {
+    Map<String, Double> values = counts(series);
+    if (names.add(name) && (series.isEmpty() || !values.isEmpty())) {
+      counters.put(new TargetMetric(source, name, kind, description), values);
+    }
+  }
+
+  private void addCost(String name, SeriesSelector counter) {
+    Map<String, Double> values = counts(page.series(counter));
+    if (!values.isEmpty()) {
+      costs.put(new TargetMetric(source, name, Kind.RATE, name), values);
+    }
+  }
+
+  /** A value that no counter can have counts as missing. */
+  private Map<String, Double> counts(List<SeriesName> series) {
     Map<String, Double> values = new HashMap<>();
     for (SeriesName counter : series) {
       double value = page.value(counter);
@@ -205,8 +241,6 @@ final class Readings {
         values.put(TextClipper.name(counter.text(), MAX_KEY), value);
       }
     }
-    if (names.add(name) && (series.isEmpty() || !values.isEmpty())) {
-      counters.put(new TargetMetric(source, name, kind, description), values);
-    }
+    return values;
   }
 }

@@ -26,7 +26,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
-import jdk.jfr.consumer.RecordedStackTrace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,6 @@ public final class Sampler {
   private static final long MAX_FILE_MEGABYTES = 100;
 
   private final String source;
-  private final List<String> packages;
   private final Recorder recorder;
   private final Path file;
   private final DumpParser parser;
@@ -80,27 +78,9 @@ public final class Sampler {
    */
   public Sampler(String source, List<String> packages, Recorder recorder, Path folder) {
     this.source = source;
-    this.packages = packages;
     this.recorder = recorder;
     this.file = folder.resolve("threads.txt").toAbsolutePath();
     this.parser = new DumpParser(packages);
-  }
-
-  /** Returns the application's method and line in a stack trace of Flight Recorder. */
-  public String site(RecordedStackTrace trace) {
-    List<Call> calls =
-        trace.getFrames().stream()
-            .filter(at -> at.getMethod() != null && at.getMethod().getType() != null)
-            .filter(at -> !Call.isGenerated(at.getMethod().getType().getName()))
-            .map(
-                at ->
-                    Call.of(
-                        at.getMethod().getType().getName(),
-                        at.getMethod().getName(),
-                        at.getLineNumber(),
-                        packages))
-            .toList();
-    return new Stack(calls).site().label();
   }
 
   /** Notes for how long a dump has paused the JVM, which decides when the next ones are taken. */
@@ -196,7 +176,8 @@ public final class Sampler {
     }
   }
 
-  private static String command(MBeanServerConnection server, String name, String... arguments)
+  /** Runs a command of jcmd by its name in JMX, such as {@code threadPrint}. */
+  public static String command(MBeanServerConnection server, String name, String... arguments)
       throws IOException, JMException {
     ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
     String[] signature = {String[].class.getName()};

@@ -38,15 +38,29 @@ record Stack(List<Call> calls) {
             .toList());
   }
 
+  /** Returns the application's frames, without filters and aspects that only pass a request on. */
+  List<Call> ownCalls() {
+    return IntStream.range(0, calls.size())
+        .takeWhile(at -> calls.get(at).isApplication() || !calls.get(at).is(Role.CHAIN))
+        .filter(at -> calls.get(at).isApplication())
+        .filter(at -> at == 0 || !calls.get(at - 1).is(Role.PROCEED))
+        .mapToObj(calls::get)
+        .toList();
+  }
+
+  /** Returns the {@link #site} without line and caller. */
+  Site method() {
+    Site site = site();
+    return ownCalls().stream()
+        .findFirst()
+        .map(call -> new Frame(call.frame().type(), call.frame().method(), 0, true))
+        .map(frame -> new Site(site.method(), frame.label(), ""))
+        .orElse(site);
+  }
+
   /** Returns the application's innermost method, or else the library that has the time. */
   Site site() {
-    List<Call> own =
-        IntStream.range(0, calls.size())
-            .takeWhile(at -> calls.get(at).isApplication() || !calls.get(at).is(Role.CHAIN))
-            .filter(at -> calls.get(at).isApplication())
-            .filter(at -> at == 0 || !calls.get(at - 1).is(Role.PROCEED))
-            .mapToObj(calls::get)
-            .toList();
+    List<Call> own = ownCalls();
     if (own.isEmpty()) {
       String library = library();
       return new Site(library, library, "");

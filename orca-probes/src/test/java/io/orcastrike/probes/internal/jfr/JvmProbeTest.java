@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JvmProbeTest {
   private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
   private static final String SHOP = "src/test/resources/Shop.java";
+
+  private static final String ALLOCATOR = "src/test/resources/Allocator.java";
 
   @TempDir Path folder;
   private final Totals totals = new Totals();
@@ -146,6 +149,64 @@ class JvmProbeTest {
     assertThat(totals.dumps).isEmpty();
     assertThat(totals.warnings).anyMatch(warning -> warning.contains("did not arrive"));
     assertThat(chunkFolders()).isSubsetOf(before);
+  }
+
+  @Test
+  @Tag("machine")
+  void countsBytesAndProcessorTimeAndFindsMethodInDeepStack() throws Exception {
+    Process jvm = shop(List.of(), ALLOCATOR);
+    jvm.inputReader(UTF_8).readLine();
+    double millis;
+
+    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+      millis = allocate(jvm);
+    }
+
+    assertThat(totals.counts.get("allocatedBytes")).isCloseTo(200e6, withinPercentage(1));
+    assertThat(totals.counts.get("processorMillis")).isBetween(millis, 1.5 * millis + 100);
+    assertThat(totals.sampled.get("allocatedBytes Allocator.copy"))
+        .isGreaterThan(0.9 * sampledBytes());
+    assertThat(totals.warnings).isEmpty();
+  }
+
+  @Test
+  @Tag("machine")
+  void namesOptionIfStacksAreCut() throws Exception {
+    Process jvm = shop(List.of("-XX:FlightRecorderOptions:stackdepth=64"), ALLOCATOR);
+    jvm.inputReader(UTF_8).readLine();
+
+    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+      for (int round = 0; round < 5; round++) {
+        allocate(jvm);
+      }
+    }
+
+    assertThat(totals.warnings)
+        .singleElement()
+        .asString()
+        .contains("-XX:FlightRecorderOptions:stackdepth=");
+  }
+
+  @Test
+  @Tag("machine")
+  void measuresNoCostsInItsOwnJvm() throws Exception {
+    JvmProbe.of(ProcessHandle.current().pid()).start(totals).close();
+
+    assertThat(totals.counts).isEmpty();
+    assertThat(totals.warnings).anyMatch(warning -> warning.contains("would include Orca's own"));
+  }
+
+  private static double allocate(Process allocator) throws IOException {
+    allocator.getOutputStream().write(1);
+    allocator.getOutputStream().flush();
+    return Double.parseDouble(allocator.inputReader(UTF_8).readLine());
+  }
+
+  private double sampledBytes() {
+    return totals.sampled.entrySet().stream()
+        .filter(each -> each.getKey().startsWith("allocatedBytes"))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.orcastrike.probes.internal.jfr;
 
+import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.profile.DumpRecorder;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +22,8 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   public final List<ThreadDump> dumps = new CopyOnWriteArrayList<>();
   final List<Duration> pauses = new CopyOnWriteArrayList<>();
   public final List<String> warnings = new CopyOnWriteArrayList<>();
+  final Map<String, Double> counts = new ConcurrentHashMap<>();
+  final Map<String, Double> sampled = new ConcurrentHashMap<>();
   volatile Instant lastPause = Instant.EPOCH;
 
   @Override
@@ -48,6 +53,16 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   @Override
   public void paused(String source, Instant time, Duration pause) {
     pauses.add(pause);
+  }
+
+  @Override
+  public void count(String source, String name, Instant from, Instant to, double amount) {
+    counts.merge(name, amount, Double::sum);
+  }
+
+  @Override
+  public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
+    site.ifPresent(at -> sampled.merge(cost.id() + " " + at.label(), weight, Double::sum));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.orcastrike.probes.internal.prometheus.Values.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,22 @@ class PageRecorderTest {
 
     assertRecorded(10, 300, 30);
     assertThat(values.warnings).isEmpty();
+  }
+
+  @Test
+  void countsWellKnownAndNamedCosts() {
+    read(
+        t ->
+            counter("x", OLD + t)
+                + counter("y", OLD + t)
+                + "hibernate_statements_total{status=\"prepared\"} %s\n".formatted(OLD + 10 * t)
+                + "hibernate_statements_total{status=\"closed\"} %s\n".formatted(OLD + 10 * t)
+                + (t > 20
+                    ? "http_client_requests_seconds_count{uri=\"/\"} %s\n".formatted(t - 20)
+                    : ""));
+
+    assertThat(values.counts)
+        .isEqualTo(Map.of(SUM, 60.0, "sqlStatements", 300.0, "httpCalls", 10.0));
   }
 
   @Test

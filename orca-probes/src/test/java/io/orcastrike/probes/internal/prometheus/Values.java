@@ -5,13 +5,16 @@ import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Keeps what a probe records. */
 final class Values implements Probe.Recorder {
   final List<Value> all = new CopyOnWriteArrayList<>();
-  final List<String> warnings = new CopyOnWriteArrayList<>();
+  final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
+  final Map<String, Double> counts = new ConcurrentHashMap<>();
   private final Set<String> required;
 
   record Value(TargetMetric metric, Instant from, Instant to, double value) {
@@ -44,7 +47,12 @@ final class Values implements Probe.Recorder {
   }
 
   @Override
+  public void count(String source, String name, Instant from, Instant to, double amount) {
+    counts.merge(name, amount, Double::sum);
+  }
+
+  @Override
   public void warn(String text) {
-    warnings.add(text);
+    warnings.addIfAbsent(text); // as every recorder drops repeats
   }
 }

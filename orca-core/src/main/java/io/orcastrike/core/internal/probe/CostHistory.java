@@ -1,0 +1,134 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.api.Cost;
+import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.internal.CostResultData;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+
+/**
+ * Divides the increases of the target's counters by the iterations between the same readings. An
+ * iteration counts half when it starts and half when it ends.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class CostHistory {
+  /** Far more than arrive while the drones' data is on its way. */
+  private static final int MAX_WAITING = 100_000;
+
+  private final TargetHistory load;
+  private final IntSupplier measuredFrom;
+
+  /** Increases that end after the last second whose iterations are known. */
+  private final Deque<Increase> waiting = new ArrayDeque<>();
+
+  /** By name, and then by source. */
+  private final Map<String, Map<String, Ratio>> costs =
+      new TreeMap<>(
+          Comparator.comparingInt(
+                  (String name) -> Cost.withId(name).map(Cost::ordinal).orElse(Integer.MAX_VALUE))
+              .thenComparing(Comparator.naturalOrder()));
+
+  /**
+   * Creates an empty history.
+   *
+   * @param measuredFrom returns the second at which the warm-up ends
+   */
+  public CostHistory(TargetHistory load, IntSupplier measuredFrom) {
+    this.load = load;
+    this.measuredFrom = measuredFrom;
+  }
+
+  /** Adds what the probes have recorded. */
+  public void add(ProbeBatch batch) {
+    batch.increases().stream().limit(MAX_WAITING - waiting.size()).forEach(waiting::add);
+    while (!waiting.isEmpty() && waiting.element().to() <= load.seconds()) {
+      count(waiting.remove());
+    }
+  }
+
+  /** Notes that the load has ended, so that the first reading after it counts too. */
+  public void end() {
+    waiting.stream().filter(each -> each.from() < load.seconds()).forEach(this::count);
+    waiting.clear();
+  }
+
+  /**
+   * Without a warm-up, counting begins at the last reading before the load. Otherwise it begins at
+   * the first one after the warm-up, or at the warm-up's end if the counter stood still then.
+   */
+  private void count(Increase increase) {
+    int start = measuredFrom.getAsInt();
+    if (increase.to() > start
+        && (increase.from() >= start || start == 0 || increase.amount() == 0)) {
+      costs
+          .computeIfAbsent(increase.name(), name -> new HashMap<>())
+          .computeIfAbsent(increase.source(), source -> new Ratio())
+          .add(increase.amount(), load.iterations(Math.max(start, increase.from()), increase.to()));
+    }
+  }
+
+  /**
+   * Returns the costs so far.
+   *
+   * @param methods that account for a cost, by the cost's name
+   */
+  public List<CostResult> results(Map<String, List<CostResult.Method>> methods) {
+    double all = load.iterations(measuredFrom.getAsInt(), load.seconds());
+    List<CostResult> results = new ArrayList<>();
+    costs.forEach(
+        (name, bySource) -> {
+          List<Ratio> ratios = List.copyOf(bySource.values());
+          double covered = ratios.stream().mapToDouble(each -> each.iterations).min().orElse(0);
+          if (covered > 0) {
+            results.add(
+                new CostResultData(
+                    name,
+                    Math.max(0, ratios.stream().mapToDouble(Ratio::value).sum()),
+                    Math.sqrt(ratios.stream().mapToDouble(Ratio::variance).sum()),
+                    Math.min(1, covered / all),
+                    methods.getOrDefault(name, List.of())));
+          }
+        });
+    return results;
+  }
+
+  /** The ratio estimator over periods; see Cochran, Sampling Techniques, 3rd edition, 6.3. */
+  private static final class Ratio {
+    long periods;
+    double amount;
+    double iterations;
+    double amountSquares;
+    double iterationSquares;
+    double products;
+
+    void add(double increase, double between) {
+      periods++;
+      amount += increase;
+      iterations += between;
+      amountSquares += increase * increase;
+      iterationSquares += between * between;
+      products += increase * between;
+    }
+
+    double value() {
+      return amount / iterations;
+    }
+
+    double variance() {
+      double residuals =
+          amountSquares - 2 * value() * products + value() * value() * iterationSquares;
+      return periods < 2
+          ? 0
+          : Math.max(0, residuals) * periods / (periods - 1) / (iterations * iterations);
+    }
+  }
+}

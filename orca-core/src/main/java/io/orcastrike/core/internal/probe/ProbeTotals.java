@@ -1,0 +1,21 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.ProbeResult;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the probes hand over only at the end of a run, since it is too large for the journal.
+ *
+ * @param dumps of each JVM
+ * @param methods that account for a cost, by the cost's name
+ */
+public record ProbeTotals(
+    List<ProbeResult> probes,
+    List<DumpHistory> dumps,
+    Map<String, List<CostResult.Method>> methods) {
+  /** Of a run without probes, or one that was recovered from its journal. */
+  public static final ProbeTotals NONE = new ProbeTotals(List.of(), List.of(), Map.of());
+}

@@ -1,0 +1,9 @@
+package io.orcastrike.result;
+
+/**
+ * A probe that was asked to watch a run.
+ *
+ * @param type the simple name of its class, such as {@code JvmProbe}
+ * @param hasData whether it recorded anything after the warm-up
+ */
+public record ProbeResult(String type, boolean hasData) {}

@@ -1,0 +1,14 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.CostResult;
+import java.util.List;
+
+/** The implementation of {@link CostResult}. */
+public record CostResultData(
+    String name, double perIteration, double standardError, double coverage, List<Method> methods)
+    implements CostResult {
+  /** Copies the methods. */
+  public CostResultData {
+    methods = List.copyOf(methods);
+  }
+}

@@ -1,0 +1,102 @@
+package io.orcastrike.core.internal.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+/** A load of 10 iterations a second for 10 s, whose counters are read at every half second. */
+class CostHistoryTest {
+  private final TargetHistory load = new TargetHistory(Set.of(), second -> true);
+  private int warmUp;
+  private final CostHistory costs = new CostHistory(load, () -> warmUp);
+
+  @Test
+  void countsFromLastReadingBeforeLoadToFirstOneAfterIt() {
+    read("shop", -0.5, 12.5, time -> 50 * Math.clamp(time, 0, 10) + (time > 11 ? 999 : 0));
+
+    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().standardError()).isCloseTo(0, within(1e-6));
+    assertThat(only().coverage()).isEqualTo(1);
+  }
+
+  @Test
+  void leavesOutWarmUp() {
+    warmUp = 4;
+
+    read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10) + 1_000 * Math.min(time, 4));
+
+    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().coverage()).isCloseTo(5.5 / 6, within(1e-9));
+  }
+
+  @Test
+  void dividesOnlyByIterationsBetweenReadings() {
+    read("shop", -0.5, 2.5, time -> 50 * Math.max(0, time));
+
+    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().coverage()).isCloseTo(0.25, within(1e-9));
+  }
+
+  @Test
+  void addsUpProcesses() {
+    read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
+    read("two", -0.5, 5.5, time -> 20 * Math.clamp(time, 0, 10));
+
+    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+  }
+
+  @Test
+  void countsTimeBeforeCounterAppeared() {
+    warmUp = 2;
+
+    add(new Increase("shop", "calls", -0.5, 8, 0));
+    add(new Increase("shop", "calls", 8, 10.5, 40));
+
+    assertThat(only().perIteration()).isCloseTo(0.5, within(1e-9));
+  }
+
+  private void read(String source, double first, double last, DoubleUnaryOperator counter) {
+    DoubleStream.iterate(first, time -> time < last, time -> time + 1)
+        .forEach(
+            time ->
+                add(
+                    new Increase(
+                        source,
+                        "calls",
+                        time,
+                        time + 1,
+                        counter.applyAsDouble(time + 1) - counter.applyAsDouble(time))));
+  }
+
+  private void add(Increase increase) {
+    costs.add(new ProbeBatch(List.of(), List.of(), List.of(increase)));
+  }
+
+  private CostResult only() {
+    for (int second = load.seconds(); second < 10; second++) {
+      load.add(
+          IntervalDataBuilder.builder()
+              .fromSecond(second)
+              .toSecond(second + 1)
+              .started(10)
+              .succeeded(9)
+              .failed(1)
+              .response(Distribution.EMPTY)
+              .service(Distribution.EMPTY)
+              .build(),
+          Distribution.EMPTY);
+    }
+    costs.end();
+    return costs.results(Map.of()).getFirst();
+  }
+}

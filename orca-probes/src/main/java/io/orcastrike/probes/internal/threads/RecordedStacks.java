@@ -1,0 +1,76 @@
+package io.orcastrike.probes.internal.threads;
+
+import io.orcastrike.core.internal.profile.Site;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import jdk.jfr.consumer.RecordedFrame;
+import jdk.jfr.consumer.RecordedMethod;
+import jdk.jfr.consumer.RecordedStackTrace;
+
+/**
+ * Finds the application's code in the stack traces of Flight Recorder.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class RecordedStacks {
+  private static final int MAX_CACHED = 20_000;
+
+  private final List<String> packages;
+  private final Map<List<?>, Optional<Call>> calls = new HashMap<>();
+
+  // The events of a chunk share their stack traces.
+  private final Map<RecordedStackTrace, Stack> stacks = new WeakHashMap<>();
+
+  /**
+   * Creates a reader.
+   *
+   * @param packages the application's; if empty, all but the JDK and well-known libraries
+   */
+  public RecordedStacks(List<String> packages) {
+    this.packages = packages;
+  }
+
+  /** Returns the application's method and line, or else the library. */
+  public String label(RecordedStackTrace trace) {
+    return stack(trace).site().label();
+  }
+
+  /**
+   * Returns the application's method, or else the library. It is unknown if the trace was cut
+   * before any method of the application.
+   */
+  public Optional<Site> method(RecordedStackTrace trace) {
+    Stack stack = stack(trace);
+    return trace.isTruncated() && stack.ownCalls().isEmpty()
+        ? Optional.empty()
+        : Optional.of(stack.method());
+  }
+
+  private Stack stack(RecordedStackTrace trace) {
+    if (calls.size() > MAX_CACHED) {
+      calls.clear();
+    }
+    return stacks.computeIfAbsent(
+        trace,
+        any -> new Stack(trace.getFrames().stream().flatMap(at -> call(at).stream()).toList()));
+  }
+
+  private Optional<Call> call(RecordedFrame frame) {
+    RecordedMethod method = frame.getMethod();
+    if (method == null || method.getType() == null) {
+      return Optional.empty();
+    }
+    String type = method.getType().getName();
+    String name = method.getName();
+    int line = frame.getLineNumber();
+    return calls.computeIfAbsent(
+        List.of(type, name, line),
+        key ->
+            Call.isGenerated(type)
+                ? Optional.empty()
+                : Optional.of(Call.of(type, name, line, packages)));
+  }
+}
