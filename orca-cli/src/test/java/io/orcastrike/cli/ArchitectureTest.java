@@ -302,6 +302,7 @@ class ArchitectureTest {
             """
             AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
             DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
+            Method ProbeResult \
             SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
             Step Check Exchange Trace Pause Write Count Value Connection Reason Stack Frame\
             """

@@ -6,6 +6,7 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
@@ -16,6 +17,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.testkit.OrcaAssertions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
@@ -88,7 +91,11 @@ public final class OrcaRunner {
    * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    Path folder = nextFolder();
+    return run(asked, expected, nextFolder());
+  }
+
+  private RunReport run(Orca.Builder asked, Verdict expected, Path folder)
+      throws InterruptedException {
     configure(asked);
     if (settings.smoke()) {
       asked.scale(settings.scale()).maxDuration(settings.duration());
@@ -110,19 +117,24 @@ public final class OrcaRunner {
 
   /**
    * Like {@link #run(Orca.Builder)}, and also fails if the run is worse than the baseline or not
-   * comparable with it. Otherwise the run is stored there. A smoke run is neither compared nor
-   * stored.
+   * comparable with it. Otherwise the run is stored there, unless the baseline is read-only. A
+   * smoke run is neither compared nor stored.
    */
   public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
-    RunReport report = run(asked);
+    Path folder = nextFolder();
+    RunReport report = run(asked, Verdict.PASSED, folder);
     if (!isSmoke()) {
       Baseline.Result result = baseline.check(report);
       result.warnings().forEach(OrcaRunner::warn);
+      try {
+        result.writeTo(folder, report);
+      } catch (IOException e) {
+        warn("cannot write the comparison: " + e);
+      }
       String text =
           result
               .comparison()
-              .map(
-                  found -> lines("compared with the baseline: " + found.outcome(), found.reasons()))
+              .map(OrcaRunner::summary)
               .orElse(
                   "no baseline yet for this plan, load and parameters; if every run prints this,"
                       + " leave out a changing parameter with Baseline.ignoring");
@@ -233,6 +245,12 @@ public final class OrcaRunner {
     } else {
       OrcaAssertions.assertThat(report).hasVerdict(expected);
     }
+  }
+
+  private static String summary(Comparison comparison) {
+    return lines(
+        "compared with the baseline: " + comparison.outcome(),
+        Stream.concat(comparison.reasons().stream(), comparison.notes().stream()).toList());
   }
 
   private String summary(RunReport report) {

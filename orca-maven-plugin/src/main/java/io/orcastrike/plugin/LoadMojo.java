@@ -27,6 +27,10 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.baseline")
   private @Nullable File baseline;
 
+  /** Whether the run is only compared with the baseline and not stored, as for a pull request. */
+  @Parameter(property = "orca.baselineReadOnly")
+  private boolean baselineReadOnly;
+
   /** The address of a sink, such as {@code chat:https://…}. Default: {@code ORCA_SINK}. */
   @Parameter(property = "orca.sink")
   private @Nullable String sink;
@@ -44,6 +48,7 @@ abstract class LoadMojo extends OrcaMojo {
         process()
             .option("--out", out)
             .option("--baseline", baseline)
+            .flag("--baseline-read-only", baselineReadOnly)
             .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
     addPlugins(process);
     int exitCode = process.run();

@@ -3,6 +3,9 @@ package io.orcastrike.report;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.report.file.ComparisonJson;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -24,15 +27,17 @@ import java.util.Set;
  * assertTrue(result.passed());
  * }</pre>
  *
- * <p>A run is compared with the median of the last twenty stored runs. Several processes can share
- * a folder. Immutable.
+ * <p>A run is judged against the last twenty stored runs, and from three on against their spread;
+ * see {@link RunComparer#history}. Several processes can share a folder. Immutable.
  */
 public final class Baseline {
   private final Path folder;
   private final CompareSettings settings;
   private final Set<String> ignored;
+  private final boolean stores;
 
-  private Baseline(Path folder, CompareSettings settings, Set<String> ignored) {
+  private Baseline(Path folder, CompareSettings settings, Set<String> ignored, boolean stores) {
+    this.stores = stores;
     this.folder = folder;
     this.settings = settings;
     this.ignored = Set.copyOf(ignored);
@@ -45,7 +50,7 @@ public final class Baseline {
 
   /** Like {@link #in(Path)}, with other limits for the changes that matter. */
   public static Baseline in(Path folder, CompareSettings settings) {
-    return new Baseline(folder, settings, Set.of());
+    return new Baseline(folder, settings, Set.of(), true);
   }
 
   /**
@@ -55,13 +60,20 @@ public final class Baseline {
   public Baseline ignoring(String... parameters) {
     Set<String> all = new HashSet<>(ignored);
     all.addAll(List.of(parameters));
-    return new Baseline(folder, settings, all);
+    return new Baseline(folder, settings, all, stores);
+  }
+
+  /** Returns a baseline that compares runs without storing them, as a pull request needs. */
+  public Baseline readOnly() {
+    return new Baseline(folder, settings, ignored, false);
   }
 
   /** Whether a run became part of the baseline. */
   public enum Storage {
     /** It was stored. */
     STORED,
+    /** The baseline is read-only. */
+    READ_ONLY,
     /** It did not pass, was incomplete, or was steered. */
     INELIGIBLE,
     /** It is worse than the baseline, or not comparable. */
@@ -74,7 +86,7 @@ public final class Baseline {
    * The result of a check.
    *
    * @param verdict the run's own
-   * @param reference the stored run that it was compared with; empty if there was none
+   * @param reference the median stored run; empty if there was none
    * @param comparison what changed; empty if there was no stored run
    * @param storage whether the run was stored
    * @param warnings about files that could not be read or written
@@ -101,18 +113,38 @@ public final class Baseline {
           ? comparison.get().outcome().exitCode()
           : verdict.exitCode();
     }
+
+    /**
+     * Adds the comparison to a run's files, if there is one. That writes {@code comparison.json},
+     * and replaces {@code summary.md} and {@code report.html}.
+     *
+     * @param report the run that was checked
+     */
+    public void writeTo(Path folder, RunReport report) throws IOException {
+      if (reference.isPresent() && comparison.isPresent()) {
+        ComparisonJson.write(folder, reference.get(), report, comparison.get());
+        new SummaryMarkdown(folder).write(report, comparison.get());
+        ReportPage.of(report)
+            .against(reference.get(), comparison.get())
+            .writeTo(folder.resolve(ReportPage.NAME));
+      }
+    }
   }
 
   /** Compares a run with the baseline, and stores it if it passed and is no worse. */
   public Result check(RunReport report) {
     BaselineFolder runs = new BaselineFolder(folder, ignored);
-    Optional<RunReport> reference = runs.baselineFor(report);
+    List<RunReport> history =
+        runs.history(report).stream().map(run -> withParametersOf(report, run)).toList();
+    Optional<RunReport> reference =
+        history.isEmpty() ? Optional.empty() : Optional.of(RunComparer.median(history));
     List<String> warnings = new ArrayList<>(runs.troubles());
     Optional<Comparison> comparison =
-        reference.map(
-            before -> RunComparer.runs(withParametersOf(report, before), report, settings));
+        reference.map(any -> RunComparer.history(history, report, settings));
     Storage storage;
-    if (!BaselineFolder.isGood(report)) {
+    if (!stores) {
+      storage = Storage.READ_ONLY;
+    } else if (!BaselineFolder.isGood(report)) {
       storage = Storage.INELIGIBLE;
     } else if (comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
       storage = Storage.REJECTED;

@@ -1,12 +1,8 @@
 package io.orcastrike.report;
 
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -23,9 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Earlier good runs of a plan, stored in a folder. A new run is compared with the median run. That
- * way one lucky run cannot set an unreachable standard, and a slow drift still shows against the
- * median of twenty.
+ * Earlier good runs of a plan, stored in a folder.
  *
  * <p>Files are written atomically under unique names, so several jobs can share a folder.
  */
@@ -49,14 +43,13 @@ final class BaselineFolder {
     this.ignored = ignored;
   }
 
-  /** Returns the median stored run with the same plan and load, if any. */
-  Optional<RunReport> baselineFor(RunReport report) {
-    List<RunReport> runs =
-        kept(report).stream()
-            .map(StoredRun::report)
-            .sorted(Comparator.comparingLong(BaselineFolder::slowness))
-            .toList();
-    return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get((runs.size() - 1) / 2));
+  /** Returns the stored runs with the same plan and load, the oldest first. */
+  List<RunReport> history(RunReport report) {
+    return kept(report).stream()
+        .map(StoredRun::report)
+        .filter(run -> !run.info().runId().equals(report.info().runId()))
+        .toList()
+        .reversed();
   }
 
   /** Tells whether a run can be a baseline: passed, complete and not steered. */
@@ -132,19 +125,6 @@ final class BaselineFolder {
     Map<String, String> parameters = new HashMap<>(report.info().parameters());
     parameters.keySet().removeAll(ignored);
     return parameters;
-  }
-
-  private static long slowness(RunReport report) {
-    DistributionBuilder all = new DistributionBuilder();
-    for (SeriesStats series : report.series()) {
-      if (series.key().isIteration()
-          && series.key().outcome() == IterationOutcome.SUCCEEDED
-          && !series.key().warmUp()) {
-        all.add(series.response());
-      }
-    }
-    Distribution values = all.build();
-    return values.percentile(95);
   }
 
   static String prefix(RunInfo info) {

@@ -75,7 +75,7 @@ class EmbeddingTest {
     assertThat(summary.brief()).startsWith("WORSE").hasLineCount(1);
     assertThat(summary.text())
         .startsWith(summary.brief())
-        .containsSubsequence("p95 before", "browse is slower");
+        .containsSubsequence("browse is slower", "p95 before");
   }
 
   @Test

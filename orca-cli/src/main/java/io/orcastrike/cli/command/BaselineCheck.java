@@ -9,7 +9,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.file.ComparisonJson;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
@@ -27,11 +27,17 @@ final class BaselineCheck {
   /**
    * @param shown the folder as a person named it
    */
-  BaselineCheck(Console console, OutputOptions output, Path shown, CompareSettings settings) {
+  BaselineCheck(
+      Console console,
+      OutputOptions output,
+      Path shown,
+      boolean readOnly,
+      CompareSettings settings) {
     this.console = console;
     this.output = output;
     this.shown = shown;
-    this.baseline = Baseline.in(console.directory().resolve(shown), settings);
+    Baseline stored = Baseline.in(console.directory().resolve(shown), settings);
+    this.baseline = readOnly ? stored.readOnly() : stored;
   }
 
   /**
@@ -44,14 +50,26 @@ final class BaselineCheck {
     Baseline.Result result = baseline.check(report);
     result.warnings().forEach(this::warn);
     if (result.reference().isPresent() && result.comparison().isPresent()) {
-      printComparison(result.reference().get(), report, result.comparison().get(), files);
+      printComparison(result.reference().get(), report, result.comparison().get());
     }
+    try {
+      result.writeTo(files, report);
+    } catch (IOException e) {
+      warn("cannot write the comparison: " + e);
+    }
+    RunFiles.appendToJobSummary(
+        console,
+        () ->
+            result
+                .comparison()
+                .map(changes -> SummaryMarkdown.text(report, changes))
+                .orElseGet(() -> SummaryMarkdown.text(report)),
+        this::warn);
     printStorage(report, result.storage(), result.comparison().map(Comparison::outcome));
     return result.exitCode();
   }
 
-  private void printComparison(
-      RunReport before, RunReport report, Comparison comparison, Path files) {
+  private void printComparison(RunReport before, RunReport report, Comparison comparison) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
     TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
@@ -60,14 +78,15 @@ final class BaselineCheck {
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
     }
-    try {
-      ComparisonJson.write(files, before, report, comparison);
-    } catch (IOException e) {
-      warn("cannot write the comparison: " + e);
-    }
   }
 
   private void printStorage(RunReport report, Baseline.Storage storage, Optional<Outcome> outcome) {
+    if (storage == Baseline.Storage.READ_ONLY) {
+      if (outcome.isEmpty()) {
+        warn("nothing was compared: %s has no baseline for this plan and load".formatted(shown));
+      }
+      return;
+    }
     if (storage == Baseline.Storage.INELIGIBLE) {
       note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
       return;
@@ -87,7 +106,8 @@ final class BaselineCheck {
       note("no baseline for this plan and load in %s yet; this run is the first".formatted(shown));
     } else if (outcome.get() == Outcome.BETTER) {
       note(
-          "saved to %s; to make it the new baseline now, %s and run again".formatted(shown, again));
+          "saved to %s; to make its times the baseline now, %s and run again"
+              .formatted(shown, again));
     } else {
       note("saved to %s".formatted(shown));
     }

@@ -11,9 +11,13 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,13 +29,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compare",
     mixinStandardHelpOptions = true,
-    header = "Compares two runs and reports regressions.",
+    header = "Compares runs and reports regressions.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca compare orca-out/20261122-180000-7f3a orca-out/20261123-180000-04bc",
       "  orca compare before/result.json after/result.json --min-change 10%% --json",
       "  orca compare before after --out change.html   overlay both runs in one report",
+      "  orca compare main pr --out summary.md         two folders with several runs each",
       "",
       "orca compare [OPTIONS] BEFORE AFTER",
     },
@@ -48,10 +53,13 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "BEFORE",
-      description = "The baseline run: its folder or its result.json.")
+      description = "The baseline: a run's folder or result.json, or a folder of several runs.")
   private Path before = Path.of("");
 
-  @Parameters(index = "1", paramLabel = "AFTER", description = "The run to compare with BEFORE.")
+  @Parameters(
+      index = "1",
+      paramLabel = "AFTER",
+      description = "The run or runs to compare with BEFORE.")
   private Path after = Path.of("");
 
   @Option(names = "--json", description = "Print the comparison as a single JSON document.")
@@ -60,7 +68,9 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Write an HTML report of AFTER, overlaid with BEFORE, to this file.")
+      description =
+          "Write an HTML report of AFTER, overlaid with BEFORE; or to a .md file, a comment for a"
+              + " pull request.")
   private @Nullable Path out;
 
   @Mixin private CompareOptions options = new CompareOptions();
@@ -74,10 +84,14 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() throws CliException {
     LogbackSetup.verbose(common.verbose);
     CompareSettings settings = options.settings();
-    RunReport first = StoredResult.read(console, before).report();
-    RunReport second = StoredResult.read(console, after).report();
-    Comparison comparison = RunComparer.runs(first, second, settings);
-    if (out != null) {
+    List<RunReport> earlier = StoredResult.readAll(console, before);
+    List<RunReport> later = StoredResult.readAll(console, after);
+    Comparison comparison = RunComparer.runs(earlier, later, settings);
+    RunReport first = RunComparer.median(earlier);
+    RunReport second = RunComparer.median(later);
+    if (out != null && out.toString().endsWith(".md")) {
+      writeMarkdown(SummaryMarkdown.text(second, comparison), out);
+    } else if (out != null) {
       StoredResult.write(console, ReportPage.of(second).against(first, comparison), out);
     }
     console.print(
@@ -86,5 +100,19 @@ public final class CompareCommand implements Callable<Integer> {
             : GitHubAnnotations.inert(
                 console.styled(TextSummary.of(first, second, comparison)).text()));
     return comparison.outcome().exitCode();
+  }
+
+  private void writeMarkdown(String text, Path file) throws CliException {
+    try {
+      Path absolute = console.directory().resolve(file).toAbsolutePath();
+      Files.createDirectories(absolute.resolveSibling(""));
+      Files.writeString(absolute, text);
+    } catch (IOException e) {
+      throw CliException.of(
+          "cannot write the summary: " + e,
+          file,
+          "no write permission, or a full disk",
+          "--out another.md");
+    }
   }
 }

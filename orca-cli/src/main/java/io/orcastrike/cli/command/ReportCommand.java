@@ -86,7 +86,7 @@ public final class ReportCommand implements Callable<Integer> {
 
   /** Builds the result from the leader's journal and the drones' unsent batches. */
   private void finish(Path folder) throws CliException, InterruptedException {
-    RunFiles files = new RunFiles(console, Optional.of(folder));
+    RunFiles files = new RunFiles(console, Optional.of(folder), true);
     try {
       Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
           .secrets(new TestEnvironment(console.environment()))

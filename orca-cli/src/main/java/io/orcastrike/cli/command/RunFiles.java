@@ -13,18 +13,23 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
 final class RunFiles implements ResultSink {
   private final Console console;
   private final Optional<Path> given;
+  private final boolean appendsJobSummary;
   private final ResultFiles files;
   private final List<String> troubles = new CopyOnWriteArrayList<>();
 
   /**
    * @param given the folder, where one was asked for
+   * @param appendsJobSummary false if a comparison will be appended instead
    */
-  RunFiles(Console console, Optional<Path> given) {
+  RunFiles(Console console, Optional<Path> given, boolean appendsJobSummary) {
+    this.appendsJobSummary = appendsJobSummary;
     this.console = console;
     this.given = given;
     this.files =
@@ -60,7 +65,9 @@ final class RunFiles implements ResultSink {
     } catch (IOException e) {
       troubles.addAll(files.warnings()); // shown in the summary instead of the log
     }
-    appendToJobSummary(report);
+    if (appendsJobSummary) {
+      appendToJobSummary(console, () -> SummaryMarkdown.text(report), troubles::add);
+    }
   }
 
   /** Returns the written files, as paths to show the user. */
@@ -72,16 +79,17 @@ final class RunFiles implements ResultSink {
     return List.copyOf(troubles);
   }
 
-  private void appendToJobSummary(RunReport report) {
+  static void appendToJobSummary(
+      Console console, Supplier<String> markdown, Consumer<String> warn) {
     String file = console.environment().getOrDefault("GITHUB_STEP_SUMMARY", "");
     if (file.isEmpty()) {
       return;
     }
     try {
-      byte[] text = (SummaryMarkdown.text(report) + "\n").getBytes(StandardCharsets.UTF_8);
+      byte[] text = (markdown.get() + "\n").getBytes(StandardCharsets.UTF_8);
       Files.write(Path.of(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      troubles.add("cannot write $GITHUB_STEP_SUMMARY: " + e);
+      warn.accept("cannot write $GITHUB_STEP_SUMMARY: " + e);
     }
   }
 }

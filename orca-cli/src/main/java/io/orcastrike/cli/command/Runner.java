@@ -1,6 +1,7 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.BaselineOptions;
+import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
@@ -43,9 +44,12 @@ final class Runner {
     this.console = console;
     this.output = output;
     CompareSettings settings = options.compare.settings();
+    if (options.readOnly && options.folder == null) {
+      throw LoadOptions.slip("--baseline-read-only requires --baseline", "orca run --help");
+    }
     this.baseline =
         Optional.ofNullable(options.folder)
-            .map(folder -> new BaselineCheck(console, output, folder, settings));
+            .map(folder -> new BaselineCheck(console, output, folder, options.readOnly, settings));
   }
 
   /**
@@ -74,7 +78,7 @@ final class Runner {
       Function<RunReport, String> next,
       Function<RunReport, String> lesson)
       throws CliException, InterruptedException {
-    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
+    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out), baseline.isEmpty());
     builder.secrets(new TestEnvironment(console.environment())).folder(files::begin).sink(files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.sink(console, output.sinks).ifPresent(builder::sink);

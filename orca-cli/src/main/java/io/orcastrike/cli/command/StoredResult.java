@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A stored result, named on the command line by its file or its run's folder.
@@ -17,6 +20,8 @@ import java.nio.file.Path;
  * @param report what it holds
  */
 record StoredResult(Path file, RunReport report) {
+
+  private static final int MAX_RUNS = 100;
 
   static StoredResult read(Console console, Path given) throws CliException {
     boolean isFolder = Files.isDirectory(console.directory().resolve(given));
@@ -30,6 +35,38 @@ record StoredResult(Path file, RunReport report) {
       throw new CliException(
           "%s%n  try: a run's output folder, orca-out/RUN".formatted(e.getMessage()));
     }
+  }
+
+  /** Reads one run, or all that a folder has in subfolders or as JSON files. */
+  static List<RunReport> readAll(Console console, Path given) throws CliException {
+    Path folder = console.directory().resolve(given);
+    List<Path> runs = List.of();
+    if (Files.isDirectory(folder) && !Files.exists(folder.resolve(ResultJson.NAME))) {
+      try (Stream<Path> entries = Files.list(folder)) {
+        runs =
+            entries
+                .filter(each -> Files.isDirectory(each) || each.toString().endsWith(".json"))
+                .map(each -> given.resolve(each.getFileName()))
+                .limit(MAX_RUNS + 1)
+                .sorted()
+                .toList();
+      } catch (IOException e) {
+        throw CliException.of(
+            "cannot list the runs: " + e, given, "no read permission", "ls -ld " + given);
+      }
+    }
+    if (runs.size() > MAX_RUNS) {
+      throw CliException.of(
+          "more than %s runs".formatted(MAX_RUNS),
+          given,
+          "a folder with the runs of many builds",
+          "a folder for each build");
+    }
+    List<RunReport> reports = new ArrayList<>();
+    for (Path run : runs.isEmpty() ? List.of(given) : runs) {
+      reports.add(read(console, run).report());
+    }
+    return reports;
   }
 
   /** Writes a report page to the given file. */

@@ -16,6 +16,11 @@ public final class BaselineOptions {
   @Nullable
   public Path folder;
 
+  @Option(
+      names = "--baseline-read-only",
+      description = "Compare with --baseline, but do not store this run, as for a pull request.")
+  public boolean readOnly;
+
   @Mixin public CompareOptions compare = new CompareOptions();
 
   /** Returns these options as flags. */

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Sources;
@@ -25,6 +26,7 @@ class BaselineTest {
   private final OutputOptions output = new OutputOptions();
   private TestConsole console;
   private int day;
+  private boolean readOnly;
 
   @BeforeEach
   void makeConsole() {
@@ -58,6 +60,34 @@ class BaselineTest {
             "run not saved to kept; to accept it as the new baseline, rm kept/shop--*.json and run"
                 + " again");
     assertThat(kept()).hasSize(1);
+  }
+
+  @Test
+  void comparesPullRequestWithoutStoringIt() throws Exception {
+    check(run(1));
+    readOnly = true;
+    console.with("GITHUB_STEP_SUMMARY", folder.resolve("job.md").toString());
+
+    assertThat(check(run(2).slower(0.5))).isZero();
+
+    assertThat(kept()).hasSize(1);
+    assertThat(folder.resolve("files/summary.md"))
+        .content(UTF_8)
+        .startsWith("## ✅ Orca: shop: BETTER than 1 earlier run");
+    assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER than");
+    assertThat(folder.resolve("files/report.html"))
+        .content(UTF_8)
+        .contains("Compared with run 001-");
+  }
+
+  @Test
+  void warnsIfReadOnlyBaselineIsEmpty() {
+    readOnly = true;
+
+    assertThat(check(run(1))).isZero();
+
+    assertThat(console.err()).contains("nothing was compared: kept has no baseline");
+    assertThat(folder.resolve("kept")).doesNotExist();
   }
 
   @Test
@@ -208,7 +238,8 @@ class BaselineTest {
 
   private int check(SimulatedRun run) {
     RunReport report = run.report();
-    return new BaselineCheck(console.console(), output, Path.of("kept"), CompareSettings.DEFAULT)
+    return new BaselineCheck(
+            console.console(), output, Path.of("kept"), readOnly, CompareSettings.DEFAULT)
         .exitCode(report, folder.resolve("files"));
   }
 

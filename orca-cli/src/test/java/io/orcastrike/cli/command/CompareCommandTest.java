@@ -40,16 +40,16 @@ class CompareCommandTest {
     assertThat(console.out())
         .startsWith("WORSE  shop  run 000-")
         .containsSubsequence(
-            "latency in ms  p50 before  after  p95 before  after",
-            "browse ",
             "browse is slower: p",
             "browse / step 0 is slower: p",
+            "too few runs",
+            "latency in ms  p50 before  after  p95 before  after",
             "smallest detectable changes: errors ",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb")
         .isASCII();
-    assertThat(console.out().lines().skip(3).findFirst().orElseThrow())
-        .matches("  browse +20\\.\\d +2\\d\\.\\d +4\\d\\.\\d +5\\d\\.\\d");
+    assertThat(console.out().lines())
+        .anyMatch(line -> line.matches("  browse +20\\.\\d +2\\d\\.\\d +4\\d\\.\\d +5\\d\\.\\d"));
     assertThat(console.err()).isEmpty();
   }
 
@@ -119,6 +119,24 @@ class CompareCommandTest {
     assertThat(console.run("compare", "torn.json", "a")).isEqualTo(2);
     assertThat(console.err()).contains("invalid JSON").contains("torn.json");
     assertThat(console.out()).isEmpty();
+  }
+
+  @Test
+  void comparesFoldersOfRunsAndWritesComment() throws Exception {
+    for (int round = 0; round < 4; round++) {
+      write("main/" + round, new SimulatedRun(10 + round).slower(1 + 0.1 * round));
+      write("same-build/" + round, new SimulatedRun(20 + round).slower(1.15 + 0.1 * round));
+      write("change/" + round, new SimulatedRun(30 + round).slower(3 + 0.3 * round));
+    }
+
+    assertThat(console.run("compare", "main", "same-build")).isZero();
+    assertThat(console.run("compare", "main", "change", "--out", "new/summary.md")).isEqualTo(99);
+
+    assertThat(console.out())
+        .contains("WORSE  shop  4 runs against 4 runs")
+        .doesNotContain("too few runs");
+    assertThat(Files.readString(folder.resolve("new/summary.md")))
+        .startsWith("## ❌ Orca: shop: WORSE than 4 earlier runs");
   }
 
   @Test

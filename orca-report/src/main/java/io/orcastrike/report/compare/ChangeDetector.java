@@ -4,17 +4,27 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
-/** Detects changes in the key figures of the scenarios and steps that two runs share. */
+/**
+ * Detects changes in the key figures of the scenarios and steps that two runs share. A change must
+ * exceed the chance within the two runs, and the {@link Spread} of all runs if that is known.
+ */
 final class ChangeDetector {
   /** The false-positive rate for two equal runs, over all figures together. */
   private static final double FALSE_ALARMS = 0.05;
+
+  /** The figure that stands for all latencies in a summary. */
+  static final String HEADLINE = "p95";
 
   private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
   private static final List<Integer> OF_STEP = List.of(50, 95);
@@ -28,14 +38,24 @@ final class ChangeDetector {
   /** The factor by which latency growth from first to last third must exceed the earlier run's. */
   private static final double MIN_GROWTH = 1.25;
 
+  /** A relative change from which on none counts as detectable. */
+  private static final double MAX_SMALLEST = 100;
+
   private final RunSamples before;
   private final RunSamples after;
   private final CompareSettings settings;
-  private final List<Change> changes = new ArrayList<>();
+  private final List<RunSamples> allBefore;
+  private final List<RunSamples> allAfter;
+  private final List<Figure> found = new ArrayList<>();
 
-  ChangeDetector(RunSamples before, RunSamples after, CompareSettings settings) {
-    this.before = before;
-    this.after = after;
+  /** A change between the two median runs, and how to read its figure from any run. */
+  private record Figure(Change change, ToDoubleFunction<RunSamples> value) {}
+
+  ChangeDetector(List<RunReport> before, List<RunReport> after, CompareSettings settings) {
+    this.before = new RunSamples(RunComparer.median(before));
+    this.after = new RunSamples(RunComparer.median(after));
+    this.allBefore = before.stream().map(RunSamples::new).toList();
+    this.allAfter = after.stream().map(RunSamples::new).toList();
     this.settings = settings;
   }
 
@@ -51,9 +71,9 @@ final class ChangeDetector {
       figures += steps(scenario).size() * OF_STEP.size();
     }
     double deviationsOfSteps = deviations(figures);
-    List<Change> all = new ArrayList<>();
+    List<List<Figure>> byScenario = new ArrayList<>();
     for (SeriesKey scenario : scenarios) {
-      changes.clear();
+      found.clear();
       addErrors(scenario);
       addChecks(scenario);
       if (!otherLoad.test(scenario)) {
@@ -65,12 +85,48 @@ final class ChangeDetector {
         addErrors(step);
         addLatencies(step, OF_STEP, deviationsOfSteps);
       }
+      byScenario.add(List.copyOf(found));
+    }
+    int family = byScenario.stream().mapToInt(List::size).sum();
+    List<Change> all = new ArrayList<>();
+    for (List<Figure> scenario : byScenario) {
+      List<Change> changes = scenario.stream().map(each -> againstSpread(each, family)).toList();
       all.addAll(
           fails(changes)
               ? changes.stream().map(ChangeDetector::withoutImprovement).toList()
               : changes);
     }
     return all;
+  }
+
+  private Change againstSpread(Figure figure, int family) {
+    Change change = figure.change();
+    Optional<Spread> spread =
+        Spread.of(List.of(), values(figure, allBefore), values(figure, allAfter));
+    if (spread.isEmpty()) {
+      return change;
+    }
+    double margin = spread.get().margin(family);
+    double direction = Math.signum(change.after() - change.before());
+    double smallest =
+        switch (change.kind()) {
+          case ERRORS, CHECK -> margin;
+          case THROUGHPUT -> margin / change.before();
+          case LATENCY, GROWTH -> Math.expm1(margin);
+        };
+    return new ChangeData(
+        change.key(),
+        change.kind(),
+        change.figure(),
+        change.before(),
+        change.after(),
+        Math.max(change.smallest(), smallest < MAX_SMALLEST ? smallest : Double.POSITIVE_INFINITY),
+        direction * spread.get().difference() > margin ? change.outcome() : Outcome.NOISE);
+  }
+
+  /** Leaves out the runs that do not have the figure. */
+  private static double[] values(Figure figure, List<RunSamples> runs) {
+    return runs.stream().mapToDouble(figure.value()).filter(Double::isFinite).toArray();
   }
 
   /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
@@ -111,24 +167,30 @@ final class ChangeDetector {
   }
 
   private void addErrors(SeriesKey key) {
-    addShare(key, Kind.ERRORS, "errors", before.errors(key), after.errors(key));
+    addShare(key, Kind.ERRORS, "errors", run -> run.errors(key));
   }
 
   private void addChecks(SeriesKey scenario) {
     for (CheckResult check : after.checks(scenario)) {
       String figure = "check \"%s\"".formatted(check.name());
-      addShare(scenario, Kind.CHECK, figure, before.failed(check), after.failed(check));
+      addShare(scenario, Kind.CHECK, figure, run -> run.failed(check));
     }
   }
 
-  private void addShare(SeriesKey key, Kind kind, String figure, EventShare was, EventShare is) {
+  private void addShare(
+      SeriesKey key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
+    EventShare was = share.apply(before);
+    EventShare is = share.apply(after);
     if (was.all() > 0 && is.all() > 0) {
       double smallest =
           smallest(
               MIN_ERRORS,
               more -> isMore(new EventShare((was.value() + more) * is.all(), is.all()), was));
       Outcome outcome = outcome(isMore(is, was), isMore(was, is));
-      changes.add(new ChangeData(key, kind, figure, was.value(), is.value(), smallest, outcome));
+      found.add(
+          new Figure(
+              new ChangeData(key, kind, figure, was.value(), is.value(), smallest, outcome),
+              run -> share.apply(run).value()));
     }
   }
 
@@ -147,9 +209,17 @@ final class ChangeDetector {
               less ->
                   isLess(new EventRate(was.events() * (1 - less), was.seconds()), was, deviations));
       Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
-      changes.add(
-          new ChangeData(
-              scenario, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome));
+      found.add(
+          new Figure(
+              new ChangeData(
+                  scenario,
+                  Kind.THROUGHPUT,
+                  "throughput",
+                  was.value(),
+                  is.value(),
+                  smallest,
+                  outcome),
+              run -> run.throughput(scenario).value()));
     }
   }
 
@@ -173,7 +243,7 @@ final class ChangeDetector {
               more ->
                   isLonger(was.times(1 + more), was, percent, deviations)
                       && isLonger(is.times(1 + more), is, percent, deviations));
-      changes.add(
+      Change change =
           new ChangeData(
               key,
               Kind.LATENCY,
@@ -181,7 +251,8 @@ final class ChangeDetector {
               was.percentile(percent) / 1e3,
               is.percentile(percent) / 1e3,
               smallest,
-              outcome));
+              outcome);
+      found.add(new Figure(change, run -> Spread.ofTime(run.millis(key, percent))));
     }
   }
 
@@ -196,18 +267,21 @@ final class ChangeDetector {
   private void addGrowth(SeriesKey scenario, double deviations) {
     LatencySample first = after.atFirst(scenario);
     LatencySample last = after.atLast(scenario);
-    double was = before.atLast(scenario).percentile(50) / before.atFirst(scenario).percentile(50);
-    double is = last.percentile(50) / first.percentile(50);
+    double was = before.growth(scenario);
+    double is = after.growth(scenario);
     if (was > 0 && is > 0) {
       LatencySample expected = first.times(Math.max(1, was));
       double min =
           Math.max((MIN_GROWTH - 1) * expected.percentile(50), settings.minDifferenceMicros());
       Outcome outcome = outcome(last.areLonger(expected, 50, min, deviations), false);
-      changes.add(new ChangeData(scenario, Kind.GROWTH, "growth", was, is, Double.NaN, outcome));
+      found.add(
+          new Figure(
+              new ChangeData(scenario, Kind.GROWTH, "growth", was, is, Double.NaN, outcome),
+              run -> Math.log(run.growth(scenario))));
     }
   }
 
-  private static Outcome outcome(boolean worse, boolean better) {
+  static Outcome outcome(boolean worse, boolean better) {
     if (worse) {
       return Outcome.WORSE;
     }
@@ -216,7 +290,7 @@ final class ChangeDetector {
 
   /** Returns the smallest detectable change, or infinity if it is a hundredfold or more. */
   private static double smallest(double from, DoublePredicate isSeen) {
-    for (double change = Math.max(0.001, from); change < 100; change *= 1.05) {
+    for (double change = Math.max(0.001, from); change < MAX_SMALLEST; change *= 1.05) {
       if (isSeen.test(change)) {
         return change;
       }

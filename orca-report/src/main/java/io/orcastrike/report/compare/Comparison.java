@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.result.CostResult;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
 
@@ -20,6 +21,18 @@ public interface Comparison {
 
   /** Returns the changes figure by figure, each scenario followed by its steps. */
   List<Change> changes();
+
+  /** Returns the costs per iteration that both sides have, whether or not they changed. */
+  List<CostChange> costs();
+
+  /** Returns sentences on what the comparison could not have seen. */
+  List<String> notes();
+
+  /** Returns the number of earlier runs. */
+  int runsBefore();
+
+  /** Returns the number of later runs. */
+  int runsAfter();
 
   /** Returns the differences in setup. */
   List<Difference> setUp();
@@ -45,6 +58,33 @@ public interface Comparison {
     public int exitCode() {
       return exitCode;
     }
+  }
+
+  /** How a {@linkplain CostResult cost} of an iteration changed. Amounts are in the cost's unit. */
+  interface CostChange {
+    /** Returns the cost's {@linkplain CostResult#name name}. */
+    String name();
+
+    /** Returns the mean of the earlier runs that count. */
+    double before();
+
+    /** Returns the mean of the later runs. */
+    double after();
+
+    /** Returns the smallest increase that would have been noticed; infinite if none would. */
+    double smallest();
+
+    /** Returns how the change is rated. */
+    Outcome outcome();
+
+    /**
+     * Returns the labels of at most three methods that account for an increase, the largest first.
+     * It is empty if the cost is no worse, or the samples do not tell.
+     */
+    List<String> methods();
+
+    /** Returns a sentence with names in backticks; empty if the change is noise. */
+    String text();
   }
 
   /** How a figure of a series changed. */

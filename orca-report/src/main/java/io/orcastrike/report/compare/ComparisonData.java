@@ -1,18 +1,26 @@
 package io.orcastrike.report.compare;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /** The implementation of {@link Comparison}. */
+@RecordBuilder
 record ComparisonData(
     Outcome outcome,
     List<String> reasons,
     String smallest,
     List<Change> changes,
+    List<CostChange> costs,
+    List<String> notes,
+    int runsBefore,
+    int runsAfter,
     List<Difference> setUp)
     implements Comparison {
   ComparisonData {
     reasons = List.copyOf(reasons);
     changes = List.copyOf(changes);
+    costs = List.copyOf(costs);
+    notes = List.copyOf(notes);
     setUp = List.copyOf(setUp);
   }
 }

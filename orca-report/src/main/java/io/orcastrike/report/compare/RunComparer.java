@@ -2,14 +2,20 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -32,61 +38,147 @@ public final class RunComparer {
    * @param after the run to evaluate
    */
   public static Comparison runs(RunReport before, RunReport after, CompareSettings settings) {
-    if (!before.info().plan().equals(after.info().plan())) {
-      return comparison(
-          Outcome.NOT_COMPARABLE,
-          List.of(
-              "cannot compare runs of different plans: \"%s\" and \"%s\""
-                  .formatted(before.info().plan(), after.info().plan())),
-          List.of(),
-          before,
-          after);
+    return runs(List.of(before), List.of(after), settings);
+  }
+
+  /**
+   * Returns what changed between two builds, each of which ran once or several times. With three
+   * runs on one side, or two on each, a change must also exceed the spread between the runs. Costs
+   * and the other figures then each have a false-alarm rate of at most 1%, if the runs are
+   * independent and their figures normally distributed (for times, their logarithms).
+   *
+   * <p>With one run on a side, the limit is the one-sided prediction interval of Meeker, Hahn and
+   * Escobar, Statistical Intervals, 2nd edition, 4.7. Otherwise it is that of Welch's test.
+   *
+   * @throws IllegalArgumentException if a side has no runs
+   */
+  public static Comparison runs(
+      List<RunReport> before, List<RunReport> after, CompareSettings settings) {
+    return compare(before, after, settings, false);
+  }
+
+  /**
+   * Like {@link #runs(List, List, CompareSettings)}, for earlier runs of successive builds. Once a
+   * cost has become better, only the runs from then on set its level.
+   *
+   * @param history the oldest first
+   */
+  public static Comparison history(
+      List<RunReport> history, RunReport after, CompareSettings settings) {
+    return compare(history, List.of(after), settings, true);
+  }
+
+  /**
+   * Returns the run with the median p95, which stands for its side in tables and charts.
+   *
+   * @throws IllegalArgumentException if there are no runs
+   */
+  public static RunReport median(List<RunReport> runs) {
+    if (runs.isEmpty()) {
+      throw new IllegalArgumentException("runs must not be empty");
+    }
+    return runs.stream()
+        .sorted(Comparator.comparingLong(RunComparer::p95))
+        .toList()
+        .get((runs.size() - 1) / 2);
+  }
+
+  private static long p95(RunReport report) {
+    DistributionBuilder all = new DistributionBuilder();
+    for (SeriesStats series : report.series()) {
+      SeriesKey key = series.key();
+      if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
+        all.add(series.response());
+      }
+    }
+    return all.build().percentile(95);
+  }
+
+  private static Comparison compare(
+      List<RunReport> earlier, List<RunReport> later, CompareSettings settings, boolean isHistory) {
+    RunReport before = median(earlier);
+    RunReport after = median(later);
+    List<RunReport> all = Stream.concat(earlier.stream(), later.stream()).toList();
+    ComparisonDataBuilder comparison =
+        ComparisonDataBuilder.builder()
+            .runsBefore(earlier.size())
+            .runsAfter(later.size())
+            .setUp(SetupDifferences.differences(before, after));
+    List<String> plans = all.stream().map(run -> run.info().plan()).distinct().toList();
+    if (plans.size() > 1) {
+      String reason =
+          "cannot compare runs of different plans: \"%s\" and \"%s\""
+              .formatted(plans.get(0), plans.get(1));
+      return comparison
+          .outcome(Outcome.NOT_COMPARABLE)
+          .reasons(List.of(reason))
+          .smallest("")
+          .changes(List.of())
+          .costs(List.of())
+          .notes(List.of())
+          .build();
     }
     Set<SeriesKey> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
     Shortfalls less = new Shortfalls(before, after, settings);
     Shortfalls more = new Shortfalls(after, before, settings);
-    List<Change> changes =
-        new ChangeDetector(new RunSamples(before), new RunSamples(after), settings)
-            .of(scenarios, scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario));
+    Predicate<SeriesKey> otherLoad =
+        scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
+    List<Change> changes = new ChangeDetector(earlier, later, settings).of(scenarios, otherLoad);
+    boolean isSameLoad =
+        scenarios.stream().noneMatch(otherLoad)
+            && before.workloads().keySet().equals(after.workloads().keySet());
+    CostComparer costs = new CostComparer(earlier, later, isSameLoad, settings, isHistory);
+
     List<String> reasons = broken(before, after);
-    boolean worse = !reasons.isEmpty() || any(changes, Outcome.WORSE);
+    Set<Outcome> outcomes = EnumSet.of(reasons.isEmpty() ? Outcome.NOISE : Outcome.WORSE);
+    changes.forEach(change -> outcomes.add(change.outcome()));
+    costs.changes().forEach(change -> outcomes.add(change.outcome()));
+    costs.changes().stream()
+        .filter(change -> change.outcome() != Outcome.NOISE)
+        .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
+        .forEach(change -> reasons.add(change.text()));
     reasons.addAll(ChangeSummary.of(changes));
+
     List<String> doubts =
-        new ArrayList<>(
-            Stream.of(before, after).flatMap(RunComparer::validityProblems).distinct().toList());
+        new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
     if (changes.isEmpty()) {
       doubts.add("the runs have no measured scenario in common");
     }
-    if (!SetupDifferences.steering(before).equals(SetupDifferences.steering(after))) {
+    if (all.stream().map(SetupDifferences::steering).distinct().count() > 1) {
       doubts.add("the runs were steered differently");
     }
+    if (!SetupDifferences.haveOneLoad(earlier) || !SetupDifferences.haveOneLoad(later)) {
+      doubts.add("the runs of one side differ in scale, duration or workloads");
+    }
     doubts.addAll(less.reasons());
+    doubts.addAll(costs.doubts());
+
     Outcome outcome;
-    if (worse) {
+    if (outcomes.contains(Outcome.WORSE)) {
       reasons.addAll(doubts);
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
       reasons.addAll(0, doubts);
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      outcome = any(changes, Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
+      outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
     }
-    return comparison(outcome, reasons, changes, before, after);
-  }
-
-  private static Comparison comparison(
-      Outcome outcome,
-      List<String> reasons,
-      List<Change> changes,
-      RunReport before,
-      RunReport after) {
-    return new ComparisonData(
-        outcome,
-        reasons,
-        ChangeSummary.smallest(changes),
-        changes,
-        SetupDifferences.differences(before, after));
+    List<String> notes = new ArrayList<>(CostSummary.unnoticed(costs.changes(), changes));
+    if (all.size() < Spread.MIN_RUNS) {
+      notes.add(
+          "There are too few runs to know how much they differ by chance, so a busy machine can"
+              + " cause a false alarm. That takes three runs on one side, or two on each.");
+    }
+    notes.addAll(costs.notes());
+    return comparison
+        .outcome(outcome)
+        .reasons(reasons)
+        .smallest(ChangeSummary.smallest(changes))
+        .changes(changes)
+        .costs(costs.changes())
+        .notes(notes)
+        .build();
   }
 
   /** Lists the thresholds that passed in the earlier run but not in the later one. */
@@ -102,10 +194,6 @@ public final class RunComparer {
       }
     }
     return after.verdict() == Verdict.FAILED ? broken : new ArrayList<>();
-  }
-
-  private static boolean any(List<Change> changes, Outcome outcome) {
-    return changes.stream().anyMatch(change -> change.outcome() == outcome);
   }
 
   /** Returns the reasons to doubt a run's results. */

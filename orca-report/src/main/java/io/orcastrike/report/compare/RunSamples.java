@@ -110,6 +110,16 @@ final class RunSamples {
         series(key).judged(), pieces(key), failed(key), delay(key, percent), 1);
   }
 
+  /** Returns a percentile of the successes; NaN if there are none. */
+  double millis(SeriesKey key, double percent) {
+    return hasSucceeded(key) ? series(key).judged().percentile(percent) / 1e3 : Double.NaN;
+  }
+
+  /** Returns p50 of the last third of the run, divided by that of the first. */
+  double growth(SeriesKey key) {
+    return atLast(key).percentile(50) / atFirst(key).percentile(50);
+  }
+
   /** Returns the latencies of the first third of the run, for evaluating p50. */
   LatencySample atFirst(SeriesKey key) {
     List<Distribution> pieces = pieces(key);

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
@@ -33,6 +34,15 @@ final class SetupDifferences {
         && steering(after).isEmpty();
   }
 
+  /** Tells whether runs had the same scale, duration and workloads. */
+  static boolean haveOneLoad(List<RunReport> runs) {
+    return runs.stream()
+            .map(run -> List.of(run.info().scale(), run.info().planned(), names(run)))
+            .distinct()
+            .count()
+        == 1;
+  }
+
   static List<Difference> differences(RunReport before, RunReport after) {
     RunInfo first = before.info();
     RunInfo second = after.info();
@@ -46,6 +56,7 @@ final class SetupDifferences {
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));
     addSeries(found, before, after);
+    add(found, "probes", String.join(", ", probes(before)), String.join(", ", probes(after)));
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
     add(found, "Orca", first.orcaVersion(), second.orcaVersion());
     add(found, "Java", first.javaVersion(), second.javaVersion());
@@ -115,6 +126,10 @@ final class SetupDifferences {
 
   private static String names(RunReport report) {
     return String.join(", ", new TreeSet<>(report.workloads().keySet()));
+  }
+
+  static List<String> probes(RunReport report) {
+    return report.probes().stream().map(ProbeResult::type).sorted().toList();
   }
 
   /** Returns the accepted steering commands; empty if there were none. */

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /**
  * Writes {@code comparison.json}, what changed between two runs: the record {@link Comparison},
- * with what is known of both runs. docs/compare.md describes it.
+ * with what is known of both runs, or of the median run of each side. docs/compare.md describes it.
  */
 public final class ComparisonJson {
   /** The version of the document's schema. */

@@ -6,6 +6,7 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.ConnectionTables;
+import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.RunTables;
@@ -57,6 +58,10 @@ record MarkdownTables(RunReport report) {
     return table(LedgerTable.brief(report.ledgers(), MarkdownTables::nameAndNote));
   }
 
+  String costs() {
+    return table(CostTables.of(report.costs()));
+  }
+
   String slowest() {
     return table(StepTable.slowest(report, MAX_SLOWEST));
   }
@@ -83,7 +88,7 @@ record MarkdownTables(RunReport report) {
     return note.isEmpty() ? ledger.name() : "%s (%s)".formatted(ledger.name(), note);
   }
 
-  private static <R> String table(Table<R> table) {
+  static <R> String table(Table<R> table) {
     if (table.rows().isEmpty()) {
       return "";
     }

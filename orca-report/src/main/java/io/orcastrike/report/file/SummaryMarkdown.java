@@ -4,9 +4,11 @@ import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Delivery;
@@ -22,6 +24,8 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -49,6 +53,54 @@ public final class SummaryMarkdown implements ResultSink {
     AtomicFile.write(folder.resolve("summary.md"), text(report));
   }
 
+  /** Writes the summary of a run that was compared with earlier ones. */
+  public void write(RunReport report, Comparison comparison) throws IOException {
+    AtomicFile.write(folder.resolve(name()), text(report, comparison));
+  }
+
+  /**
+   * Returns a comment for a pull request. It begins with what changed, and has the run's summary
+   * collapsed below. If the run did not pass, its summary comes first.
+   */
+  public static String text(RunReport report, Comparison comparison) {
+    String changes = changes(report, comparison);
+    return report.verdict() == Verdict.PASSED
+        ? "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
+            .formatted(changes, text(report))
+        : text(report) + "\n" + changes;
+  }
+
+  private static String changes(RunReport report, Comparison comparison) {
+    String heading =
+        switch (comparison.outcome()) {
+          case BETTER -> "✅ Orca: %s: BETTER than %s";
+          case NOISE -> "✅ Orca: %s: no change against %s";
+          case WORSE -> "❌ Orca: %s: WORSE than %s";
+          case NOT_COMPARABLE -> "⚠️ Orca: %s: NOT COMPARABLE with %s";
+        };
+    StringBuilder document = new StringBuilder("## ");
+    document
+        .append(
+            heading.formatted(
+                plain(report.info().plan()),
+                Formats.plural(comparison.runsBefore(), "earlier run")))
+        .append('\n');
+    List<String> costs = comparison.costs().stream().map(Comparison.CostChange::text).toList();
+    Map<Boolean, List<String>> reasons =
+        comparison.reasons().stream().collect(Collectors.partitioningBy(costs::contains));
+    addParagraph(document, reasons.getOrDefault(true, List.of()), MarkdownFormatter::withCode);
+    addTexts(document, "", reasons.getOrDefault(false, List.of()));
+    addParagraph(document, comparison.notes(), MarkdownFormatter::plain);
+    return document.append(MarkdownTables.table(CostTables.changes(comparison.costs()))).toString();
+  }
+
+  private static void addParagraph(
+      StringBuilder to, List<String> sentences, UnaryOperator<String> format) {
+    if (!sentences.isEmpty()) {
+      to.append(sentences.stream().map(format).collect(Collectors.joining(" ", "\n", "\n")));
+    }
+  }
+
   /** Returns the document. */
   public static String text(RunReport report) {
     MarkdownTables tables = new MarkdownTables(report);
@@ -58,7 +110,7 @@ public final class SummaryMarkdown implements ResultSink {
     addTexts(document, "", report.reasons().stream().map(Notice::toString).toList());
     addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
     document.append(tables.thresholds());
-    document.append(tables.ledgers());
+    document.append(tables.ledgers()).append(tables.costs());
     document.append(timeBreakdown(report));
     document.append(tables.slowest());
     document.append(tables.errors());

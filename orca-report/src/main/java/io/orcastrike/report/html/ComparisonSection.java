@@ -4,6 +4,7 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.ComparisonTables;
+import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
@@ -16,15 +17,28 @@ final class ComparisonSection {
   private ComparisonSection() {}
 
   static void write(HtmlWriter html, RunReport earlier, Comparison comparison) {
-    html.section("comparison", "Compared with run " + earlier.info().runId());
+    String others =
+        comparison.runsBefore() > 1
+            ? comparison.runsBefore() + " earlier runs"
+            : "run " + earlier.info().runId();
+    html.section("comparison", "Compared with " + others);
     StatusStyle tone = tone(comparison.outcome());
     html.begin("p", "class", "said " + tone.styled());
     tone.write(html, 22);
     html.element("strong", ComparisonTables.words(comparison.outcome())).end();
-    changes(html, "scenario", comparison, SeriesKey::isIteration);
     html.begin("ul");
-    comparison.reasons().forEach(reason -> html.element("li", reason, "dir", "auto"));
+    comparison.reasons().forEach(reason -> withCode(html, reason));
     html.end();
+    html.element("p", String.join(" ", comparison.notes()));
+    if (!comparison.costs().isEmpty()) {
+      HtmlTable.write(
+          html,
+          "cost-changes-table",
+          "Changes of the cost per iteration",
+          CostTables.changes(comparison.costs()),
+          change -> new String[] {"class", tone(change.outcome()).styled()});
+    }
+    changes(html, "scenario", comparison, SeriesKey::isIteration);
     if (!comparison.smallest().isEmpty()) {
       html.element("p", "Smallest detectable changes: %s.".formatted(comparison.smallest()));
     }
@@ -36,6 +50,20 @@ final class ComparisonSection {
           "set-up-table",
           "Setup differences",
           ComparisonTables.setUp(comparison.setUp().stream().limit(MAX_ROWS).toList()));
+    }
+    html.end();
+  }
+
+  /** Writes a list item, with what is between backticks as code. */
+  private static void withCode(HtmlWriter html, String text) {
+    String[] parts = text.split("`", -1);
+    html.begin("li", "dir", "auto");
+    for (int at = 0; at < parts.length; at++) {
+      if (at % 2 == 0) {
+        html.text(parts[at]);
+      } else {
+        html.element("code", parts[at]);
+      }
     }
     html.end();
   }

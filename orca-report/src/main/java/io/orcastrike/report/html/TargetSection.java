@@ -6,10 +6,14 @@ import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 
-/** What the probes saw in the target: its series as lanes, and its profiles as flame graphs. */
+/**
+ * What the probes saw in the target: its costs, its series as lanes, and its profiles as flame
+ * graphs.
+ */
 final class TargetSection {
   private static final String HEADING = "Inside the target";
 
@@ -17,10 +21,14 @@ final class TargetSection {
 
   static void write(HtmlWriter html, RunReport report) {
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
-    if (lanes.all().isEmpty() && report.profiles().isEmpty()) {
+    if (lanes.all().isEmpty() && report.profiles().isEmpty() && report.costs().isEmpty()) {
       return;
     }
     html.section("target", HEADING);
+    if (!report.costs().isEmpty()) {
+      HtmlTable.write(
+          html, "costs-table", "The target's cost per iteration", CostTables.of(report.costs()));
+    }
     if (!lanes.all().isEmpty()) {
       StaticCharts charts = new StaticCharts(ChartTimeline.of(report));
       beginLanes(html);

@@ -8,7 +8,13 @@ import java.util.Map;
 public final class Comparisons {
   /** The record that implements each interface. */
   public static final Map<Class<?>, Class<?>> RECORDS =
-      Map.of(Comparison.class, ComparisonData.class, Comparison.Change.class, ChangeData.class);
+      Map.of(
+          Comparison.class,
+          ComparisonData.class,
+          Comparison.Change.class,
+          ChangeData.class,
+          Comparison.CostChange.class,
+          CostChangeData.class);
 
   private Comparisons() {}
 
@@ -27,6 +33,10 @@ public final class Comparisons {
                 10,
                 0.2,
                 Comparison.Outcome.BETTER)),
+        List.of(),
+        List.of(),
+        1,
+        1,
         List.of(new Comparison.Difference("parameter rate", "10", "20")));
   }
 }

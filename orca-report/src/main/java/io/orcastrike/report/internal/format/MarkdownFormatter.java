@@ -1,6 +1,8 @@
 package io.orcastrike.report.internal.format;
 
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Formats text as GitHub Flavored Markdown. */
 public final class MarkdownFormatter {
@@ -24,6 +26,14 @@ public final class MarkdownFormatter {
       }
     }
     return safe.toString();
+  }
+
+  /** Like {@link #plain}, for a sentence whose names are in backticks. */
+  public static String withCode(String sentence) {
+    String[] parts = sentence.split("`", -1);
+    return IntStream.range(0, parts.length)
+        .mapToObj(at -> at % 2 == 0 ? plain(parts[at]) : "`" + code(parts[at]) + "`")
+        .collect(Collectors.joining());
   }
 
   /** Returns text that is safe between backticks. */

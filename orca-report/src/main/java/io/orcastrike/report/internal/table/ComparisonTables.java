@@ -63,6 +63,18 @@ public final class ComparisonTables {
         .text("after", each -> each.after().isEmpty() ? Formats.NONE : each.after());
   }
 
+  /** Names the two sides, as in {@code run 7f3a against 5 runs}. */
+  public static String sides(RunReport before, RunReport after, Comparison comparison) {
+    return "%s against %s"
+        .formatted(
+            comparison.runsAfter() > 1
+                ? comparison.runsAfter() + " runs"
+                : "run " + after.info().runId(),
+            comparison.runsBefore() > 1
+                ? comparison.runsBefore() + " runs"
+                : before.info().runId());
+  }
+
   public static String words(Comparison.Outcome outcome) {
     return switch (outcome) {
       case BETTER -> "better";

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
@@ -17,6 +18,8 @@ import java.util.List;
 
 /** A run's result as text. */
 public record RunText(RunReport report) implements Summary {
+  private static final int MAX_NAME = 60;
+
   @Override
   public void addOutcome(TextPage page) {
     page.add(new SummaryHead(report, page.capabilities()).verdict());
@@ -36,6 +39,9 @@ public record RunText(RunReport report) implements Summary {
     page.section("ledgers", tables.ledgers());
     page.section("load", load());
     page.section("latency in ms (successful only)", tables.latency());
+    page.paragraph(
+        TextTable.layOut(
+            CostTables.of(report.costs()), capabilities, MAX_NAME, row -> TextStyle.PLAIN));
     page.section("errors", tables.errors());
     page.section("connections", tables.connections());
     page.section("why connections ended", tables.connectionEnds());

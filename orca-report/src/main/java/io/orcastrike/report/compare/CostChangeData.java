@@ -1,0 +1,14 @@
+package io.orcastrike.report.compare;
+
+import java.util.List;
+
+/** The implementation of {@link Comparison.CostChange}. */
+record CostChangeData(
+    String name,
+    double before,
+    double after,
+    double smallest,
+    Comparison.Outcome outcome,
+    List<String> methods,
+    String text)
+    implements Comparison.CostChange {}

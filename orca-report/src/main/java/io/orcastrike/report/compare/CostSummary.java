@@ -1,0 +1,95 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.api.Cost;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.CostChange;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.internal.format.CostFormat;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Describes changes of costs, and those that would not have been noticed, in whole sentences. */
+final class CostSummary {
+  private CostSummary() {}
+
+  static String change(CostFormat cost, double was, double is, GrownMethods methods) {
+    String title = cost.title();
+    String subject =
+        Cost.withId(cost.name()).isPresent()
+            ? title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1)
+            : quoted(title);
+    String verb = is > was ? "rose" : "fell";
+    if (cost.isCounter()) {
+      return "%s %s from %s to %s per iteration."
+          .formatted(subject, verb, cost.amount(was), cost.amount(is));
+    }
+    String where =
+        methods.labels().isEmpty()
+            ? ""
+            : ", %s in %s"
+                .formatted(
+                    methods.explained() > 0.5 ? "mostly" : "partly",
+                    listed(methods.labels().stream().map(CostSummary::quoted).toList(), "and"));
+    return "%s per iteration %s by %s (%s to %s)%s."
+        .formatted(
+            subject,
+            verb,
+            percent(Math.abs(is / was - 1)),
+            cost.amount(was),
+            cost.amount(is),
+            where);
+  }
+
+  /**
+   * Says how large a change of bytes, processor time or p95 could have been, where none was seen.
+   */
+  static List<String> unnoticed(List<CostChange> costs, List<Change> changes) {
+    Map<String, Double> smallest = new LinkedHashMap<>();
+    for (CostChange change : costs) {
+      CostFormat cost = new CostFormat(change.name());
+      if (!cost.isCounter() && change.outcome() == Outcome.NOISE) {
+        smallest.put(cost.title(), change.smallest() / change.before());
+      }
+    }
+    for (Change change : changes) {
+      if (change.key().isIteration() && change.figure().equals(ChangeDetector.HEADLINE)) {
+        smallest.merge(change.figure(), change.smallest(), Math::max);
+      }
+    }
+    List<String> limits = new ArrayList<>();
+    List<String> blind = new ArrayList<>();
+    smallest.forEach(
+        (figure, share) -> {
+          if (Double.isFinite(share)) {
+            limits.add("in %s below %s".formatted(figure, percent(share)));
+          } else {
+            blind.add(figure);
+          }
+        });
+    List<String> sentences = new ArrayList<>();
+    if (!limits.isEmpty()) {
+      sentences.add("A change %s would not have been noticed.".formatted(listed(limits, "or")));
+    }
+    if (!blind.isEmpty()) {
+      sentences.add("No change in %s would have been noticed.".formatted(listed(blind, "or")));
+    }
+    return sentences;
+  }
+
+  private static String percent(double share) {
+    return Formats.number(100 * share, 2) + "%";
+  }
+
+  private static String quoted(String name) {
+    return "`" + name.replace('`', '\'') + "`";
+  }
+
+  private static String listed(List<String> items, String conjunction) {
+    String first = String.join(", ", items.subList(0, items.size() - 1));
+    return first.isEmpty() ? items.getLast() : first + " " + conjunction + " " + items.getLast();
+  }
+}

@@ -1,0 +1,38 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.report.compare.Comparison.CostChange;
+import io.orcastrike.report.internal.format.CostFormat;
+import io.orcastrike.report.internal.table.Column.Kind;
+import io.orcastrike.result.CostResult;
+import java.util.List;
+
+/** The tables of what an iteration cost the target. */
+public final class CostTables {
+  private static final int MAX_ROWS = 30;
+
+  private CostTables() {}
+
+  /** Returns the costs of one run. */
+  public static Table<CostResult> of(List<CostResult> costs) {
+    return Table.first(MAX_ROWS, costs, "more costs")
+        .name("target's cost", cost -> new CostFormat(cost.name()).title())
+        .column("per iteration", Kind.NUMBER, cost -> amount(cost.name(), cost.perIteration()));
+  }
+
+  /** Returns how each cost changed. */
+  public static Table<CostChange> changes(List<CostChange> costs) {
+    return Table.of(costs)
+        .name("per iteration", cost -> new CostFormat(cost.name()).title())
+        .column("before", Kind.NUMBER, cost -> amount(cost.name(), cost.before()))
+        .column("after", Kind.NUMBER, cost -> amount(cost.name(), cost.after()))
+        .column(
+            "noticed from",
+            Kind.NUMBER,
+            cost -> amount(cost.name(), cost.before() + cost.smallest()))
+        .text("is", cost -> ComparisonTables.words(cost.outcome()));
+  }
+
+  private static Cell amount(String cost, double value) {
+    return new Cell.Figure(new CostFormat(cost).amount(value), value);
+  }
+}

@@ -1,0 +1,201 @@
+package io.orcastrike.report.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.CostResultData;
+import io.orcastrike.result.internal.RunReportData;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CostComparisonTest {
+  private static final List<ProbeResult> BOTH =
+      List.of(new ProbeResult("JvmProbe", true), new ProbeResult("PrometheusProbe", true));
+  private static final RunReport PLAIN = new SimulatedRun(1).report();
+
+  @Test
+  void namesGrowthAndMethodInEveryOutput() {
+    List<RunReport> history =
+        DoubleStream.of(756, 758, 760).mapToObj(kb -> run(bytes(kb, 200, 0.01), sql(9))).toList();
+    RunReport change = run(bytes(865, 307, 0.01), sql(20));
+
+    Comparison comparison = judged(history, change);
+
+    String allocation =
+        "Allocation per iteration rose by 14% (758 kB to 865 kB), mostly in `Owners.show`.";
+    String statements = "SQL statements rose from 9 to 20 per iteration.";
+    assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(comparison.reasons()).containsExactly(allocation, statements);
+    assertThat(comparison.notes())
+        .singleElement()
+        .asString()
+        .matches("A change in p95 below \\d+% would not have been noticed.");
+    assertThat(SummaryMarkdown.text(change, comparison))
+        .startsWith(
+            "## ❌ Orca: shop: WORSE than 3 earlier runs\n\n%s %s\n\nA change in"
+                .formatted(allocation, statements));
+    assertThat(TextSummary.of(PLAIN, change, comparison).text())
+        .contains(allocation, statements, "A change in p95");
+    assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
+        .contains("mostly in <code>Owners.show</code>", statements, "A change in p95");
+  }
+
+  @Test
+  void namesNoMethodFromFewSamples() {
+    Comparison comparison = judged(List.of(run(bytes(758, 200, 0.1))), run(bytes(865, 307, 0.1)));
+
+    assertThat(comparison.reasons())
+        .containsExactly("Allocation per iteration rose by 14% (758 kB to 865 kB).");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "allocatedBytes, 1000, 1029, NOISE", "allocatedBytes, 1000, 1031, WORSE",
+        "allocatedBytes, 1031, 1000, BETTER",
+    "sqlStatements, 20, 20.9, NOISE", "sqlStatements, 20, 21.1, WORSE",
+        "orders_total, 0, 0.04, NOISE",
+    "processorMillis, 10, 10.9, NOISE", "processorMillis, 10, 11.1, WORSE"
+  })
+  void ignoresSmallChanges(String name, double before, double after, Outcome outcome) {
+    assertThat(judged(history(name, before, before, before), run(cost(name, after))).outcome())
+        .isEqualTo(outcome);
+  }
+
+  @Test
+  void judgesCostsAgainstTheirSpread() {
+    List<RunReport> history = history("processorMillis", 22.6, 31.6, 25, 29, 27);
+
+    assertThat(judged(history, run(cost("processorMillis", 36))).outcome())
+        .isEqualTo(Outcome.NOISE);
+    assertThat(judged(history, run(cost("processorMillis", 81))).outcome())
+        .isEqualTo(Outcome.WORSE);
+  }
+
+  @Test
+  void judgesTimesAgainstTheirSpread() {
+    List<RunReport> history =
+        IntStream.range(0, 5)
+            .mapToObj(day -> new SimulatedRun(day).slower(0.8 + day / 10.0).report())
+            .toList();
+    RunReport slower = new SimulatedRun(9).slower(1.4).report();
+
+    assertThat(judged(history.subList(2, 3), slower).outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(judged(history, slower).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(judged(history, new SimulatedRun(9).slower(6).report()).outcome())
+        .isEqualTo(Outcome.WORSE);
+  }
+
+  @Test
+  void saysThatProcessorTimeNeedsMoreRuns() {
+    Comparison comparison =
+        judged(history("processorMillis", 10, 10), run(cost("processorMillis", 50)));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(String.join(" ", comparison.notes()))
+        .contains("No change in processor time", "too few runs");
+  }
+
+  @Test
+  void allowsForChanceWithinSingleRuns() {
+    Comparison comparison =
+        judged(
+            List.of(run(new CostResultData("sqlStatements", 6, 0.4, 1, List.of()))),
+            run(new CostResultData("sqlStatements", 7, 0.4, 1, List.of())));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void noticesThatImprovementIsUndone() {
+    List<RunReport> history = history("allocatedBytes", 1000, 1004, 996, 1002, 800);
+
+    Comparison comparison = judged(history, run(cost("allocatedBytes", 900)));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(comparison.costs().getFirst().before()).isEqualTo(800);
+  }
+
+  @Test
+  void comparesSeveralRunsOnEachSide() {
+    List<RunReport> before = history("processorMillis", 20, 22, 21, 23);
+    List<RunReport> after = history("processorMillis", 27, 29, 28, 30);
+
+    assertThat(RunComparer.runs(before, after, CompareSettings.DEFAULT).outcome())
+        .isEqualTo(Outcome.WORSE);
+    assertThat(RunComparer.runs(after, before, CompareSettings.DEFAULT).outcome())
+        .isEqualTo(Outcome.BETTER);
+  }
+
+  @Test
+  void takesAbsentWellKnownCounterForZero() {
+    Comparison comparison =
+        judged(List.of(run(sql(9))), run(sql(9), cost("httpCalls", 1), cost("orders_total", 1)));
+
+    assertThat(comparison.reasons())
+        .containsExactly("Outgoing HTTP calls rose from 0 to 1 per iteration.");
+    assertThat(comparison.notes()).contains("Only one side has a figure for orders_total.");
+  }
+
+  @Test
+  void isNotComparableIfProbeFailed() {
+    RunReport failed =
+        RunReportData.toBuilder(run())
+            .probes(List.of(BOTH.getFirst(), new ProbeResult("PrometheusProbe", false)))
+            .build();
+
+    assertThat(judged(List.of(run(sql(9))), failed).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void comparesCostsOnlyWithSameProbes() {
+    RunReport other =
+        RunReportData.toBuilder(run(cost("allocatedBytes", 1))).probes(BOTH.subList(0, 1)).build();
+    RunReport change = run(cost("allocatedBytes", 1000));
+
+    assertThat(judged(List.of(other), change).notes())
+        .contains("Costs are not compared, because the runs had different probes.");
+    assertThat(judged(List.of(change, other), change).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  private static Comparison judged(List<RunReport> history, RunReport run) {
+    return RunComparer.history(history, run, CompareSettings.DEFAULT);
+  }
+
+  private static List<RunReport> history(String name, double... values) {
+    return DoubleStream.of(values).mapToObj(value -> run(cost(name, value))).toList();
+  }
+
+  private static RunReport run(CostResult... costs) {
+    return RunReportData.toBuilder(PLAIN).probes(BOTH).costs(List.of(costs)).build();
+  }
+
+  private static CostResult cost(String name, double value) {
+    return new CostResultData(name, value, 0, 1, List.of());
+  }
+
+  private static CostResult sql(double statements) {
+    return cost("sqlStatements", statements);
+  }
+
+  /** Returns kilobytes, of which some are in one method and the rest in a larger one. */
+  private static CostResult bytes(double all, double inShow, double error) {
+    return new CostResultData(
+        "allocatedBytes",
+        all * 1_000,
+        0,
+        1,
+        List.of(
+            new CostResult.Method("shop.Vets.list", "Vets.list", 1 - inShow / all, error),
+            new CostResult.Method("shop.Owners.show", "Owners.show", inShow / all, error)));
+  }
+}
