@@ -14,7 +14,10 @@ class ProtocolVersionTest {
   /** The fingerprint of each version. Not a golden file, so that no tool can update it. */
   private static final Map<Integer, String> FINGERPRINTS =
       Map.ofEntries(
-          entry(2, "3d2c9a1005bae5e2"), entry(3, "44768ac647d5dd2d"), entry(4, "0c93aca3a63165b2"));
+          entry(2, "3d2c9a1005bae5e2"),
+          entry(3, "44768ac647d5dd2d"),
+          entry(4, "0c93aca3a63165b2"),
+          entry(5, "0e680bd3454025e6"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
