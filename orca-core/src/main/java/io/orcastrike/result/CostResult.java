@@ -22,12 +22,15 @@ public interface CostResult {
    */
   double standardError();
 
-  /** Returns the share of the measured iterations, 0 to 1, that lay between readings. */
+  /**
+   * Returns the share of the measured iterations, 0 to 1, that lay between readings. It is 0 if the
+   * amount is unknown. Below a half, the cost passes no threshold and is not compared.
+   */
   double coverage();
 
   /**
-   * Returns the at most 100 methods with the largest shares, the largest first. Only allocated
-   * bytes and processor time have any.
+   * Returns up to 100 methods with the largest shares, the largest first. Only allocated bytes and
+   * processor time have any.
    */
   List<Method> methods();
 

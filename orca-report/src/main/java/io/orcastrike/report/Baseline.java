@@ -6,6 +6,7 @@ import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -115,15 +116,31 @@ public final class Baseline {
     }
 
     /**
-     * Adds the comparison to a run's files, if there is one. That writes {@code comparison.json},
-     * and replaces {@code summary.md} and {@code report.html}.
+     * Returns a comment for a pull request, in Markdown.
+     *
+     * @param report the run that was checked
+     */
+    public String summary(RunReport report) {
+      String notice =
+          storage == Storage.READ_ONLY
+              ? "⚠️ **Nothing was compared:** the baseline has no run of this plan and load.\n\n"
+              : "";
+      return comparison
+          .map(changes -> SummaryMarkdown.text(report, changes))
+          .orElseGet(() -> notice + SummaryMarkdown.text(report));
+    }
+
+    /**
+     * Adds the result to a run's files. That replaces {@code summary.md}; with a comparison, it
+     * also writes {@code comparison.json} and replaces {@code report.html}.
      *
      * @param report the run that was checked
      */
     public void writeTo(Path folder, RunReport report) throws IOException {
+      AtomicFile.write(folder.resolve("summary.md"), summary(report));
       if (reference.isPresent() && comparison.isPresent()) {
         ComparisonJson.write(folder, reference.get(), report, comparison.get());
-        new SummaryMarkdown(folder).write(report, comparison.get());
+
         ReportPage.of(report)
             .against(reference.get(), comparison.get())
             .writeTo(folder.resolve(ReportPage.NAME));
@@ -134,10 +151,10 @@ public final class Baseline {
   /** Compares a run with the baseline, and stores it if it passed and is no worse. */
   public Result check(RunReport report) {
     BaselineFolder runs = new BaselineFolder(folder, ignored);
-    List<RunReport> history =
-        runs.history(report).stream().map(run -> withParametersOf(report, run)).toList();
+    List<RunReport> stored = runs.history(report);
+    List<RunReport> history = stored.stream().map(run -> withParametersOf(report, run)).toList();
     Optional<RunReport> reference =
-        history.isEmpty() ? Optional.empty() : Optional.of(RunComparer.median(history));
+        stored.isEmpty() ? Optional.empty() : Optional.of(RunComparer.median(stored));
     List<String> warnings = new ArrayList<>(runs.troubles());
     Optional<Comparison> comparison =
         reference.map(any -> RunComparer.history(history, report, settings));

@@ -9,7 +9,6 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
@@ -57,14 +56,7 @@ final class BaselineCheck {
     } catch (IOException e) {
       warn("cannot write the comparison: " + e);
     }
-    RunFiles.appendToJobSummary(
-        console,
-        () ->
-            result
-                .comparison()
-                .map(changes -> SummaryMarkdown.text(report, changes))
-                .orElseGet(() -> SummaryMarkdown.text(report)),
-        this::warn);
+    RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
     printStorage(report, result.storage(), result.comparison().map(Comparison::outcome));
     return result.exitCode();
   }

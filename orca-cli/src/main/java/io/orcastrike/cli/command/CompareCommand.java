@@ -15,7 +15,6 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -90,7 +89,7 @@ public final class CompareCommand implements Callable<Integer> {
     RunReport first = RunComparer.median(earlier);
     RunReport second = RunComparer.median(later);
     if (out != null && out.toString().endsWith(".md")) {
-      writeMarkdown(SummaryMarkdown.text(second, comparison), out);
+      writeMarkdown(second, comparison, out);
     } else if (out != null) {
       StoredResult.write(console, ReportPage.of(second).against(first, comparison), out);
     }
@@ -102,11 +101,10 @@ public final class CompareCommand implements Callable<Integer> {
     return comparison.outcome().exitCode();
   }
 
-  private void writeMarkdown(String text, Path file) throws CliException {
+  private void writeMarkdown(RunReport report, Comparison comparison, Path file)
+      throws CliException {
     try {
-      Path absolute = console.directory().resolve(file).toAbsolutePath();
-      Files.createDirectories(absolute.resolveSibling(""));
-      Files.writeString(absolute, text);
+      SummaryMarkdown.write(console.directory().resolve(file), report, comparison);
     } catch (IOException e) {
       throw CliException.of(
           "cannot write the summary: " + e,

@@ -88,6 +88,7 @@ class BaselineTest {
 
     assertThat(console.err()).contains("nothing was compared: kept has no baseline");
     assertThat(folder.resolve("kept")).doesNotExist();
+    assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("Nothing was compared");
   }
 
   @Test

@@ -11,4 +11,9 @@ public record CostResultData(
   public CostResultData {
     methods = List.copyOf(methods);
   }
+
+  /** Tells whether a cost was measured over enough of the run to pass or to be compared. */
+  public static boolean coversRun(CostResult cost) {
+    return cost.coverage() >= 0.5;
+  }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.report.compare;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Whether a run is worse than another, and what changed.
@@ -83,8 +84,16 @@ public interface Comparison {
      */
     List<String> methods();
 
-    /** Returns a sentence with names in backticks; empty if the change is noise. */
-    String text();
+    /** Returns the share of the increase, 0 to 1, that those methods account for. */
+    double explained();
+
+    /**
+     * Returns the change as a sentence.
+     *
+     * @param quote formats the names that come from the target: methods, and counters that are not
+     *     well known
+     */
+    String describe(UnaryOperator<String> quote);
   }
 
   /** How a figure of a series changed. */

@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The implementation of {@link Comparison.CostChange}. */
 record CostChangeData(
@@ -10,5 +11,10 @@ record CostChangeData(
     double smallest,
     Comparison.Outcome outcome,
     List<String> methods,
-    String text)
-    implements Comparison.CostChange {}
+    double explained)
+    implements Comparison.CostChange {
+  @Override
+  public String describe(UnaryOperator<String> quote) {
+    return CostSummary.change(this, quote);
+  }
+}

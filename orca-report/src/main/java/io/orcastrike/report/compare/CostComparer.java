@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,6 +33,7 @@ final class CostComparer {
   private final List<CostChange> changes = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private boolean knowsSpread = true;
 
   /**
    * Compares the costs.
@@ -79,34 +79,42 @@ final class CostComparer {
     return notes;
   }
 
+  /** Tells whether each cost had enough runs to know their spread. */
+  boolean knowsSpread() {
+    return knowsSpread;
+  }
+
   private void compare(String name) {
     List<CostResult> was = figures(before, name);
     List<CostResult> is = figures(after, name);
     String title = new CostFormat(name).title();
-    if (is.isEmpty() && Cost.withId(name).isPresent()) {
+    boolean mayBeRemoved =
+        Cost.withId(name).isEmpty() && after.stream().allMatch(run -> isAbsent(run, name));
+    if (is.isEmpty() && !mayBeRemoved) {
       doubts.add("the later run has no figure for %s; see its warnings".formatted(title));
     } else if (is.isEmpty() || was.isEmpty()) {
       notes.add("Only one side has a figure for %s.".formatted(title));
     } else {
       List<List<CostResult>> levels = isHistory ? levels(was) : List.of(was);
       changes.add(change(levels, is));
+      knowsSpread &= spread(levels, is).isPresent();
     }
   }
 
   /** Many counters appear on a page only with their first event, so a well-known one is 0 then. */
   private static List<CostResult> figures(List<RunReport> runs, String name) {
-    boolean mayBeAbsent = Cost.withId(name).isPresent() && new CostFormat(name).isCounter();
+    boolean mayBeZero = Cost.withId(name).isPresent() && new CostFormat(name).isCounter();
     CostResult zero = new CostResultData(name, 0, 0, 1, List.of());
     return runs.stream()
         .flatMap(
-            run -> {
-              boolean isZero = mayBeAbsent && run.probes().stream().allMatch(ProbeResult::hasData);
-              return run
-                  .cost(name)
-                  .or(() -> isZero ? Optional.of(zero) : Optional.empty())
-                  .stream();
-            })
+            run -> mayBeZero && isAbsent(run, name) ? Stream.of(zero) : run.cost(name).stream())
+        .filter(CostResultData::coversRun)
         .toList();
+  }
+
+  /** Tells whether the target did not have a cost, although all probes worked. */
+  private static boolean isAbsent(RunReport run, String name) {
+    return run.cost(name).isEmpty() && run.probes().stream().allMatch(ProbeResult::hasData);
   }
 
   /** Splits a history before each run that was better than its predecessors. */
@@ -126,21 +134,14 @@ final class CostComparer {
     List<CostResult> earlier = levels.getLast();
     CostFormat cost = new CostFormat(later.getFirst().name());
     boolean isTime = cost.is(Cost.PROCESSOR_MILLIS);
-    Function<List<CostResult>, double[]> scaled =
-        runs ->
-            runs.stream()
-                .mapToDouble(run -> isTime ? Spread.ofTime(run.perIteration()) : run.perIteration())
-                .toArray();
+
     double margin =
-        Spread.of(
-                levels.subList(0, levels.size() - 1).stream().map(scaled).toList(),
-                scaled.apply(earlier),
-                scaled.apply(later))
+        spread(levels, later)
             .map(spread -> spread.margin(names.size()))
             .orElse(isTime ? Double.POSITIVE_INFINITY : chanceWithinRuns(earlier, later));
     DoubleUnaryOperator unscaled = isTime ? Math::exp : DoubleUnaryOperator.identity();
-    double was = unscaled.applyAsDouble(Spread.mean(scaled.apply(earlier)));
-    double is = unscaled.applyAsDouble(Spread.mean(scaled.apply(later)));
+    double was = unscaled.applyAsDouble(Spread.mean(scaled(earlier)));
+    double is = unscaled.applyAsDouble(Spread.mean(scaled(later)));
     DoubleUnaryOperator smallest =
         from -> Math.max(minIncrease(cost, from), isTime ? from * Math.expm1(margin) : margin);
 
@@ -156,7 +157,21 @@ final class CostComparer {
         smallest.applyAsDouble(was),
         outcome,
         methods.labels(),
-        outcome == Outcome.NOISE ? "" : CostSummary.change(cost, was, is, methods));
+        Math.min(1, methods.explained()));
+  }
+
+  private static Optional<Spread> spread(List<List<CostResult>> levels, List<CostResult> later) {
+    return Spread.of(
+        levels.subList(0, levels.size() - 1).stream().map(CostComparer::scaled).toList(),
+        scaled(levels.getLast()),
+        scaled(later));
+  }
+
+  private static double[] scaled(List<CostResult> runs) {
+    boolean isTime = new CostFormat(runs.getFirst().name()).is(Cost.PROCESSOR_MILLIS);
+    return runs.stream()
+        .mapToDouble(run -> isTime ? Spread.ofTime(run.perIteration()) : run.perIteration())
+        .toArray();
   }
 
   private double minIncrease(CostFormat cost, double from) {

@@ -11,29 +11,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.function.UnaryOperator;
 
 /** Describes changes of costs, and those that would not have been noticed, in whole sentences. */
 final class CostSummary {
   private CostSummary() {}
 
-  static String change(CostFormat cost, double was, double is, GrownMethods methods) {
+  static String change(CostChange change, UnaryOperator<String> quote) {
+    CostFormat cost = new CostFormat(change.name());
+    double was = change.before();
+    double is = change.after();
     String title = cost.title();
     String subject =
         Cost.withId(cost.name()).isPresent()
             ? title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1)
-            : quoted(title);
+            : quote.apply(title);
     String verb = is > was ? "rose" : "fell";
     if (cost.isCounter()) {
+      DoubleFunction<String> amount =
+          cost.amount(was).equals(cost.amount(is)) ? Formats::number : cost::amount;
       return "%s %s from %s to %s per iteration."
-          .formatted(subject, verb, cost.amount(was), cost.amount(is));
+          .formatted(subject, verb, amount.apply(was), amount.apply(is));
     }
     String where =
-        methods.labels().isEmpty()
+        change.methods().isEmpty()
             ? ""
             : ", %s in %s"
                 .formatted(
-                    methods.explained() > 0.5 ? "mostly" : "partly",
-                    listed(methods.labels().stream().map(CostSummary::quoted).toList(), "and"));
+                    change.explained() > 0.5 ? "mostly" : "partly",
+                    listed(change.methods().stream().map(quote).toList(), "and"));
     return "%s per iteration %s by %s (%s to %s)%s."
         .formatted(
             subject,
@@ -56,7 +63,9 @@ final class CostSummary {
       }
     }
     for (Change change : changes) {
-      if (change.key().isIteration() && change.figure().equals(ChangeDetector.HEADLINE)) {
+      if (change.key().isIteration()
+          && change.figure().equals(ChangeDetector.HEADLINE)
+          && change.outcome() == Outcome.NOISE) {
         smallest.merge(change.figure(), change.smallest(), Math::max);
       }
     }
@@ -82,10 +91,6 @@ final class CostSummary {
 
   private static String percent(double share) {
     return Formats.number(100 * share, 2) + "%";
-  }
-
-  private static String quoted(String name) {
-    return "`" + name.replace('`', '\'') + "`";
   }
 
   private static String listed(List<String> items, String conjunction) {

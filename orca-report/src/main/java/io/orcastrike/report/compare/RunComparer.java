@@ -48,7 +48,8 @@ public final class RunComparer {
    * independent and their figures normally distributed (for times, their logarithms).
    *
    * <p>With one run on a side, the limit is the one-sided prediction interval of Meeker, Hahn and
-   * Escobar, Statistical Intervals, 2nd edition, 4.7. Otherwise it is that of Welch's test.
+   * Escobar, Statistical Intervals, 2nd edition, 4.7. With three or more on each, it is that of
+   * Welch's test, and otherwise that of Student's.
    *
    * @throws IllegalArgumentException if a side has no runs
    */
@@ -137,7 +138,7 @@ public final class RunComparer {
     costs.changes().stream()
         .filter(change -> change.outcome() != Outcome.NOISE)
         .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
-        .forEach(change -> reasons.add(change.text()));
+        .forEach(change -> reasons.add(change.describe(name -> name)));
     reasons.addAll(ChangeSummary.of(changes));
 
     List<String> doubts =
@@ -150,6 +151,9 @@ public final class RunComparer {
     }
     if (!SetupDifferences.haveOneLoad(earlier) || !SetupDifferences.haveOneLoad(later)) {
       doubts.add("the runs of one side differ in scale, duration or workloads");
+    }
+    if (later.stream().map(run -> run.verdict() == Verdict.FAILED).distinct().count() > 1) {
+      doubts.add("some of the later runs failed their thresholds");
     }
     doubts.addAll(less.reasons());
     doubts.addAll(costs.doubts());
@@ -165,7 +169,7 @@ public final class RunComparer {
       outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
     }
     List<String> notes = new ArrayList<>(CostSummary.unnoticed(costs.changes(), changes));
-    if (all.size() < Spread.MIN_RUNS) {
+    if (all.size() < Spread.MIN_RUNS || !costs.knowsSpread()) {
       notes.add(
           "There are too few runs to know how much they differ by chance, so a busy machine can"
               + " cause a false alarm. That takes three runs on one side, or two on each.");

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
  * How far the means of a figure in two sets of runs may differ by chance.
  *
  * <p>With one run on a side, this is the one-sided prediction interval for a single future
- * observation (Meeker, Hahn and Escobar, Statistical Intervals, 2nd edition, 4.7). With several on
- * each side it is Welch's test (Biometrika 34, 1947), with the degrees of freedom rounded down.
+ * observation (Meeker, Hahn and Escobar, Statistical Intervals, 2nd edition, 4.7). With three or
+ * more on each side it is Welch's test (Biometrika 34, 1947), with the degrees of freedom rounded
+ * down. Two runs tell too little about their own variance, so theirs is pooled with the other
+ * side's.
  *
  * @param difference the later mean minus the earlier one
  * @param standardError of that difference
@@ -41,12 +43,12 @@ record Spread(double difference, double standardError, int degrees) {
       return Optional.empty();
     }
     double difference = mean(after) - mean(before);
-    if (n > 1 && m > 1) {
+    if (n > MIN_DEGREES && m > MIN_DEGREES) {
       double a = squares(before) / (n - 1) / n;
       double b = squares(after) / (m - 1) / m;
       double degrees = (a + b) * (a + b) / (a * a / (n - 1) + b * b / (m - 1));
       return Optional.of(
-          new Spread(difference, Math.sqrt(a + b), Math.max(1, (int) (degrees + 1e-9))));
+          new Spread(difference, Math.sqrt(a + b), Math.max(MIN_DEGREES, (int) degrees)));
     }
     List<double[]> sets = Stream.concat(earlier.stream(), Stream.of(before, after)).toList();
     int degrees = sets.stream().mapToInt(Spread::degrees).sum();

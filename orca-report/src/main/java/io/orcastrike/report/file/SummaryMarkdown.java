@@ -23,9 +23,8 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -53,9 +52,9 @@ public final class SummaryMarkdown implements ResultSink {
     AtomicFile.write(folder.resolve("summary.md"), text(report));
   }
 
-  /** Writes the summary of a run that was compared with earlier ones. */
-  public void write(RunReport report, Comparison comparison) throws IOException {
-    AtomicFile.write(folder.resolve(name()), text(report, comparison));
+  /** Writes {@link #text(RunReport, Comparison)} to a file, creating its folder if needed. */
+  public static void write(Path file, RunReport report, Comparison comparison) throws IOException {
+    AtomicFile.write(file, text(report, comparison));
   }
 
   /**
@@ -85,19 +84,26 @@ public final class SummaryMarkdown implements ResultSink {
                 plain(report.info().plan()),
                 Formats.plural(comparison.runsBefore(), "earlier run")))
         .append('\n');
-    List<String> costs = comparison.costs().stream().map(Comparison.CostChange::text).toList();
-    Map<Boolean, List<String>> reasons =
-        comparison.reasons().stream().collect(Collectors.partitioningBy(costs::contains));
-    addParagraph(document, reasons.getOrDefault(true, List.of()), MarkdownFormatter::withCode);
-    addTexts(document, "", reasons.getOrDefault(false, List.of()));
-    addParagraph(document, comparison.notes(), MarkdownFormatter::plain);
+    List<String> others = new ArrayList<>(comparison.reasons());
+    List<String> costs = new ArrayList<>();
+    for (Comparison.Outcome outcome :
+        List.of(Comparison.Outcome.WORSE, Comparison.Outcome.BETTER)) {
+      for (Comparison.CostChange cost : comparison.costs()) {
+        if (cost.outcome() == outcome) {
+          others.remove(cost.describe(name -> name));
+          costs.add(cost.describe(MarkdownFormatter::inlineCode));
+        }
+      }
+    }
+    addParagraph(document, costs);
+    addTexts(document, "", others);
+    addParagraph(document, comparison.notes().stream().map(MarkdownFormatter::plain).toList());
     return document.append(MarkdownTables.table(CostTables.changes(comparison.costs()))).toString();
   }
 
-  private static void addParagraph(
-      StringBuilder to, List<String> sentences, UnaryOperator<String> format) {
+  private static void addParagraph(StringBuilder to, List<String> sentences) {
     if (!sentences.isEmpty()) {
-      to.append(sentences.stream().map(format).collect(Collectors.joining(" ", "\n", "\n")));
+      to.append(sentences.stream().collect(Collectors.joining(" ", "\n", "\n")));
     }
   }
 

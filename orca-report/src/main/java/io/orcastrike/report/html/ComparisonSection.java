@@ -27,7 +27,7 @@ final class ComparisonSection {
     tone.write(html, 22);
     html.element("strong", ComparisonTables.words(comparison.outcome())).end();
     html.begin("ul");
-    comparison.reasons().forEach(reason -> withCode(html, reason));
+    comparison.reasons().forEach(reason -> html.element("li", reason, "dir", "auto"));
     html.end();
     html.element("p", String.join(" ", comparison.notes()));
     if (!comparison.costs().isEmpty()) {
@@ -50,20 +50,6 @@ final class ComparisonSection {
           "set-up-table",
           "Setup differences",
           ComparisonTables.setUp(comparison.setUp().stream().limit(MAX_ROWS).toList()));
-    }
-    html.end();
-  }
-
-  /** Writes a list item, with what is between backticks as code. */
-  private static void withCode(HtmlWriter html, String text) {
-    String[] parts = text.split("`", -1);
-    html.begin("li", "dir", "auto");
-    for (int at = 0; at < parts.length; at++) {
-      if (at % 2 == 0) {
-        html.text(parts[at]);
-      } else {
-        html.element("code", parts[at]);
-      }
     }
     html.end();
   }

@@ -9,6 +9,7 @@ import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
@@ -32,7 +33,7 @@ class CostComparisonTest {
     Comparison comparison = judged(history, change);
 
     String allocation =
-        "Allocation per iteration rose by 14% (758 kB to 865 kB), mostly in `Owners.show`.";
+        "Allocation per iteration rose by 14% (758 kB to 865 kB), mostly in Owners.show.";
     String statements = "SQL statements rose from 9 to 20 per iteration.";
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons()).containsExactly(allocation, statements);
@@ -43,11 +44,11 @@ class CostComparisonTest {
     assertThat(SummaryMarkdown.text(change, comparison))
         .startsWith(
             "## ❌ Orca: shop: WORSE than 3 earlier runs\n\n%s %s\n\nA change in"
-                .formatted(allocation, statements));
+                .formatted(allocation.replace("Owners.show", "`Owners.show`"), statements));
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
         .contains(allocation, statements, "A change in p95");
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("mostly in <code>Owners.show</code>", statements, "A change in p95");
+        .contains(allocation, statements, "A change in p95");
   }
 
   @Test
@@ -154,6 +155,37 @@ class CostComparisonTest {
             .build();
 
     assertThat(judged(List.of(run(sql(9))), failed).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void isNotComparableIfProbeCoveredLittleOfTheRun() {
+    RunReport brief = run(new CostResultData("sqlStatements", 0, 0, 0.1, List.of()));
+
+    assertThat(judged(List.of(run(sql(9))), brief).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void isNotComparableIfOneOfSeveralRunsFailed() {
+    RunReport failed = RunReportData.toBuilder(run()).verdict(Verdict.FAILED).build();
+
+    assertThat(
+            RunComparer.runs(List.of(run()), List.of(run(), run(), failed), CompareSettings.DEFAULT)
+                .outcome())
+        .isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void saysThatTooFewRunsHadTheProbes() {
+    List<RunReport> history = List.of(PLAIN, PLAIN, PLAIN, run(sql(9)));
+
+    assertThat(judged(history, run(sql(9))).notes())
+        .anyMatch(note -> note.contains("too few runs"));
+  }
+
+  @Test
+  void showsSmallChangeOfCounterWithMoreDigits() {
+    assertThat(judged(List.of(run(sql(1.16))), run(sql(1.24))).reasons())
+        .containsExactly("SQL statements rose from 1.16 to 1.24 per iteration.");
   }
 
   @Test

@@ -50,7 +50,7 @@ class SpreadTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,1", "5,1", "10,1", "20,1", "5,5"})
+  @CsvSource({"3,1", "5,1", "10,1", "20,1", "2,2", "5,5"})
   void raisesAtMostOneFalseAlarmInHundred(int before, int after) {
     Random random = new Random(53);
     int alarms = 0;

@@ -183,7 +183,7 @@ final class SchemaOfRecords {
     return (type.isRecord()
             ? parameter(javadoc, type, component)
             : accessor(javadoc, type, component))
-        .replaceAll("\\{@(?:code|link) ([^}]*)}", "$1");
+        .replaceAll("\\{@(?:code|link|linkplain \\S+) ([^}]*)}", "$1");
   }
 
   private static String parameter(String source, Class<?> record, String name) {

@@ -275,6 +275,6 @@ public final class RunResults {
         names,
         workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6,
         target,
-        costs.results(probed.methods()));
+        costs.results(probed));
   }
 }

@@ -67,35 +67,35 @@ public final class CostHistory {
    */
   private void count(Increase increase) {
     int start = measuredFrom.getAsInt();
+    Ratio ratio =
+        costs
+            .computeIfAbsent(increase.name(), name -> new HashMap<>())
+            .computeIfAbsent(increase.source(), source -> new Ratio());
     if (increase.to() > start
         && (increase.from() >= start || start == 0 || increase.amount() == 0)) {
-      costs
-          .computeIfAbsent(increase.name(), name -> new HashMap<>())
-          .computeIfAbsent(increase.source(), source -> new Ratio())
-          .add(increase.amount(), load.iterations(Math.max(start, increase.from()), increase.to()));
+      ratio.add(
+          increase.amount(), load.iterations(Math.max(start, increase.from()), increase.to()));
     }
   }
 
-  /**
-   * Returns the costs so far.
-   *
-   * @param methods that account for a cost, by the cost's name
-   */
-  public List<CostResult> results(Map<String, List<CostResult.Method>> methods) {
+  /** Returns the costs so far. One that is unknown has a coverage of 0. */
+  public List<CostResult> results(ProbeTotals totals) {
     double all = load.iterations(measuredFrom.getAsInt(), load.seconds());
     List<CostResult> results = new ArrayList<>();
     costs.forEach(
         (name, bySource) -> {
           List<Ratio> ratios = List.copyOf(bySource.values());
           double covered = ratios.stream().mapToDouble(each -> each.iterations).min().orElse(0);
-          if (covered > 0) {
+          if (covered > 0 && !totals.lacksProcess()) {
             results.add(
                 new CostResultData(
                     name,
                     Math.max(0, ratios.stream().mapToDouble(Ratio::value).sum()),
                     Math.sqrt(ratios.stream().mapToDouble(Ratio::variance).sum()),
                     Math.min(1, covered / all),
-                    methods.getOrDefault(name, List.of())));
+                    totals.methods().getOrDefault(name, List.of())));
+          } else {
+            results.add(new CostResultData(name, 0, 0, 0, List.of()));
           }
         });
     return results;

@@ -18,4 +18,11 @@ public record ProbeTotals(
     Map<String, List<CostResult.Method>> methods) {
   /** Of a run without probes, or one that was recovered from its journal. */
   public static final ProbeTotals NONE = new ProbeTotals(List.of(), List.of(), Map.of());
+
+  /** Tells whether only some probes of a type have data, so that sums would be too low. */
+  boolean lacksProcess() {
+    return probes.stream()
+        .anyMatch(
+            probe -> probe.hasData() && probes.contains(new ProbeResult(probe.type(), false)));
+  }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.math.BigDecimal;
@@ -17,19 +18,19 @@ import java.util.OptionalDouble;
 /** Evaluates a threshold on what an iteration costs the system under test. */
 record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration metric)
     implements ThresholdEvaluator {
-  /** The share of the measured iterations that must lie between readings for a pass. */
-  private static final double MIN_COVERAGE = 0.5;
 
   @Override
   public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
     return List.of(
         run.costs().stream()
-            .filter(cost -> cost.name().equals(metric.name()))
+            .filter(cost -> cost.name().equals(metric.name()) && cost.coverage() > 0)
             .findFirst()
             .map(cost -> result(cost, missing))
             .orElseGet(
                 () ->
-                    result(State.NO_DATA, "no probe recorded this cost; see docs/costs.md")
+                    result(
+                            State.NO_DATA,
+                            "this cost was not measured; see the warnings and docs/costs.md")
                         .build()));
   }
 
@@ -45,9 +46,9 @@ record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration met
           "the probe has data for only %s of the iterations"
               .formatted(Formats.percent(cost.coverage()));
       result =
-          cost.coverage() < MIN_COVERAGE
-              ? result(State.INCONCLUSIVE, gap)
-              : result(State.PASSED, "");
+          CostResultData.coversRun(cost)
+              ? result(State.PASSED, "")
+              : result(State.INCONCLUSIVE, gap);
     } else if (missing > 0) {
       result =
           result(State.INCONCLUSIVE, "it includes the cost of iterations that were not reported");

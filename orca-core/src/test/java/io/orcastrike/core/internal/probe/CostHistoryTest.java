@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class CostHistoryTest {
   private final TargetHistory load = new TargetHistory(Set.of(), second -> true);
   private int warmUp;
+  private List<ProbeResult> probes = List.of();
   private final CostHistory costs = new CostHistory(load, () -> warmUp);
 
   @Test
@@ -65,6 +67,22 @@ class CostHistoryTest {
     assertThat(only().perIteration()).isCloseTo(0.5, within(1e-9));
   }
 
+  @Test
+  void isUnknownWithoutReadingAfterWarmUp() {
+    warmUp = 2;
+    add(new Increase("shop", "calls", 1.5, 10.5, 450));
+
+    assertThat(only().coverage()).isZero();
+  }
+
+  @Test
+  void isUnknownIfOneOfTwoProcessesWasNotWatched() {
+    probes = List.of(new ProbeResult("JvmProbe", true), new ProbeResult("JvmProbe", false));
+    read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
+
+    assertThat(only().coverage()).isZero();
+  }
+
   private void read(String source, double first, double last, DoubleUnaryOperator counter) {
     DoubleStream.iterate(first, time -> time < last, time -> time + 1)
         .forEach(
@@ -97,6 +115,6 @@ class CostHistoryTest {
           Distribution.EMPTY);
     }
     costs.end();
-    return costs.results(Map.of()).getFirst();
+    return costs.results(new ProbeTotals(probes, List.of(), Map.of())).getFirst();
   }
 }

@@ -1,8 +1,6 @@
 package io.orcastrike.report.internal.format;
 
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Formats text as GitHub Flavored Markdown. */
 public final class MarkdownFormatter {
@@ -28,12 +26,9 @@ public final class MarkdownFormatter {
     return safe.toString();
   }
 
-  /** Like {@link #plain}, for a sentence whose names are in backticks. */
-  public static String withCode(String sentence) {
-    String[] parts = sentence.split("`", -1);
-    return IntStream.range(0, parts.length)
-        .mapToObj(at -> at % 2 == 0 ? plain(parts[at]) : "`" + code(parts[at]) + "`")
-        .collect(Collectors.joining());
+  /** Returns a name as inline code, for use outside of tables. */
+  public static String inlineCode(String name) {
+    return "`" + withoutControls(name).replace('`', '\'') + "`";
   }
 
   /** Returns text that is safe between backticks. */

@@ -16,7 +16,10 @@ public final class CostTables {
   public static Table<CostResult> of(List<CostResult> costs) {
     return Table.first(MAX_ROWS, costs, "more costs")
         .name("target's cost", cost -> new CostFormat(cost.name()).title())
-        .column("per iteration", Kind.NUMBER, cost -> amount(cost.name(), cost.perIteration()));
+        .column(
+            "per iteration",
+            Kind.NUMBER,
+            cost -> amount(cost.name(), cost.coverage() > 0 ? cost.perIteration() : Double.NaN));
   }
 
   /** Returns how each cost changed. */
@@ -26,7 +29,7 @@ public final class CostTables {
         .column("before", Kind.NUMBER, cost -> amount(cost.name(), cost.before()))
         .column("after", Kind.NUMBER, cost -> amount(cost.name(), cost.after()))
         .column(
-            "noticed from",
+            "worse above",
             Kind.NUMBER,
             cost -> amount(cost.name(), cost.before() + cost.smallest()))
         .text("is", cost -> ComparisonTables.words(cost.outcome()));
