@@ -17,6 +17,7 @@
   <description>Load tests to read and to start from</description>
 
   <modules>
+    <module>costs</module>
     <module>custom-sink</module>
     <module>custom-transport</module>
     <module>diagnosis</module>
