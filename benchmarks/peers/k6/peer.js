@@ -13,8 +13,9 @@ function atRate(from, to) {
     rate: RATE,
     startTime: `${from}s`,
     duration: `${to - from}s`,
-    preAllocatedVUs: USERS,
-    maxVUs: 3 * RATE, // so that it goes on while the target stands still
+    // k6 drops iterations while it allocates users, so those for the stall are allocated first.
+    preAllocatedVUs: WORK === 'stall' ? 3 * RATE : USERS,
+    maxVUs: 3 * RATE,
   };
 }
 
