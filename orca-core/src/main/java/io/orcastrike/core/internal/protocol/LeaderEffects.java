@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 final class LeaderEffects {
+  /** A start lists the whole team, so a copy for each of 1,000 drones would stall the leader. */
+  private static final int MAX_RESENDS = 100;
+
   private final LeaderSettings role;
   private final EnvelopeFactory envelopes;
   private final List<Effect> effects = new ArrayList<>();
@@ -43,7 +46,12 @@ final class LeaderEffects {
     send(role.channels().heartbeat(role.run()), message, now);
   }
 
-  void sendTo(String process, Message message, ClockReading now) {
+  /** Sends a start again to drones that have not confirmed it. Any beyond the limit must wait. */
+  void resend(Message.Start start, List<RegisteredDrone> unconfirmed, ClockReading now) {
+    unconfirmed.stream().limit(MAX_RESENDS).forEach(peer -> sendTo(peer.process, start, now));
+  }
+
+  private void sendTo(String process, Message message, ClockReading now) {
     send(role.channels().drone(role.run(), process), message, now);
   }
 

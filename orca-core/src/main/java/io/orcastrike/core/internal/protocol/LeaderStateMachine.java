@@ -342,9 +342,7 @@ public final class LeaderStateMachine {
       announce(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.repeat().toNanos();
-      // Resend only to unconfirmed drones: broadcasting a large team's list is too costly.
-      Message.Start message = new Message.Start(team.members(), t0);
-      team.unconfirmed(t0).forEach(peer -> effects.sendTo(peer.process, message, now));
+      effects.resend(new Message.Start(team.members(), t0), team.unconfirmed(t0), now);
     }
   }
 

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LeaderStateMachineTest extends LeaderFixture {
@@ -122,6 +123,21 @@ class LeaderStateMachineTest extends LeaderFixture {
     assertThat(go.team()).extracting(TeamMember::name).contains("name of a");
     assertThat(logged(effects, Message.LeaderHeartbeat.class)).hasSize(1);
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getFirst().go()).isEqualTo(t0);
+  }
+
+  @Test
+  void resendsStartToAHundredDronesAtATime() {
+    leader = leader(150, 150);
+    List<String> drones = IntStream.range(100, 250).mapToObj(Integer::toString).toList();
+    long t0 = started(drones.toArray(String[]::new));
+    for (List<String> part : List.of(drones.subList(0, 100), drones.subList(100, 150))) {
+      times.pass(250);
+      assertThat(only(tick(), Effect.Send.class))
+          .extracting(Effect.Send::channel)
+          .isEqualTo(part.stream().map(drone -> CHANNELS.drone(RUN, drone)).toList());
+      part.forEach(drone -> hear(drone, new Message.Confirm(t0)));
+    }
+    assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
   }
 
   @Test
