@@ -48,6 +48,9 @@ public final class Distribution {
   /** The size of the histogram that the few values were decoded from, or 0. */
   private final int decodedBytes;
 
+  /** Kept because a snapshot is encoded twice: to measure its size, and to send it. */
+  private volatile byte @Nullable [] cachedEncoding;
+
   /** The histogram must not change afterwards. */
   Distribution(Histogram histogram) {
     this.count = histogram.getTotalCount();
@@ -174,10 +177,19 @@ public final class Distribution {
 
   /** Returns this as bytes, in HdrHistogram's compressed V2 format. */
   public byte[] encoded() {
+    byte[] bytes = cachedEncoding;
+    if (bytes == null) {
+      bytes = encode();
+      cachedEncoding = bytes;
+    }
+    return bytes.clone();
+  }
+
+  private byte[] encode() {
     if (few != null && !isEmpty()) {
       return DistributionCodec.encode(few);
     }
-    return packed == null ? DistributionCodec.encode(histogram()) : packed.clone();
+    return packed == null ? DistributionCodec.encode(histogram()) : packed;
   }
 
   /**
@@ -186,7 +198,7 @@ public final class Distribution {
    */
   public Distribution packed() {
     boolean isCompact = packed != null || isEmpty() || (few != null && count <= COMPACT);
-    return isCompact ? this : new Distribution(count, encoded());
+    return isCompact ? this : new Distribution(count, encode());
   }
 
   /**

@@ -19,6 +19,14 @@ class DistributionCodecTest {
   private static final int COOKIE = 0x1c849313;
 
   @Test
+  void returnsACopyOfItsEncoding() {
+    for (Distribution distribution : List.of(random(1), random(1).packed())) {
+      Arrays.fill(distribution.encoded(), (byte) 0);
+      assertThat(Distribution.decode(distribution.encoded())).isEqualTo(random(1));
+    }
+  }
+
+  @Test
   void roundTripsDistributions() {
     for (long seed = 0; seed < 300; seed++) {
       Distribution distribution = random(seed);
