@@ -25,12 +25,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * What a swarm's size costs its leader: one leader, a real Redis, and 10 to 1,000 {@link
- * SimulatedDrones} in a process of their own, each of which sends its series once a second. The
- * leader's processor time over elapsed time, and by how much its view is behind. A redis-server is
- * needed.
+ * What a swarm's size costs its leader: one leader with a journal, a real Redis, and 10 to 1,000
+ * {@link SimulatedDrones} in a process of their own, each of which sends its series once a second.
+ * The leader's processor time over elapsed time, and by how much its view is behind. A redis-server
+ * is needed.
  */
 public final class SwarmSize {
   private static final int SECONDS = 20;
@@ -132,16 +133,20 @@ public final class SwarmSize {
           "%6s %6s %9s %9s %9s %12s%n",
           "drones", "series", "leader %", "behind s", "at most", "µs per drone");
       for (String size : sizes) {
-        System.out.println(measure("redis://127.0.0.1:" + port, Size.of(size)));
+        System.out.println(measure("redis://127.0.0.1:" + port, Size.of(size), folder));
       }
     } finally {
       redis.destroy();
       redis.waitFor(5, TimeUnit.SECONDS);
-      Files.deleteIfExists(folder);
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.toList().reversed()) {
+          Files.delete(file);
+        }
+      }
     }
   }
 
-  private static String measure(String address, Size size) throws Exception {
+  private static String measure(String address, Size size, Path folder) throws Exception {
     String namespace = "size-%s-%s".formatted(size.drones(), size.series());
     Process drones =
         new ProcessBuilder(
@@ -170,6 +175,7 @@ public final class SwarmSize {
               .drones(size.drones())
               .on(Swarm.on(transport).namespace(namespace))
               .maxLag(Duration.ofHours(1))
+              .folder(folder)
               .sink(view)
               .start()
               .await();
