@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,7 +13,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Runs test code on its own thread, with the test's class loader and a timeout. */
 public final class TestCodeRunner {
@@ -20,9 +20,6 @@ public final class TestCodeRunner {
   private static final int MAX_LENGTH = 1_000;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-
-  private static final Pattern NOT_TEST_CODE =
-      Pattern.compile("(java|jdk|sun|io\\.orcastrike\\.(core|api|http|grpc))\\.");
 
   private TestCodeRunner() {}
 
@@ -109,13 +106,8 @@ public final class TestCodeRunner {
    * @param mask removes secrets, before truncation could split one
    */
   public static String text(Throwable thrown, UnaryOperator<String> mask) {
-    String place = "";
-    for (StackTraceElement frame : thrown.getStackTrace()) {
-      if (!NOT_TEST_CODE.matcher(frame.getClassName()).lookingAt()) {
-        place = " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber());
-        break;
-      }
-    }
+    String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
+    String place = line.isEmpty() ? "" : " (" + line + ")";
     String text = mask.apply(thrown.getClass().getSimpleName() + message(thrown));
     return (text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…") + place;
   }

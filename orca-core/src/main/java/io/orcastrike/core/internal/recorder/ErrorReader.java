@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;

@@ -16,6 +16,22 @@ class TestCodeRunnerTest {
     assertThat(call.get()).isSameAs(loader);
   }
 
+  @Test
+  void namesTheAuthorsLineWhenALibraryThrows() {
+    Exception thrown = new IllegalStateException("no pool");
+    thrown.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement("com.zaxxer.hikari.HikariPool", "open", "HikariPool.java", 610),
+          new StackTraceElement("com.acme.data.Pools", "open", "Pools.java", 12),
+          new StackTraceElement("com.acme.load.ShopTest", "prepare", "ShopTest.java", 31),
+          new StackTraceElement(TestCodeRunner.class.getName(), "call", "TestCodeRunner.java", 1),
+          new StackTraceElement("java.lang.Thread", "run", "Thread.java", 1)
+        });
+
+    assertThat(TestCodeRunner.text(thrown, text -> text))
+        .isEqualTo("IllegalStateException: no pool (Pools.java:12)");
+  }
+
   /** Repeated, since the thread often has ended by then. */
   @Test
   void releasesTheLoaderBeforeTheResultIsSeen() throws Exception {

@@ -1,4 +1,4 @@
-package io.orcastrike.core.internal.recorder;
+package io.orcastrike.core.internal.bundle;
 
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>Immutable.
  */
-final class AuthorCode {
+public final class AuthorCode {
   private static final List<String> PLATFORM =
       List.of(
           "java.",
@@ -24,10 +24,21 @@ final class AuthorCode {
   /** The prefix of the author's class names; empty for the default package. */
   private final String begin;
 
-  AuthorCode(String testClass) {
+  /** Finds the author's code by the binary name of the test's class. */
+  public AuthorCode(String testClass) {
     int first = testClass.indexOf('.');
     int second = testClass.indexOf('.', first + 1);
     this.begin = testClass.substring(0, (second < 0 ? first : second) + 1);
+  }
+
+  /** Takes the outermost caller outside Orca and the JDK to be the test. */
+  static AuthorCode calledIn(Throwable thrown) {
+    return new AuthorCode(
+        List.of(thrown.getStackTrace()).reversed().stream()
+            .map(StackTraceElement::getClassName)
+            .filter(name -> !isPlatform(name))
+            .findFirst()
+            .orElse(""));
   }
 
   /**
@@ -36,7 +47,7 @@ final class AuthorCode {
    *
    * @param causes an exception and its causes; the innermost is last and takes priority
    */
-  String place(List<Throwable> causes) {
+  public String place(List<Throwable> causes) {
     String ofLibrary = "";
     for (Throwable each : causes.reversed()) {
       for (StackTraceElement frame : each.getStackTrace()) {
