@@ -112,11 +112,16 @@ final class RequestTime {
 
   /** Says how much of the waiting the dumps could see, if there are any. */
   Optional<String> coverage() {
-    return slowDumps == 0
-        ? Optional.empty()
-        : Optional.of(
-            "%s handling requests, while %s iterations waited"
-                .formatted(threadsWere(slow.count()), Formats.number(seconds.waiting(), 2)));
+    if (slowDumps == 0) {
+      return Optional.empty();
+    }
+    String waiting = Formats.number(seconds.waiting(), 2);
+    return Optional.of(
+        slow.count() == 0
+            ? "no thread was recognised as handling a request, while %s iterations waited"
+                .formatted(waiting)
+            : "%s handling requests, while %s iterations waited"
+                .formatted(threadsWere(slow.count()), waiting));
   }
 
   /**

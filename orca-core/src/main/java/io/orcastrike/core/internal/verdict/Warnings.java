@@ -104,7 +104,7 @@ final class Warnings {
                 Kind.TEST,
                 Formats.percent(Math.min(1, waited / all))
                     + " of the time was spent waiting for one of Orca's own connections; raise"
-                    + " sharedConnections or connectionsPerUser"))
+                    + " sharedConnections or connectionsPerUser, unless the target stalled"))
         : Optional.empty();
   }
 

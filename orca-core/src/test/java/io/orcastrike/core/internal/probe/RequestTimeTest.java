@@ -183,6 +183,14 @@ class RequestTimeTest {
   }
 
   @Test
+  void saysIfNoRequestThreadWasRecognised() {
+    target.dumps(second -> Map.of(), 0);
+
+    assertThat(target.diagnosis(true).warnings())
+        .anyMatch(warning -> warning.text().contains("no thread was recognised"));
+  }
+
+  @Test
   void namesDeadlockOnceAndEvenInFastRun() {
     SampledThread stuck = thread("Transfers.move", DEADLOCK, null);
     var threads = whenSlow(Map.of(stuck, 2, thread("Transfers.move", LOCK, stuck), 198));

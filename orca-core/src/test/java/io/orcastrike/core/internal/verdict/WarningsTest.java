@@ -36,7 +36,7 @@ class WarningsTest {
         .map(Notice::toString)
         .containsExactly(
             "80% of the time was spent waiting for one of Orca's own connections; raise"
-                + " sharedConnections or connectionsPerUser");
+                + " sharedConnections or connectionsPerUser, unless the target stalled");
   }
 
   @Test
