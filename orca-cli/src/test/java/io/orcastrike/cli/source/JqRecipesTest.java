@@ -130,8 +130,10 @@ class JqRecipesTest {
   }
 
   private JsonNode jq(int recipe, RunReport report, int exitCode) throws Exception {
-    Path run = Files.createDirectories(folder.resolve("orca-out/run"));
-    ResultJson.write(run.resolve(ResultJson.NAME), report);
+    for (String out : List.of("orca-out/run", "target/change")) {
+      Path run = Files.createDirectories(folder.resolve(out));
+      ResultJson.write(run.resolve(ResultJson.NAME), report);
+    }
     Process jq =
         new ProcessBuilder("sh", "-c", RECIPES.get(recipe))
             .directory(folder.toFile())
