@@ -87,7 +87,8 @@ final class HeaderSection {
       total(Formats.bytes(bytes), "of response bodies");
     }
     if (report.series().stream().anyMatch(series -> series.key().warmUp())) {
-      html.element("span", "without the warm-up");
+      // Requests count from the end of the shortest warm-up, so they may include a longer one.
+      html.element("span", "iterations and steps without the warm-up");
     }
     html.end();
   }
