@@ -107,7 +107,7 @@ final class ChangeSummary {
             each ->
                 each.getKey()
                     + " "
-                    + (each.getValue().isInfinite() ? "unknown" : percent(each.getValue())))
+                    + (each.getValue().isInfinite() ? "not detectable" : percent(each.getValue())))
         .collect(joining(", "));
   }
 

@@ -71,7 +71,7 @@ final class CostSummary {
       if (change.key().isIteration()
           && change.figure().equals(ChangeDetector.HEADLINE)
           && change.outcome() == Outcome.NOISE) {
-        smallest.merge("the " + change.figure() + " of a scenario", change.smallest(), Math::max);
+        smallest.merge("scenario " + change.figure(), change.smallest(), Math::max);
       }
     }
     List<String> limits = new ArrayList<>();

@@ -40,15 +40,15 @@ class CostComparisonTest {
     assertThat(comparison.notes())
         .singleElement()
         .asString()
-        .matches("A change in the p95 of a scenario below \\d+% would not have been noticed.");
+        .matches("A change in scenario p95 below \\d+% would not have been noticed.");
     assertThat(SummaryMarkdown.text(change, comparison))
         .startsWith(
             "## ❌ Orca: shop: WORSE than 3 earlier runs\n\n%s %s\n\nA change in"
                 .formatted(allocation.replace("Owners.show", "`Owners.show`"), statements));
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
-        .contains(allocation, statements, "A change in the p95 of a scenario");
+        .contains(allocation, statements, "A change in scenario p95");
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("Comparison: worse", allocation, statements, "A change in the p95 of a scenario");
+        .contains("Comparison: worse", allocation, statements, "A change in scenario p95");
   }
 
   @Test

@@ -17,6 +17,7 @@ public final class AuthorCode {
           "com.sun.",
           "io.orcastrike.api.",
           "io.orcastrike.core.",
+          "io.orcastrike.grpc.",
           "io.orcastrike.http.",
           "io.orcastrike.http2.",
           "io.orcastrike.shaded.");

@@ -46,7 +46,10 @@ final class LeaderEffects {
     send(role.channels().heartbeat(role.run()), message, now);
   }
 
-  /** Sends a start again to drones that have not confirmed it. Any beyond the limit must wait. */
+  /**
+   * Sends a start again to the first drones that have not confirmed it. If time runs out before the
+   * others have had their turn, the team is formed again.
+   */
   void resend(Message.Start start, List<RegisteredDrone> unconfirmed, ClockReading now) {
     unconfirmed.stream().limit(MAX_RESENDS).forEach(peer -> sendTo(peer.process, start, now));
   }

@@ -103,8 +103,8 @@ final class Warnings {
             Notice.of(
                 Kind.TEST,
                 Formats.percent(Math.min(1, waited / all))
-                    + " of the time was spent waiting for one of Orca's own connections; raise"
-                    + " sharedConnections or connectionsPerUser, unless the target stalled"))
+                    + " of the time was spent waiting for one of Orca's own connections; unless"
+                    + " the target stalled, raise sharedConnections or connectionsPerUser"))
         : Optional.empty();
   }
 

@@ -35,8 +35,8 @@ class WarningsTest {
         .isEqualTo(poolWait(80).warnings())
         .map(Notice::toString)
         .containsExactly(
-            "80% of the time was spent waiting for one of Orca's own connections; raise"
-                + " sharedConnections or connectionsPerUser, unless the target stalled");
+            "80% of the time was spent waiting for one of Orca's own connections; unless"
+                + " the target stalled, raise sharedConnections or connectionsPerUser");
   }
 
   @Test
