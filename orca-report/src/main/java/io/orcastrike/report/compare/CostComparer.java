@@ -91,7 +91,9 @@ final class CostComparer {
     boolean mayBeRemoved =
         Cost.withId(name).isEmpty() && after.stream().allMatch(run -> isAbsent(run, name));
     if (is.isEmpty() && !mayBeRemoved) {
-      doubts.add("the later run measured %s for less than half of its iterations; check its probes".formatted(title));
+      doubts.add(
+          "the later run measured %s for less than half of its iterations; check its probes"
+              .formatted(title));
     } else if (is.isEmpty() || was.isEmpty()) {
       notes.add("Only one side has a figure for %s.".formatted(title));
     } else {
