@@ -115,13 +115,12 @@ final class RequestTime {
     if (slowDumps == 0) {
       return Optional.empty();
     }
-    String waiting = Formats.number(seconds.waiting(), 2);
-    return Optional.of(
+    String handling =
         slow.count() == 0
-            ? "no thread was recognised as handling a request, while %s iterations waited"
-                .formatted(waiting)
-            : "%s handling requests, while %s iterations waited"
-                .formatted(threadsWere(slow.count()), waiting));
+            ? "no thread was recognised as handling a request"
+            : threadsWere(slow.count()) + " handling requests";
+    return Optional.of(
+        "%s, while %s iterations waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
   }
 
   /**
