@@ -55,13 +55,14 @@ public final class DroneSlices {
       long begin = cpuNanos();
       MetricsSnapshot snapshot = recorder.cut(i + 1, DroneHealthData.UNKNOWN, 0, 0);
       sums.add(snapshot);
-      bytes += LeaderMerge.encoded(codec, new Message.Batch(1, 1, snapshot, true, null)).length;
+      // A distribution keeps its encoding, so the bound is taken before the message is encoded.
       long between = cpuNanos();
       for (SeriesStats each : snapshot.series()) {
         times += each.service().encoded().length + each.response().encoded().length;
       }
-      all += between - begin;
       bound += cpuNanos() - between;
+      bytes += LeaderMerge.encoded(codec, new Message.Batch(1, 1, snapshot, true, null)).length;
+      all += cpuNanos() - begin;
     }
     return String.format(
         Locale.ROOT,
