@@ -34,27 +34,27 @@
 
   <!-- What is published, in the order of orca-bom's list. All else is in the profile "unpublished". -->
   <modules>
-    <module>orca-bom</module>
-    <module>orca-cli</module>
+    <module>integrations/orca-bom</module>
+    <module>tools/orca-cli</module>
     <module>orca-api</module>
     <module>orca-core</module>
-    <module>orca-testkit</module>
+    <module>integrations/orca-testkit</module>
     <module>orca-redis-transport</module>
     <module>orca-es-sink</module>
-    <module>orca-report</module>
-    <module>orca-junit</module>
+    <module>analysis/orca-report</module>
+    <module>integrations/orca-junit</module>
     <module>orca-maven-loader</module>
-    <module>orca-http</module>
-    <module>orca-native-tls</module>
-    <module>orca-http2</module>
-    <module>orca-websocket</module>
-    <module>orca-probes</module>
-    <module>orca-micrometer</module>
-    <module>orca-otlp</module>
-    <module>orca-grpc</module>
-    <module>orca-import</module>
-    <module>orca-spring-boot-starter</module>
-    <module>orca-maven-plugin</module>
+    <module>clients/orca-http</module>
+    <module>clients/orca-native-tls</module>
+    <module>clients/orca-http2</module>
+    <module>clients/orca-websocket</module>
+    <module>analysis/orca-probes</module>
+    <module>integrations/orca-micrometer</module>
+    <module>integrations/orca-otlp</module>
+    <module>clients/orca-grpc</module>
+    <module>tools/orca-import</module>
+    <module>integrations/orca-spring-boot-starter</module>
+    <module>integrations/orca-maven-plugin</module>
   </modules>
 
   <properties>
@@ -726,7 +726,7 @@
         </property>
       </activation>
       <modules>
-        <module>orca-junit/junit-6</module>
+        <module>integrations/orca-junit/junit-6</module>
         <module>samples</module>
         <module>deploy</module>
         <module>benchmarks</module>
@@ -1136,9 +1136,9 @@
     <profile>
       <id>machine</id>
       <modules>
-        <module>orca-junit/spring-boot</module>
-        <module>orca-spring-boot-starter/boot-3</module>
-        <module>orca-spring-boot-starter/boot-4</module>
+        <module>integrations/orca-junit/spring-boot</module>
+        <module>integrations/orca-spring-boot-starter/boot-3</module>
+        <module>integrations/orca-spring-boot-starter/boot-4</module>
       </modules>
       <properties>
         <tests.left.out>long</tests.left.out>
@@ -1149,9 +1149,9 @@
     <profile>
       <id>long</id>
       <modules>
-        <module>orca-junit/spring-boot</module>
-        <module>orca-spring-boot-starter/boot-3</module>
-        <module>orca-spring-boot-starter/boot-4</module>
+        <module>integrations/orca-junit/spring-boot</module>
+        <module>integrations/orca-spring-boot-starter/boot-3</module>
+        <module>integrations/orca-spring-boot-starter/boot-4</module>
       </modules>
       <properties>
         <tests.left.out></tests.left.out>

@@ -78,7 +78,7 @@
             <configuration>
               <resources>
                 <resource>
-                  <directory>../orca-bom</directory>
+                  <directory>../integrations/orca-bom</directory>
                   <includes>
                     <include>pom.xml</include>
                   </includes>
