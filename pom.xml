@@ -55,6 +55,7 @@
     <module>tools/orca-import</module>
     <module>integrations/orca-spring-boot-starter</module>
     <module>integrations/orca-maven-plugin</module>
+    <module>system-tests/fixtures</module>
   </modules>
 
   <properties>
@@ -159,6 +160,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -35,6 +35,11 @@
       <artifactId>orca-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Kubernetes model classes, to validate our objects; they need only two dependencies. -->
     <dependency>
       <groupId>io.kubernetes</groupId>

@@ -83,6 +83,11 @@
         </dependency>
         <dependency>
           <groupId>io.orcastrike</groupId>
+          <artifactId>orca-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
           <artifactId>orca-maven-loader</artifactId>
           <scope>test</scope>
         </dependency>

@@ -139,6 +139,11 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-bom</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

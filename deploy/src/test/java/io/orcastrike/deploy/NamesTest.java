@@ -2,7 +2,7 @@ package io.orcastrike.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.read.ListAppender;
 import io.orcastrike.elasticsearch.internal.Credentials;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.orcastrike.elasticsearch;
 
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

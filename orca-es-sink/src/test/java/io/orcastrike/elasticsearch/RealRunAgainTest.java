@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.result.SeriesStats;
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

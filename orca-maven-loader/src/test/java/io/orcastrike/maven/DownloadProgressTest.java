@@ -2,7 +2,7 @@ package io.orcastrike.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

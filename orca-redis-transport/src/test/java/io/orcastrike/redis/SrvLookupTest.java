@@ -2,7 +2,7 @@ package io.orcastrike.redis;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -13,7 +13,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -17,7 +17,7 @@ import io.grpc.Status;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
@@ -47,7 +48,7 @@ class ChatRecipeTest {
             folder,
             "gzip on; gzip_types text/event-stream; proxy_http_version 1.1;",
             "location / { proxy_pass %s; }".formatted(direct));
-    String page = Files.readString(Path.of("../docs/sse.md"));
+    String page = Files.readString(Checkout.file("docs/sse.md"));
     String recipe = page.substring(page.lastIndexOf("```java") + 7, page.lastIndexOf("```"));
     Path source = Files.writeString(folder.resolve("ChatTest.java"), recipe);
     assertThat(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

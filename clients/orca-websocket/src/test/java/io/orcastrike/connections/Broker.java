@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.maven.MavenLoader;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.orcastrike.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.testkit.StubClient;
-import io.orcastrike.testkit.StubScript;
-import io.orcastrike.testkit.StubServer;
+import io.orcastrike.fixtures.StubClient;
+import io.orcastrike.fixtures.StubScript;
+import io.orcastrike.fixtures.StubServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,6 +2,7 @@ package com.example.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.JvmWarmUp;
@@ -43,18 +44,14 @@ class HowToTest {
 
   @Test
   void showsCodeThatIsTested() throws Exception {
-    Path root = Path.of("").toAbsolutePath();
-    while (!Files.isDirectory(root.resolve("docs"))) {
-      root = root.getParent();
-    }
     String code =
         Files.readString(
-                root.resolve(
-                    "orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"))
+                Checkout.file(
+                    "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"))
             + Files.readString(
-                root.resolve("samples/embedded-leader/src/main/java/io/orcastrike/samples/embedded")
+                Checkout.file("samples/embedded-leader/src/main/java/io/orcastrike/samples/embedded")
                     .resolve("RunsController.java"));
-    String page = Files.readString(root.resolve("docs/how-to/embed.md"));
+    String page = Files.readString(Checkout.file("docs/how-to/embed.md"));
     List<MatchResult> blocks = BLOCK.matcher(page).results().toList();
 
     assertThat(blocks).hasSize(2);

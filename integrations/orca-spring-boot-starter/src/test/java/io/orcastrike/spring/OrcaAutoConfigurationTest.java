@@ -18,7 +18,7 @@ import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URL;

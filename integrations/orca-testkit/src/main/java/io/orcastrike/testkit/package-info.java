@@ -1,7 +1,4 @@
-/**
- * Test support: assertions on runs, fakes, contract tests for SPI implementations, and a stub
- * server with known timings.
- */
+/** Test support: assertions on runs, fakes, and contract tests for SPI implementations. */
 @NullMarked
 package io.orcastrike.testkit;
 

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
@@ -78,8 +79,8 @@ class ArchitectureTest {
       return all.that(DescribedPredicate.describe(name(), type -> contains(type.getPackageName())));
     }
 
-    Path folder() {
-      return Path.of("..", "orca-" + name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    String artifact() {
+      return "orca-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -97,22 +98,29 @@ class ArchitectureTest {
                   .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                   .withImportOption(location -> !location.contains("-tests.jar"))
                   .withImportOption(location -> !location.contains("/shaded/"))
+.withImportOption(location -> !location.contains("/io/orcastrike/fixtures/"))
                   .importPackages("io.orcastrike");
             });
-    List<Path> sources =
-        Stream.of(Module.values()).map(module -> module.folder().resolve("src/main/java")).toList();
-    graph = new PackageGraph(all, sources);
+    graph =
+        new PackageGraph(
+            all, moduleFolders().stream().map(folder -> folder.resolve("src/main/java")).toList());
+  }
+
+  private static List<Path> moduleFolders() throws IOException {
+    try (Stream<Path> folders = Files.walk(Checkout.root(), 2)) {
+      return folders
+          .filter(folder -> folder.getFileName().toString().startsWith("orca-"))
+          .filter(folder -> Files.isDirectory(folder.resolve("src/main/java")))
+          .toList();
+    }
   }
 
   @Test
   void coversEveryModule() throws IOException {
-    try (Stream<Path> folders = Files.list(Path.of(".."))) {
-      assertThat(folders)
-          .filteredOn(folder -> folder.getFileName().toString().startsWith("orca-"))
-          .filteredOn(folder -> Files.isDirectory(folder.resolve("src/main/java")))
-          .containsExactlyInAnyOrderElementsOf(
-              Stream.of(Module.values()).map(Module::folder).toList());
-    }
+    assertThat(moduleFolders())
+        .map(folder -> folder.getFileName().toString())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(Module.values()).map(Module::artifact).toList());
     assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,7 @@ import java.util.List;
 record HowTo(String text) {
 
   static HowTo read(String name) throws IOException {
-    Path folder = Path.of("").toAbsolutePath();
-    while (!Files.isDirectory(folder.resolve("orca-cli"))) {
-      folder = folder.getParent();
-    }
-    return new HowTo(Files.readString(folder.resolve("docs/how-to").resolve(name)));
+    return new HowTo(Files.readString(Checkout.file("docs/how-to").resolve(name)));
   }
 
   /** Returns the blocks of a language; empty: those without one. */

@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
@@ -12,7 +13,7 @@ import picocli.CommandLine;
 
 /** The page of commands is made from the code, and says what it says now. */
 class ReferenceTest {
-  private static final Path DOCS = Path.of("../docs");
+  private static final Path DOCS = Checkout.file("docs");
 
   @Test
   void matchesCommandReference() throws Exception {

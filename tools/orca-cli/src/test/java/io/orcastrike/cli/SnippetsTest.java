@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("machine")
 class SnippetsTest {
   private static final int AT_LEAST = 3;
-  private static final Path ROOT = root();
+  private static final Path ROOT = Checkout.root();
 
   @TempDir Path classes;
 
@@ -120,14 +121,6 @@ class SnippetsTest {
     }
     open.ifPresent(text -> blocks.add(new Block(document, blocks.size(), text.toString())));
     return blocks;
-  }
-
-  private static Path root() {
-    Path folder = Path.of("").toAbsolutePath();
-    while (!Files.isDirectory(folder.resolve("orca-cli"))) {
-      folder = folder.getParent();
-    }
-    return folder;
   }
 
   /** A source that may declare a public class of any name. */

@@ -2,8 +2,8 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.testkit.StubScript;
-import io.orcastrike.testkit.StubServer;
+import io.orcastrike.fixtures.StubScript;
+import io.orcastrike.fixtures.StubServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

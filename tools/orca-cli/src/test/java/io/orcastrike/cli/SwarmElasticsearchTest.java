@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.elasticsearch.ElasticsearchNode;
-import io.orcastrike.testkit.StubScript;
+import io.orcastrike.fixtures.StubScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

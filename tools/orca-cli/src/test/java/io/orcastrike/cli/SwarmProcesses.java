@@ -3,7 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.redis.RedisServer;
-import io.orcastrike.testkit.StubScript;
+import io.orcastrike.fixtures.StubScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

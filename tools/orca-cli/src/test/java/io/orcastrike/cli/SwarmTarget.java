@@ -1,7 +1,7 @@
 package io.orcastrike.cli;
 
-import io.orcastrike.testkit.StubScript;
-import io.orcastrike.testkit.StubServer;
+import io.orcastrike.fixtures.StubScript;
+import io.orcastrike.fixtures.StubServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.testkit.StubScript;
+import io.orcastrike.fixtures.StubScript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

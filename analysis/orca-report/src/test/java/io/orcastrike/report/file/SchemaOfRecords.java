@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.fixtures.Checkout;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -181,7 +182,7 @@ final class SchemaOfRecords {
     }
     String file = "src/main/java/" + top.getName().replace('.', '/') + ".java";
     Path source = Path.of(file);
-    String text = Files.readString(Files.exists(source) ? source : Path.of("../orca-core", file));
+    String text = Files.readString(Files.exists(source) ? source : Checkout.file("orca-core/" + file));
     String javadoc = text.replaceAll("\\s+\\* +", " ");
     String meaning =
         type.isRecord() ? parameter(javadoc, type, component) : accessor(javadoc, type, component);

@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The published schemas are those of the records; {@code -Dgolden=write} writes them anew. */
 class SchemaTest {
-  private static final Path DOCS = Path.of("../docs");
+  private static final Path DOCS = Checkout.file("docs");
 
   private static void check(String name, ObjectNode schema) throws IOException {
     Path file = DOCS.resolve(name);

@@ -11,7 +11,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.http.HttpStatusException;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.orcastrike.samples.jms;
 
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.nio.file.Path;

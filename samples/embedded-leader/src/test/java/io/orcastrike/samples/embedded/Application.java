@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;

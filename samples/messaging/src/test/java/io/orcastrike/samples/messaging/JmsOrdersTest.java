@@ -13,7 +13,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.testkit.ProgressWatch;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.ElasticsearchUsageTest;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.redis.RedisServer;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -10,7 +10,7 @@ import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.Transport;
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Transport;
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -22,7 +22,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.Probe;
-import io.orcastrike.testkit.ManualClock;
+import io.orcastrike.fixtures.ManualClock;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

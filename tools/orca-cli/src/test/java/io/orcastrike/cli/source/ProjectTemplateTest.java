@@ -2,6 +2,7 @@ package io.orcastrike.cli.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.Checkout;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.SwarmResult;
@@ -38,7 +39,7 @@ class ProjectTemplateTest {
    */
   @Test
   void pinsPluginsToOrcaBuildVersions() throws Exception {
-    List<String> own = plugins(Files.readString(Path.of("..", "pom.xml")));
+    List<String> own = plugins(Files.readString(Checkout.file("pom.xml")));
     List<String> made =
         plugins(
             ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
@@ -299,7 +300,7 @@ class JvmProbeTest {
 
   @Test
   void documentsPatternOfFilter() {
-    assertThat(Path.of("../docs/diagnosis.md"))
+    assertThat(Checkout.file("docs/diagnosis.md"))
         .content(UTF_8)
         .contains("-Djdk.serialFilter='" + JmxFilter.PATTERN + "'");
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.tls.TlsOptions;
-import io.orcastrike.testkit.FreePort;
+import io.orcastrike.fixtures.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
