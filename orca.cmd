@@ -1,6 +1,6 @@
 @echo off
 rem Starts Orca on Windows. In a checkout, it first builds Orca if there is no build yet; after a
-rem change of the sources, delete orca-cli\target.
+rem change of the sources, delete distribution\target.
 rem   ORCA_JAVA_HOME  the JDK to use; else JAVA_HOME, if 21 or newer; else the one on the PATH
 rem   ORCA_JAVA_OPTS  more options for the JVM
 setlocal
@@ -18,13 +18,12 @@ exit /b 3
 :find_jars
 set "_lib=%_root%\lib"
 if not exist "%_root%\pom.xml" goto start
-set "_lib=%_root%\orca-cli\target\lib"
+set "_lib=%_root%\distribution\target\lib"
 if exist "%_lib%\.built" goto start
 echo orca: building once with Maven (about a minute) ...>&2
 setlocal
 set "JAVA_HOME=%_jdk%"
-call mvn -q -B -ntp -f "%_root%\pom.xml" -Dmaven.test.skip=true -pl orca-cli -am package >&2
-if not errorlevel 1 type nul >"%_lib%\.built"
+call mvn -q -B -ntp -f "%_root%\pom.xml" -Dmaven.test.skip=true -pl distribution -am package >&2
 endlocal
 if exist "%_lib%\.built" goto start
 echo orca: build failed; it requires Maven 3.8 or newer on the PATH.>&2

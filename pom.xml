@@ -32,30 +32,35 @@
     <connection>scm:git:${project.home}.git</connection>
   </scm>
 
-  <!-- What is published, in the order of orca-bom's list. All else is in the profile "unpublished". -->
+  <!-- What is published. All else is in the profile "unpublished". -->
   <modules>
-    <module>integrations/orca-bom</module>
-    <module>tools/orca-cli</module>
     <module>orca-api</module>
     <module>orca-core</module>
-    <module>integrations/orca-testkit</module>
     <module>orca-redis-transport</module>
     <module>orca-es-sink</module>
-    <module>analysis/orca-report</module>
-    <module>integrations/orca-junit</module>
     <module>orca-maven-loader</module>
+
     <module>clients/orca-http</module>
-    <module>clients/orca-native-tls</module>
     <module>clients/orca-http2</module>
+    <module>clients/orca-native-tls</module>
     <module>clients/orca-websocket</module>
-    <module>analysis/orca-probes</module>
-    <module>integrations/orca-micrometer</module>
-    <module>integrations/orca-otlp</module>
     <module>clients/orca-grpc</module>
-    <module>tools/orca-import</module>
+
+    <module>analysis/orca-report</module>
+    <module>analysis/orca-probes</module>
+
+    <module>integrations/orca-junit</module>
+    <module>integrations/orca-testkit</module>
     <module>integrations/orca-spring-boot-starter</module>
     <module>integrations/orca-maven-plugin</module>
-    <module>system-tests/fixtures</module>
+    <module>integrations/orca-micrometer</module>
+    <module>integrations/orca-otlp</module>
+    <module>integrations/orca-bom</module>
+
+    <module>tools/orca-cli</module>
+    <module>tools/orca-import</module>
+
+    <module>distribution</module>
   </modules>
 
   <properties>
@@ -565,10 +570,6 @@
           <version>3.6.2</version>
         </plugin>
         <plugin>
-          <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.2.0</version>
-        </plugin>
-        <plugin>
           <artifactId>maven-site-plugin</artifactId>
           <version>3.22.0</version>
         </plugin>
@@ -734,7 +735,7 @@
       <modules>
         <module>integrations/orca-junit/junit-6</module>
         <module>samples</module>
-        <module>deploy</module>
+        <module>system-tests</module>
         <module>benchmarks</module>
       </modules>
     </profile>
@@ -891,8 +892,9 @@
         </property>
       </activation>
       <modules>
-        <!-- The command line needs it for the demo. Otherwise it is built as one of the samples. -->
+        <!-- Not published, but other modules need them to build. -->
         <module>samples/shop</module>
+        <module>system-tests/fixtures</module>
       </modules>
       <properties>
         <maven.install.skip>true</maven.install.skip>

@@ -54,7 +54,7 @@
 
   <build>
     <plugins>
-      <!-- Simulations and fuzz tests, which benchmarks run for longer, and fixtures for the CLI. -->
+      <!-- Simulations and fuzz tests, which benchmarks run for longer, and fixtures for the system tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -70,6 +70,9 @@
                 <include>io/orcastrike/core/RandomCases*</include>
                 <include>io/orcastrike/core/Script*</include>
                 <include>io/orcastrike/core/Threads*</include>
+                <include>io/orcastrike/core/loader/Compiled.class</include>
+                <include>io/orcastrike/core/loader/Jar.class</include>
+                <include>io/orcastrike/core/loader/Packed.class</include>
                 <include>io/orcastrike/core/internal/leader/NotedRecordSink*</include>
                 <include>io/orcastrike/core/internal/protocol/CodecFuzz.class</include>
                 <include>io/orcastrike/core/internal/protocol/HostileBytes.class</include>

@@ -83,15 +83,15 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/netty/NOTICE.txt</resource>
-                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/NOTICE.txt</file>
+                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/io.netty/NOTICE.txt</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/netty/LICENSES.txt</resource>
-                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/LICENSES.txt</file>
+                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/io.netty/LICENSES.txt</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/netty/RELOCATED.txt</resource>
-                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/RELOCATED.txt</file>
+                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/io.netty/RELOCATED.txt</file>
                 </transformer>
               </transformers>
             </configuration>

@@ -40,8 +40,9 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
-        <artifactId>orca-sample-shop</artifactId>
+        <artifactId>orca-distribution</artifactId>
         <version>${project.version}</version>
+        <type>zip</type>
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>

@@ -18,8 +18,6 @@
 
   <properties>
     <module.name>io.orcastrike.junit</module.name>
-    <!-- The command line waits for this one. -->
-    <forks>2</forks>
   </properties>
 
   <dependencies>
@@ -55,11 +53,6 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

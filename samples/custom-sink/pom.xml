@@ -31,7 +31,7 @@
     <!-- The tests start the command line, so it must be built first. -->
     <dependency>
       <groupId>io.orcastrike</groupId>
-      <artifactId>orca-cli</artifactId>
+      <artifactId>orca-distribution</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -17,8 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.sample.shop</module.name>
-    <!-- Published as a part of the command line, with no API of its own. -->
-    <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The command line includes this sample, so every build tests it. -->
     <maven.test.skip>false</maven.test.skip>
     <japicmp.skip>true</japicmp.skip>
   </properties>
@@ -29,4 +28,9 @@
       <artifactId>orca-http</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <!-- The image contains it under this name. -->
+    <finalName>shop</finalName>
+  </build>
 </project>

@@ -33,11 +33,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-fixtures</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -3,8 +3,8 @@ package io.orcastrike.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.fixtures.ManualClock;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.orcastrike.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.fixtures.ManualClock;
+import io.orcastrike.result.SeriesStats;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

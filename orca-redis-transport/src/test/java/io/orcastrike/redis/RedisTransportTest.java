@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.spi.Mailbox;
 import io.orcastrike.spi.Transport;
-import io.orcastrike.fixtures.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -3,9 +3,9 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.fixtures.FreePort;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

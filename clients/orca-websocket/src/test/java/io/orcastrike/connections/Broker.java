@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.joining;
 
-import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.maven.MavenLoader;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package com.example.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.VerifyingTransport;
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
 import io.orcastrike.maven.MavenLoader;
@@ -49,7 +49,8 @@ class HowToTest {
                 Checkout.file(
                     "integrations/orca-spring-boot-starter/src/test/java/com/example/portal/Portal.java"))
             + Files.readString(
-                Checkout.file("samples/embedded-leader/src/main/java/io/orcastrike/samples/embedded")
+                Checkout.file(
+                        "samples/embedded-leader/src/main/java/io/orcastrike/samples/embedded")
                     .resolve("RunsController.java"));
     String page = Files.readString(Checkout.file("docs/how-to/embed.md"));
     List<MatchResult> blocks = BLOCK.matcher(page).results().toList();

@@ -2,10 +2,10 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.fixtures.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

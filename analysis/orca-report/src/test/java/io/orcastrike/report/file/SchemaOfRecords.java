@@ -1,10 +1,10 @@
 package io.orcastrike.report.file;
 
-import io.orcastrike.fixtures.Checkout;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
@@ -182,7 +182,8 @@ final class SchemaOfRecords {
     }
     String file = "src/main/java/" + top.getName().replace('.', '/') + ".java";
     Path source = Path.of(file);
-    String text = Files.readString(Files.exists(source) ? source : Checkout.file("orca-core/" + file));
+    String text =
+        Files.readString(Files.exists(source) ? source : Checkout.file("orca-core/" + file));
     String javadoc = text.replaceAll("\\s+\\* +", " ");
     String meaning =
         type.isRecord() ? parameter(javadoc, type, component) : accessor(javadoc, type, component);

@@ -2,12 +2,12 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.fixtures.Checkout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.result.RunInfo;

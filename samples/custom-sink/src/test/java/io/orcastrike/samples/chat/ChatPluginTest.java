@@ -35,7 +35,7 @@ class ChatPluginTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
-                "../../orca-cli/target/lib/*",
+                "../../distribution/target/lib/*",
                 "io.orcastrike.cli.Main",
                 "run",
                 Files.writeString(folder.resolve("Tiny.java"), TEST).toString(),

@@ -62,7 +62,7 @@ class JmsPluginTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-cp",
-            Path.of("../../orca-cli/target/lib").toAbsolutePath() + File.separator + "*",
+            Path.of("../../distribution/target/lib").toAbsolutePath() + File.separator + "*",
             "io.orcastrike.cli.Main");
     orca.command().addAll(List.of(arguments));
     orca.command().add("--on=" + broker.address());

@@ -99,7 +99,7 @@ public final class KubernetesCommand {
     @Option(
         names = "--image",
         paramLabel = "IMAGE",
-        description = "The image to pull, built by deploy/image/build; orca by default.")
+        description = "The image to pull, built by distribution/image/build; orca by default.")
     private String image = "orca";
 
     @Option(

@@ -12,7 +12,7 @@ import java.time.Duration;
 final class ResultsPickup {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
-  /** A marker file, removed after fetching, e.g. by {@code deploy/image/results}. */
+  /** A marker file, removed after fetching, e.g. by {@code distribution/image/results}. */
   private static final String MARK = ".unfetched";
 
   private ResultsPickup() {}

@@ -20,12 +20,9 @@ public record OwnRepository(Path folder) {
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Returns the one beside this program's jars; a build folder may have none yet. */
+  /** Returns the one beside this program's jars; a build folder has none. */
   public static OwnRepository ofThisProgram() {
-    // lib/orca-cli.jar, or classes beside lib
-    Path place = ClassLocation.of(OwnRepository.class);
-    Path lib = Files.isDirectory(place) ? place.resolveSibling("lib") : place.resolveSibling("");
-    return new OwnRepository(lib.resolve("repository"));
+    return new OwnRepository(ClassLocation.of(OwnRepository.class).resolveSibling("repository"));
   }
 
   /** Returns the libraries' version. */

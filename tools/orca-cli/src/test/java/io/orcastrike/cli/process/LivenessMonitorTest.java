@@ -3,8 +3,8 @@ package io.orcastrike.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.spi.Transport;
 import io.orcastrike.fixtures.ManualClock;
+import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

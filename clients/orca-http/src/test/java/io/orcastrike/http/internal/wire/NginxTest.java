@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.tls.TlsOptions;
-import io.orcastrike.fixtures.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,0 +1,499 @@
+package io.orcastrike.cli;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.result.internal.ResultRecords;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * What each module may use and what it exposes. The rules are here because this module sees all
+ * others. Names without a domain are relative to {@code io.orcastrike}.
+ */
+class ArchitectureTest {
+  private static final String ORCA = "io.orcastrike.";
+
+  enum Module {
+    API("api"),
+    CORE("core", "result", "spi"),
+    HTTP("http"),
+    HTTP2("http2"),
+    GRPC("grpc"),
+    WEBSOCKET("http.websocket"),
+    REPORT("report"),
+    IMPORT("importer"),
+    ES_SINK("elasticsearch"),
+    REDIS_TRANSPORT("redis"),
+    MAVEN_LOADER("maven"),
+    PROBES("probes"),
+    MICROMETER("micrometer"),
+    NATIVE_TLS("nativetls"),
+    OTLP("otlp"),
+    SPRING_BOOT_STARTER("spring"),
+    TESTKIT("testkit"),
+    JUNIT("junit"),
+    MAVEN_PLUGIN("plugin"),
+    CLI("cli");
+
+    private final List<String> roots;
+
+    Module(String... roots) {
+      this.roots = List.of(roots);
+    }
+
+    boolean contains(String packageName) {
+      if (this == HTTP && WEBSOCKET.contains(packageName)) {
+        return false;
+      }
+      return roots.stream().anyMatch(root -> (packageName + ".").startsWith(ORCA + root + "."));
+    }
+
+    JavaClasses classes() {
+      return all.that(DescribedPredicate.describe(name(), type -> contains(type.getPackageName())));
+    }
+
+    String artifact() {
+      return "orca-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  private static JavaClasses all;
+  private static PackageGraph graph;
+
+  @BeforeAll
+  static void importClasses() throws IOException {
+    // The rules need only the names of library classes, and reading them is slow.
+    all =
+        ArchConfiguration.withThreadLocalScope(
+            configuration -> {
+              configuration.setResolveMissingDependenciesFromClassPath(false);
+              return new ClassFileImporter()
+                  .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                  .withImportOption(location -> !location.contains("-tests.jar"))
+                  .withImportOption(location -> !location.contains("/shaded/"))
+                  .withImportOption(location -> !location.contains("/io/orcastrike/fixtures/"))
+                  .importPackages("io.orcastrike");
+            });
+    graph =
+        new PackageGraph(
+            all, moduleFolders().stream().map(folder -> folder.resolve("src/main/java")).toList());
+  }
+
+  private static List<Path> moduleFolders() throws IOException {
+    try (Stream<Path> folders = Files.walk(Checkout.root(), 2)) {
+      return folders
+          .filter(folder -> folder.getFileName().toString().startsWith("orca-"))
+          .filter(folder -> Files.isDirectory(folder.resolve("src/main/java")))
+          .toList();
+    }
+  }
+
+  @Test
+  void coversEveryModule() throws IOException {
+    assertThat(moduleFolders())
+        .map(folder -> folder.getFileName().toString())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(Module.values()).map(Module::artifact).toList());
+    assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
+  }
+
+  @Test
+  void mavenPluginUsesNoOtherModule() {
+    assertThat(Module.MAVEN_PLUGIN.classes())
+        .flatExtracting(JavaClass::getDirectDependenciesFromSelf)
+        .extracting(dependency -> dependency.getTargetClass().getPackageName())
+        .filteredOn(name -> name.startsWith(ORCA))
+        .containsOnly(ORCA + "plugin");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void packagesHaveNoCycles(Module module) {
+    assertThat(graph.packages().stream().filter(module::contains).flatMap(graph::cyclicUses))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          core.internal.leader  | core.internal.drone
+          core.internal.drone   | core.internal.leader
+          core.internal.metrics | core.internal.recorder
+          core.internal.metrics | core.internal.verdict
+          http.internal.wire    | http
+          http.internal.wire    | api
+          elasticsearch         | elasticsearch.kibana
+          importer.internal.read | importer.internal.code
+          importer.internal.code | importer.internal.read
+          report.internal.table | report.internal.text
+          report.internal.table | report.html
+          """)
+  void packageDoesNotUse(String from, String to) {
+    assertThat(graph.packages()).contains(ORCA + from, ORCA + to);
+    assertThat(graph.reachableFrom(ORCA + from)).doesNotContain(ORCA + to);
+  }
+
+  @Test
+  void coreSubpackagesDoNotDependOnRootPackage() {
+    assertThat(graph.packages())
+        .filteredOn(Module.CORE::contains)
+        .noneMatch(name -> graph.reachableFrom(name).contains(ORCA + "core"));
+  }
+
+  @Test
+  void resultAndSpiDoNotDependOnCore() {
+    assertThat(graph.reachableFrom(ORCA + "result"))
+        .containsOnly(ORCA + "api", ORCA + "api.internal");
+    assertThat(graph.reachableFrom(ORCA + "spi"))
+        .containsOnly(ORCA + "api", ORCA + "api.internal", ORCA + "result");
+  }
+
+  @Test
+  void modulesUseOnlyTheirOwnLibraries() {
+    usesOnly(Module.API.classes(), "api");
+    usesOnly(
+        Module.CORE.classes(),
+        "api core result spi",
+        "com.sun.management",
+        "javax.net.ssl",
+        "javax.tools",
+        "org.slf4j",
+        "com.fasterxml.jackson",
+        "org.HdrHistogram");
+    usesOnly(
+        Module.HTTP.classes(),
+        "api http",
+        "javax.net",
+        "javax.security.auth.x500",
+        "org.brotli.dec",
+        "com.fasterxml.jackson",
+        "org.jsoup");
+    usesOnly(Module.HTTP2.classes(), "http2 http.internal shaded", "javax.net.ssl", "io.netty");
+    usesOnly(Module.WEBSOCKET.classes(), "api http http2");
+    usesOnly(
+        Module.IMPORT.classes(),
+        "importer",
+        "javax.lang.model",
+        "picocli",
+        "com.fasterxml.jackson",
+        "org.jsoup");
+    usesOnly(
+        Module.ES_SINK.classes(),
+        "elasticsearch api.internal result spi core.internal.net",
+        "javax.net.ssl",
+        "org.slf4j",
+        "com.fasterxml.jackson",
+        "co.elastic.clients",
+        "org.elasticsearch.client",
+        "org.apache.http");
+    usesOnly(
+        Module.REDIS_TRANSPORT.classes(),
+        "redis api.internal spi core.internal.net",
+        "javax.naming",
+        "javax.net.ssl",
+        "org.slf4j",
+        "io.lettuce",
+        "io.netty.channel.socket.SocketChannel",
+        "io.netty.resolver",
+        "io.netty.util.concurrent");
+    usesOnly(
+        Module.MAVEN_LOADER.classes(),
+        "maven api.internal spi core.internal.net core.loader.HostLibrary core.loader.TestFiles"
+            + " result.LockedFile",
+        "javax.net.ssl",
+        "eu.maveniverse",
+        "org.eclipse.aether",
+        "org.apache.maven",
+        "org.apache.http");
+    usesOnly(
+        Module.NATIVE_TLS.classes(),
+        "nativetls http.internal.tls",
+        "javax.net.ssl",
+        "org.conscrypt");
+    usesOnly(
+        Module.OTLP.classes(),
+        "otlp api.internal result spi core.internal.net",
+        "javax.net.ssl",
+        "io.opentelemetry");
+    usesOnly(in("grpc"), "grpc api", "io.grpc");
+    usesOnly(
+        in("grpc.json"), "grpc api http.JsonText http.JsonCodec", "io.grpc", "com.google.protobuf");
+    usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
+    usesOnly(
+        in("report.html"),
+        "report api.internal api.client result spi",
+        "com.sun.net.httpserver",
+        "com.fasterxml.jackson.core");
+  }
+
+  @Test
+  void librariesAreUsedInFewClasses() {
+    // Distribution has an annotation only, for the mappers of applications.
+    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|JsonRows|Distribution");
+    onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
+    onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
+    onlyUserOf(
+        "com.fasterxml..",
+        Module.HTTP.classes(),
+        "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
+    onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
+          HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
+          EventStream Event JsonText
+          grpc | GrpcBuilder GrpcChannel GrpcClient GrpcStream
+          grpc.json | JsonStub
+          importer | TestFromRecording
+          elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
+          TrustedCertificates ElasticsearchSinkProvider
+          core.plugin | Plugins Endpoint
+          elasticsearch.kibana | DashboardFiles KibanaInstaller Installed
+          redis | RedisTransport RedisAddress RedisAcl Role RedisProbe ServerClock \
+          RedisTransportProvider
+          maven | MavenLoader Builder Coordinates PublishedBuild
+          micrometer | MicrometerSink
+          nativetls | BoringSsl
+          spring | OrcaAutoConfiguration OrcaRuns
+          otlp | OtlpSink Builder
+          report.html | ReportPage HtmlReportSink LivePage Steering Answer
+          cli | Main
+          """)
+  void packageExposesOnly(String name, String types) {
+    assertThat(in(name))
+        .filteredOn(ArchitectureTest::isExposed)
+        .extracting(JavaClass::getSimpleName)
+        .containsExactlyInAnyOrder(types.split(" "));
+  }
+
+  /** These are frozen: a new component would break users of a record's constructor or pattern. */
+  @Test
+  void resultsAreInterfacesUnlessTheyAreComplete() {
+    assertThat(in("result"))
+        .filteredOn(type -> isExposed(type) && !type.isInterface() && !type.isEnum())
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly(
+            """
+            AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
+            DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
+            Method ProbeResult \
+            SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
+            Step Check Exchange Trace Pause Write Count Value Connection Reason Stack Frame\
+            """
+                .split(" "));
+    assertThat(all.that(resideInAnyPackage(ORCA + "report.capacity", ORCA + "report.compare")))
+        .filteredOn(type -> isExposed(type) && type.isRecord())
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly("CapacitySearch", "CompareSettings", "Difference");
+  }
+
+  @Test
+  void everyResultInterfaceHasOneListedRecord() {
+    Map<String, List<String>> listed = new TreeMap<>();
+    ResultRecords.forEach((type, record) -> listed.put(type.getName(), List.of(record.getName())));
+
+    assertThat(
+            in("result").stream()
+                .filter(type -> type.isInterface() && isExposed(type) && !type.reflect().isSealed())
+                .collect(
+                    toMap(
+                        JavaClass::getName,
+                        type -> type.getSubclasses().stream().map(JavaClass::getName).toList())))
+        .isEqualTo(listed);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLI")
+  void publicSignaturesHaveNoInternalOrLibraryTypes(Module module) {
+    String wrapped =
+        switch (module) {
+          case GRPC -> "io\\.grpc\\..*";
+          case MICROMETER -> "io\\.micrometer\\..*";
+          case TESTKIT, JUNIT -> "org\\.(junit|assertj)\\..*";
+          default -> "";
+        };
+    Stream<String> leaks =
+        module.classes().stream()
+            .filter(ArchitectureTest::isExposed)
+            .flatMap(type -> type.getMembers().stream())
+            .filter(ArchitectureTest::isVisible)
+            .flatMap(
+                member ->
+                    member.getAllInvolvedRawTypes().stream()
+                        .map(JavaClass::getBaseComponentType)
+                        .filter(type -> !type.isPrimitive())
+                        .filter(type -> !type.getName().matches("javax?\\..*|" + wrapped))
+                        .filter(type -> !type.getName().startsWith(ORCA) || !isExposed(type))
+                        .map(type -> member.getFullName() + " exposes " + type.getName()));
+    assertThat(leaks).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CLI", "MAVEN_PLUGIN", "JUNIT", "TESTKIT"})
+  void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
+    noClasses()
+        // These find the optional modules, plug-ins, and the drivers on a test's own class path.
+        .that(named("TlsEngines|Http2Engine|Plugins|JdbcDrivers").negate())
+        .should()
+        .accessField(System.class, "out")
+        .orShould()
+        .accessField(System.class, "err")
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.(System|Runtime)", "exit|halt|getenv"))
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.Throwable", "printStackTrace"))
+        .orShould()
+        .dependOnClassesThat()
+        .haveFullyQualifiedName("java.util.ServiceLoader")
+        .check(module.classes());
+  }
+
+  @Test
+  void metricsDoNotDependOnThresholdsOrVerdicts() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(named("Threshold|ThresholdResult|Metric|Verdict"))
+        .check(in("core.internal.metrics"));
+  }
+
+  @Test
+  void protocolUsesNoThreadsNetworkClockOrRandomness() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("java.util.concurrent..", "java.net..", "java.util.random..")
+                .or(
+                    nameMatching(
+                        "java\\.lang\\.(Thread.*|Runtime|ProcessHandle.*)"
+                            + "|java\\.nio\\.channels\\..*(Socket|Selector).*"
+                            + "|java\\.util\\.(Random|SplittableRandom|UUID|Timer.*)"
+                            + "|java\\.security\\.SecureRandom"
+                            + "|java\\.time\\.(Clock|InstantSource)"
+                            + "|io\\.orcastrike\\.spi\\.(Clock|SystemClock)")))
+        .check(in("core.internal.protocol"));
+  }
+
+  /**
+   * A debug run only shows how long its steps took, and measures nothing; nor does the timer. Waits
+   * for messages use the clock by which clients note arrivals.
+   */
+  @ParameterizedTest
+  @EnumSource(names = {"API", "CORE"})
+  void accessesTimeOnlyThroughClock(Module module) {
+    noClasses()
+        .that(named("SystemClock|DebugRun|WindowsTimer|Replies|MessageWait|MessageBuffer").negate())
+        .should()
+        .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
+        .orShould()
+        .callMethodWhere(call("java\\.time\\..*", "now"))
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.Thread|java\\.util\\.concurrent\\.TimeUnit", "sleep"))
+        .orShould()
+        .callConstructor(Date.class)
+        .check(module.classes());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"API", "CORE"})
+  void classNamesAvoidBannedWords(Module module) {
+    noClasses()
+        .should()
+        .haveNameMatching(
+            ".*\\.[^.]*((Manager|Helper|Util|Agent|Worker|Master|Slave|VirtualUser|Tps)[^.]*|Impl)")
+        .check(module.classes());
+  }
+
+  /** Checks that classes use nothing but the JDK, these parts of Orca and these libraries. */
+  private static void usesOnly(JavaClasses classes, String orca, String... libraries) {
+    List<String> allowed =
+        Stream.concat(
+                Stream.of(orca.split(" ")).map(name -> ORCA + name),
+                Stream.concat(Stream.of("java", "org.jspecify"), Stream.of(libraries)))
+            .toList();
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            DescribedPredicate.describe(
+                "are not in " + allowed,
+                type ->
+                    !type.getBaseComponentType().isPrimitive()
+                        && allowed.stream().noneMatch(name -> isIn(type, name))))
+        .check(classes);
+  }
+
+  private static boolean isIn(JavaClass type, String packageOrClass) {
+    return (type.getBaseComponentType().getName() + ".").startsWith(packageOrClass + ".");
+  }
+
+  private static void onlyUserOf(String library, JavaClasses classes, String users) {
+    noClasses()
+        .that(named(users).negate())
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(library)
+        .check(classes);
+  }
+
+  private static JavaClasses in(String packageName) {
+    return all.that(resideInAPackage(ORCA + packageName));
+  }
+
+  /** Matches Orca's top-level classes with these simple names, and their nested classes. */
+  private static DescribedPredicate<JavaClass> named(String names) {
+    return nameMatching("io\\.orcastrike\\..*\\.(" + names + ")(\\$.*)?").forSubtype();
+  }
+
+  private static DescribedPredicate<JavaCall<?>> call(String owners, String methods) {
+    return DescribedPredicate.describe(
+        owners + "." + methods,
+        call -> call.getTargetOwner().getName().matches(owners) && call.getName().matches(methods));
+  }
+
+  private static boolean isExposed(JavaClass type) {
+    return isVisible(type)
+        && !type.getName().contains(".internal.")
+        && type.getEnclosingClass().map(ArchitectureTest::isExposed).orElse(true);
+  }
+
+  private static boolean isVisible(HasModifiers element) {
+    return !element.getModifiers().contains(JavaModifier.SYNTHETIC)
+        && (element.getModifiers().contains(JavaModifier.PUBLIC)
+            || element.getModifiers().contains(JavaModifier.PROTECTED));
+  }
+}

@@ -1,0 +1,139 @@
+package io.orcastrike.cli.soak;
+
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.fixtures.ManualClock;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * A transport with simulated drones behind it. Whenever the leader would wait for them, the clock
+ * jumps to the end of their next second. Everything runs on the leader's thread.
+ */
+final class SimulatedSwarm implements Transport {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** The system under test, and an observer of the simulation. */
+  interface World {
+    boolean isStalled(int second);
+
+    /** Simulates a second, of which the drones' part is given. */
+    void simulate(int second, long t0, Runnable drones);
+  }
+
+  private final Codec codec = new Codec();
+  private final Queue<byte[]> toLeader = new ArrayDeque<>();
+  private final Queue<byte[]> echoes = new ArrayDeque<>();
+  private final ManualClock clock;
+  private final List<String> digest;
+  private final int seconds;
+  private final int steps;
+  private final World world;
+  private List<SimulatedDrone> drones = List.of();
+  private Header leader;
+  private Long t0;
+  private long sent;
+  private int second;
+
+  SimulatedSwarm(ManualClock clock, List<String> digest, int seconds, int steps, World world) {
+    this.clock = clock;
+    this.digest = digest;
+    this.seconds = seconds;
+    this.steps = steps;
+    this.world = world;
+  }
+
+  @Override
+  public void publish(String channel, byte[] bytes) throws IOException {
+    Envelope received = decode(bytes);
+    leader = received.header();
+    switch (received.message()) {
+      case Message.Announcement unused -> join();
+      case Message.Start start -> allSend(drone -> new Message.Confirm(start.t0()));
+      case Message.LeaderHeartbeat heartbeat -> {
+        echoes.add(bytes);
+        t0 = heartbeat.go();
+        boolean isReleased = heartbeat.order() == Message.Order.RELEASE;
+        Message.Phase phase = isReleased ? Message.Phase.RELEASED : Message.Phase.RUNNING;
+        allSend(drone -> new Message.DroneHeartbeat(phase, 0, 0, 0, 0, 0, 0));
+      }
+      default -> {} // nothing is lost, so acknowledgements do not matter
+    }
+  }
+
+  private Envelope decode(byte[] bytes) throws IOException {
+    try {
+      return codec.decode(bytes);
+    } catch (CodecException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private void join() {
+    drones =
+        IntStream.range(0, SoakPlan.DRONES)
+            .mapToObj(index -> new SimulatedDrone(leader.run(), index, steps))
+            .toList();
+    allSend(drone -> new Message.Join("drone-" + drone, digest, 0));
+  }
+
+  private void allSend(IntFunction<Message> messages) {
+    for (int i = 0; i < drones.size(); i++) {
+      Header header =
+          new Header(
+              Header.VERSION, leader.run(), leader.leader(), "d" + i, ++sent, clock.wallNanos());
+      toLeader.add(codec.encode(new Envelope(header, messages.apply(i))));
+    }
+  }
+
+  private void pass(Duration timeout) {
+    if (t0 == null || second == seconds) {
+      clock.advance(timeout);
+      return;
+    }
+    int now = second++;
+    clock.advance(Duration.ofNanos(t0 + second * SECOND - clock.wallNanos()));
+    world.simulate(
+        now,
+        t0,
+        () ->
+            allSend(drone -> drones.get(drone).run(now, world.isStalled(now), second == seconds)));
+  }
+
+  @Override
+  public Subscription subscribe(String... channels) {
+    Queue<byte[]> queue = Channels.isOfDrones(channels[0]) ? toLeader : echoes;
+    return new Subscription() {
+      @Override
+      public Optional<byte[]> next(Duration timeout) {
+        if (queue.isEmpty() && timeout.isPositive()) {
+          pass(timeout);
+        }
+        return Optional.ofNullable(queue.poll());
+      }
+
+      @Override
+      public void add(String channel) {}
+
+      @Override
+      public void remove(String channel) {}
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  @Override
+  public void close() {}
+}

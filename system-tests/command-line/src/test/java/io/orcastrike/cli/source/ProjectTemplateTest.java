@@ -1,0 +1,207 @@
+package io.orcastrike.cli.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.cli.SwarmResult;
+import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.source.ProjectTemplate.Protocol;
+import io.orcastrike.cli.source.ProjectTemplate.Repository;
+import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.http.Http;
+import io.orcastrike.maven.Artifact;
+import io.orcastrike.maven.Machine;
+import io.orcastrike.maven.RepositoryFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProjectTemplateTest {
+  private static final Pattern PLUGIN =
+      Pattern.compile("<artifactId>(maven-\\w+-plugin)</artifactId>\\s*<version>([^<]+)</version>");
+
+  /**
+   * What Orca itself is built with is there already, so that a project builds without a network.
+   */
+  @Test
+  void pinsPluginsToOrcaBuildVersions() throws Exception {
+    List<String> own = plugins(Files.readString(Checkout.file("pom.xml")));
+    List<String> made =
+        plugins(
+            ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
+                .getOrDefault("pom.xml", ""));
+    assertThat(own).containsAll(made);
+    assertThat(made).hasSize(7);
+  }
+
+  @Test
+  void namesTheFilesAfterTheProject() {
+    Map<String, String> files =
+        ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
+    assertThat(files)
+        .containsOnlyKeys(
+            ".gitignore",
+            "AGENTS.md",
+            "README.md",
+            "pom.xml",
+            "src/main/java/shopload/ShopLoad.java",
+            "src/test/java/shopload/ShopLoadTest.java",
+            "src/test/resources/junit-platform.properties");
+    assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+  }
+
+  @Test
+  void generatesGradleBuildInsteadOfPom() {
+    Map<String, String> files =
+        ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, Optional.empty());
+    assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
+    assertThat(files.get("build.gradle")).contains("'io.orcastrike:orca-junit:1'");
+    assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+  }
+
+  @Test
+  void mentionsGrpcOnlyInGrpcProject() {
+    for (boolean gradle : List.of(false, true)) {
+      Map<String, String> files =
+          ProjectTemplate.files("a", "1", gradle, Protocol.GRPC, Optional.empty());
+      assertThat(files).containsKey("src/main/proto/greeter.proto");
+      assertThat(files.get(gradle ? "build.gradle" : "pom.xml")).contains("orca-grpc", "protoc");
+      assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+      assertThat(ProjectTemplate.files("a", "1", gradle, Protocol.HTTP, Optional.empty()).values())
+          .noneMatch(text -> text.contains("grpc"));
+    }
+  }
+
+  @Test
+  void pointsAtGivenRepository() {
+    Optional<Repository> plain = Optional.of(Repository.parse("https://acme.example/r&d"));
+    assertThat(ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, plain).get("pom.xml"))
+        .contains("<id>orca</id>", "<url>https://acme.example/r&amp;d</url>")
+        .doesNotContain(ProjectTemplate.REPOSITORY_FOLDER);
+    Optional<Repository> named = Optional.of(Repository.parse("acme=https://acme.example/o'b"));
+    assertThat(
+            ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, named).get("build.gradle"))
+        .contains("name = 'acme'", "uri('https://acme.example/o%27b')");
+  }
+
+  @Test
+  @Tag("machine") // Maven takes its time
+  @Timeout(180)
+  void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
+    Path project = folder.resolve("shop-load");
+    for (Map.Entry<String, String> file :
+        ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
+            .entrySet()) {
+      Path path = project.resolve(file.getKey());
+      Files.createDirectories(path.getParent());
+      Files.writeString(path, file.getValue());
+    }
+    Machine author = Machine.in(folder.resolve("author"));
+    install(author);
+    String local = "-Dmaven.repo.local=" + author.localRepository().root();
+    String settings = settings(folder.resolve("global.xml")).toString();
+    TestConsole console = new TestConsole().in(folder).with("PATH", System.getenv("PATH"));
+    new MavenProcess(console.console())
+        .run(
+            project,
+            List.of("-gs", settings, local, "-Dmaven.test.skip=true", "deploy"),
+            "deploying",
+            project);
+
+    Machine anyone = Machine.in(folder.resolve("anyone"));
+    List<String> command =
+        new ArrayList<>(List.of("run", "com.example:shop-load:1.0-SNAPSHOT", "--snapshots"));
+    RepositoryFolder deployed = new RepositoryFolder(project.resolve("target/repository"));
+    command.addAll(List.of("--repository", "releases=" + deployed.url()));
+    command.addAll(List.of("--settings", anyone.settings().toString()));
+    command.addAll(List.of("--local-repository", anyone.localRepository().root().toString()));
+    command.addAll(List.of("--max-duration", "2s", "--max-lag", "10s", "--json"));
+    int exitCode = console.run(command.toArray(String[]::new));
+    // Passed, or slower than the template's threshold, as a busy machine is.
+    assertThat(exitCode).as(console.err() + console.out()).isIn(0, 99);
+    JsonNode result = SwarmResult.parse(console.out());
+    assertThat(result.path("complete").asBoolean()).isTrue();
+    assertThat(result.at("/info/plan").asText()).isEqualTo("shop-load");
+    assertThat(result.at("/info/test").asText()).matches("com.example:shop-load:1.0-[0-9.]+-1");
+    assertThat(result.at("/totals/succeeded").asLong()).isPositive();
+  }
+
+  /**
+   * Puts what the project needs of Orca where Maven finds it; of the part for JUnit only the name.
+   */
+  private static void install(Machine author) throws Exception {
+    author.localRepository().deploy(Artifact.of("io.orcastrike:orca-junit:1"));
+    install(author, "io.orcastrike:orca-api:1", LoadTest.class);
+    install(author, "io.orcastrike:orca-http:1", Http.class);
+  }
+
+  private static void install(Machine author, String coordinates, Class<?> of) throws Exception {
+    author.localRepository().deploy(Artifact.of(coordinates));
+    Path jar = author.localRepository().file(coordinates, ".jar");
+    Path classes = Path.of(of.getProtectionDomain().getCodeSource().getLocation().toURI());
+    if (Files.isRegularFile(classes)) {
+      Files.copy(classes, jar, StandardCopyOption.REPLACE_EXISTING);
+      return;
+    }
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+        Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
+        Files.copy(file, out);
+      }
+    }
+  }
+
+  /** Writes global settings by which Maven takes what this build has fetched from there. */
+  private static Path settings(Path file) throws Exception {
+    Path fetched =
+        Path.of(
+            System.getProperty(
+                "localRepository", System.getProperty("user.home") + "/.m2/repository"));
+    String repository =
+        "<id>fetched</id><url>%s</url><releases><checksumPolicy>ignore</checksumPolicy></releases>"
+            .formatted(fetched.toUri());
+    return Files.writeString(
+        file,
+        """
+        <settings>
+          <profiles>
+            <profile>
+              <id>this-build</id>
+              <repositories><repository>%s</repository></repositories>
+              <pluginRepositories><pluginRepository>%s</pluginRepository></pluginRepositories>
+            </profile>
+          </profiles>
+          <activeProfiles><activeProfile>this-build</activeProfile></activeProfiles>
+        </settings>
+        """
+            .formatted(repository, repository));
+  }
+
+  private static List<String> plugins(String pom) {
+    return PLUGIN
+        .matcher(pom)
+        .results()
+        .map(MatchResult::group)
+        .map(ProjectTemplateTest::brief)
+        .toList();
+  }
+
+  private static String brief(String plugin) {
+    return plugin.replaceAll("\\s+", "");
+  }
+}

@@ -1,0 +1,155 @@
+package io.orcastrike.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.orcastrike.fixtures.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The jobs of docs/ci.md: their commands are run as they stand there. */
+class CiTest {
+  private static final Pattern JENKINS_STEP = Pattern.compile("(?m)^ *sh '(.*)'$");
+
+  @TempDir Path folder;
+  private Path workspace;
+
+  /**
+   * A job of a build server.
+   *
+   * @param shell what the server runs a step with
+   * @param steps commands, one after another until one fails
+   */
+  private record Job(String server, List<String> shell, List<String> steps) {}
+
+  @BeforeEach
+  void makeWorkspace() throws IOException {
+    workspace = Files.createDirectory(folder.resolve("workspace"));
+    Files.createDirectory(workspace.resolve("orca"));
+  }
+
+  @Test
+  void failsJobUnlessVerdictIsPassed() throws Exception {
+    for (Job job : jobs()) {
+      for (int exitCode : List.of(0, 5, 98, 99)) {
+        writeLauncher("exit " + exitCode);
+        assertThat(run(job, folder).exitCode()).as(job.server()).isEqualTo(exitCode);
+      }
+    }
+  }
+
+  /** One user makes the project, another runs it; both have a new home. */
+  @Test
+  @Tag("machine")
+  void runsProjectTestWithEmptyMavenCache() throws Exception {
+    writeLauncher("exec '%s' \"$@\"".formatted(Installation.launcher()));
+    Job author = new Job("author", List.of("sh", "-c"), List.of("orca/orca new shop-load"));
+    Result made = run(author, home("author"));
+    assertThat(made.exitCode()).as(made.output()).isZero();
+
+    Result result = run(jobs().getFirst(), home("server"));
+    Path file = workspace.resolve("orca-out/result.json");
+    assertThat(file).as(result.output()).exists();
+    JsonNode run = new ObjectMapper().readTree(file.toFile());
+    assertThat(run.at("/totals/succeeded").asLong()).as(result.output()).isPositive();
+    assertThat(result.exitCode()).isEqualTo(run.path("exitCode").asInt());
+  }
+
+  private void writeLauncher(String command) throws IOException {
+    Path launcher = Files.writeString(workspace.resolve("orca/orca"), "#!/bin/sh\n" + command);
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+  }
+
+  private static List<Job> jobs() throws IOException {
+    String page = Files.readString(Checkout.file("docs/ci.md"));
+    List<String> gitHub = new ArrayList<>();
+    for (JsonNode step : new YAMLMapper().readTree(block("yaml", page)).at("/jobs/shop/steps")) {
+      if (step.has("run")) {
+        gitHub.add(step.path("run").asText());
+      }
+    }
+    List<String> jenkins =
+        JENKINS_STEP.matcher(block("groovy", page)).results().map(CiTest::first).toList();
+    assertThat(List.of(gitHub, jenkins))
+        .allSatisfy(steps -> assertThat(steps.getLast()).startsWith("orca/orca run shop-load "));
+    return List.of(
+        new Job("GitHub", List.of("bash", "-ec"), gitHub),
+        new Job("Jenkins", List.of("sh", "-xec"), jenkins));
+  }
+
+  private static String block(String language, String page) {
+    Matcher block = Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$").matcher(page);
+    assertThat(block.find()).as(language).isTrue();
+    return block.group(1);
+  }
+
+  private static String first(MatchResult found) {
+    return found.group(1);
+  }
+
+  /** Runs the steps of a job, and returns what came of the last that ran. */
+  private Result run(Job job, Path home) throws Exception {
+    Result result = new Result(0, "");
+    for (String step : job.steps()) {
+      if (result.exitCode() == 0) {
+        List<String> command = new ArrayList<>(List.of("env", "-C", workspace.toString()));
+        command.addAll(
+            List.of(
+                "CI=true",
+                "HOME=" + home,
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -Duser.home=" + home));
+        command.addAll(job.shell());
+        command.add(step);
+        result = Programs.run(command);
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Makes a home folder with nothing in it but settings by which Maven takes releases that this
+   * build has fetched from there, as from a mirror nearby.
+   */
+  private Path home(String name) throws IOException {
+    Path home = folder.resolve(name);
+    String fetched =
+        System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
+    String repository =
+        """
+        <id>fetched</id>
+        <url>%s</url>
+        <releases><checksumPolicy>ignore</checksumPolicy></releases>
+        <snapshots><enabled>false</enabled></snapshots>
+        """
+            .formatted(Path.of(fetched).toUri());
+    Files.createDirectories(home.resolve(".m2"));
+    Files.writeString(
+        home.resolve(".m2/settings.xml"),
+        """
+        <settings>
+          <profiles>
+            <profile>
+              <id>nearby</id>
+              <repositories><repository>%s</repository></repositories>
+              <pluginRepositories><pluginRepository>%s</pluginRepository></pluginRepositories>
+            </profile>
+          </profiles>
+          <activeProfiles><activeProfile>nearby</activeProfile></activeProfiles>
+        </settings>
+        """
+            .formatted(repository, repository));
+    return home;
+  }
+}

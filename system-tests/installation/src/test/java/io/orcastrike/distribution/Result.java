@@ -1,0 +1,4 @@
+package io.orcastrike.distribution;
+
+/** What came of a program. */
+record Result(int exitCode, String output) {}
