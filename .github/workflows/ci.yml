@@ -9,14 +9,18 @@ permissions:
   contents: read
 
 jobs:
-  verify:
-    name: JDK ${{ matrix.java }}
+  stage:
+    name: ${{ matrix.stage }} on JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
+        stage: [demo, verify, machine, publish]
         java: [21, 25]
+        include:
+          - stage: jdk-21
+            java: 21
     # .ci/run installs Debian packages as root, and some tests create network namespaces.
     container:
       image: debian:bookworm
@@ -25,21 +29,27 @@ jobs:
       - name: Install Git
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends ca-certificates git procps
+          apt-get install -q -y --no-install-recommends ca-certificates git procps zstd
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          # Maven uses root's own home folder, which is not $HOME in this container. Let both be one.
+          mkdir -p "$HOME/.m2"
+          ln -s "$HOME/.m2" /root/.m2
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one becomes JAVA_HOME. The demo and some of the tests always run on 21 as well.
-          java-version: |
-            21
-            ${{ matrix.java }}
-      - run: .ci/run
+          java-version: ${{ matrix.java }}
+      # Each stage downloads other artifacts, so each has its own cache.
+      - uses: actions/cache@v4
+        with:
+          path: ~/.m2/repository
+          key: maven-${{ matrix.stage }}-${{ matrix.java }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.stage }}-
+      - run: .ci/run ${{ matrix.stage }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports-jdk-${{ matrix.java }}
+          name: test-reports-${{ matrix.stage }}-jdk-${{ matrix.java }}
           path: "**/target/surefire-reports/"
