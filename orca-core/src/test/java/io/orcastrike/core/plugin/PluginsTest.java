@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lookup. PluginCommandsTest in orca-cli covers plug-ins with classes of their own. */
+/** The lookup. PluginCommandsTest covers plug-ins with classes of their own. */
 @Timeout(60)
 public class PluginsTest {
   private static final PluginSettings NONE = PluginSettings.of(Map.of());
