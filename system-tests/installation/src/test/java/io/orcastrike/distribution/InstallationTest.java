@@ -10,10 +10,7 @@ import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,58 +36,6 @@ class InstallationTest {
   void hasLicensesOfItsLibrariesAndJvm() throws Exception {
     LicensesTest.assertCovered(Installation.home());
     assertThat(Installation.home().resolve("jre/legal/java.base")).isNotEmptyDirectory();
-  }
-
-  @Test
-  @EnabledIf("linuxHeedsSlices")
-  @EnabledForJreRange(min = JRE.JAVA_22)
-  void givesTheLoadItsTurnWhenItWakesUp() throws Exception {
-    Path test =
-        Files.writeString(
-            folder.resolve("Turns.java"),
-            """
-            import static io.orcastrike.api.LoadProfile.users;
-            import static java.time.Duration.*;
-
-            import io.orcastrike.api.*;
-            import java.nio.file.*;
-            import java.util.*;
-
-            public class Turns implements LoadTest {
-              public Plan plan(Parameters parameters) {
-                return Plan.named("turns")
-                    .load("one", users(1).pacing(ofMillis(500)).hold(ofSeconds(3)))
-                    .scenario("look", it -> look(Path.of(parameters.text("file"))))
-                    .build();
-              }
-
-              private static void look(Path file) throws Exception {
-                List<String> lines = new ArrayList<>();
-                try (DirectoryStream<Path> threads =
-                    Files.newDirectoryStream(Path.of("/proc/self/task"))) {
-                  for (Path thread : threads) {
-                    String name = Files.readString(thread.resolve("comm")).strip();
-                    String slice =
-                        Files.readString(thread.resolve("sched"))
-                            .lines()
-                            .filter(line -> line.startsWith("se.slice"))
-                            .map(line -> line.replaceAll(".* ", ""))
-                            .findFirst()
-                            .orElseThrow();
-                    lines.add(name + " slice " + slice);
-                  }
-                }
-                Files.write(file, lines);
-              }
-            }
-            """);
-    Path seen = folder.resolve("seen");
-    Result result = run(test, "--param", "file=" + seen);
-    assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(Files.readAllLines(seen))
-        .anySatisfy(line -> assertThat(line).startsWith("C2 Comp").doesNotEndWith(" slice 100000"))
-        .anySatisfy(line -> assertThat(line).isEqualTo("orca-drone slice 100000"))
-        .anySatisfy(line -> assertThat(line).startsWith("ForkJoin").endsWith(" slice 100000"));
   }
 
   /** Runs a test, because before Java 25 only the classes that a command needs are loaded. */
@@ -207,13 +152,6 @@ class InstallationTest {
     command.addAll(List.of("--max-lag", "10s")); // as the machine may be busy
     command.addAll(List.of(options));
     return Programs.run(command);
-  }
-
-  static boolean linuxHeedsSlices() {
-    String[] version = System.getProperty("os.version").split("\\D+");
-    int major = Integer.parseInt(version[0]);
-    return System.getProperty("os.name").equals("Linux")
-        && (major > 6 || major == 6 && Integer.parseInt(version[1]) >= 12);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.orcastrike.cli;
 
-import io.orcastrike.cli.process.TimeSlice;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.protocol.CodecWarmUp;
 import java.io.PrintStream;
@@ -9,9 +8,6 @@ import java.util.Set;
 
 /** The program {@code orca}. */
 public final class Main {
-  /** The commands whose process makes load. */
-  private static final Set<String> WITH_LOAD = Set.of("demo", "run", "find", "drone");
-
   /** The commands that lead a run or take part in one. */
   private static final Set<String> WITH_RUN = Set.of("demo", "run", "find", "lead", "drone");
 
@@ -22,7 +18,7 @@ public final class Main {
     Locale.setDefault(Locale.ENGLISH); // a test formats the same on every drone, wherever it is
     String command = arguments.length > 0 ? arguments[0] : "";
     if (WITH_RUN.contains(command)) {
-      Thread.ofPlatform().daemon().name("orca-warm-up").start(() -> warmUp(command));
+      Thread.ofPlatform().daemon().name("orca-warm-up").start(CodecWarmUp::run);
     }
     Console console = Console.ofThisProcess();
     PrintStream printed = console.screen().printed();
@@ -30,13 +26,5 @@ public final class Main {
     System.setErr(printed);
     int exitCode = new Cli(console).run(arguments);
     System.exit(exitCode); // threads leaked by a test must not keep the process alive
-  }
-
-  /** Warms up what a run needs, the most urgent first, because CPU is scarce at startup. */
-  private static void warmUp(String command) {
-    CodecWarmUp.run();
-    if (WITH_LOAD.contains(command)) {
-      TimeSlice.shorten();
-    }
   }
 }
