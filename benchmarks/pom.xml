@@ -48,25 +48,11 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
-      <artifactId>orca-es-sink</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
       <artifactId>orca-redis-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
-      <artifactId>orca-report</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
       <artifactId>orca-core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-report</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>

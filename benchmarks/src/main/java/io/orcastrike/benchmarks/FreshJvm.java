@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 /** Runs main classes in fresh JVMs like this one. */
 final class FreshJvm {
   private static final Duration MAX_TIME = Duration.ofMinutes(2);
-  private static final Duration MAX_PINNED = Duration.ofMinutes(1);
 
   private FreshJvm() {}
 
@@ -23,36 +22,16 @@ final class FreshJvm {
    */
   static String run(Class<?> main, List<String> flags, String... arguments)
       throws IOException, InterruptedException {
-    return output(java(List.of(), flags, main, arguments), MAX_TIME);
-  }
-
-  /**
-   * Runs a main class on the first processor alone and returns what it prints; needs taskset.
-   *
-   * @throws IOException if it fails or takes longer than a minute
-   */
-  static String runPinned(Class<?> main, String... arguments)
-      throws IOException, InterruptedException {
-    return outputPinned(java(List.of("taskset", "-c", "0"), List.of("-Xmx512m"), main, arguments));
-  }
-
-  /**
-   * Runs a command that has pinned itself and returns what it prints.
-   *
-   * @throws IOException if it fails or takes longer than a minute
-   */
-  static String outputPinned(ProcessBuilder command) throws IOException, InterruptedException {
-    return output(command, MAX_PINNED);
+    return output(java(flags, main, arguments));
   }
 
   /** Starts a main class, which the caller must end. */
   static Process start(Class<?> main) throws IOException {
-    return java(List.of(), List.of(), main).start();
+    return java(List.of(), main).start();
   }
 
-  private static ProcessBuilder java(
-      List<String> before, List<String> flags, Class<?> main, String... arguments) {
-    List<String> command = new ArrayList<>(before);
+  private static ProcessBuilder java(List<String> flags, Class<?> main, String... arguments) {
+    List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
@@ -61,12 +40,11 @@ final class FreshJvm {
   }
 
   /** What it prints is a few lines, which the system holds until it has ended. */
-  private static String output(ProcessBuilder command, Duration longest)
-      throws IOException, InterruptedException {
+  private static String output(ProcessBuilder command) throws IOException, InterruptedException {
     Process process = command.start();
     try {
-      if (!process.waitFor(longest.toSeconds(), TimeUnit.SECONDS)) {
-        throw new IOException("timed out after %s: %s".formatted(longest, command.command()));
+      if (!process.waitFor(MAX_TIME.toSeconds(), TimeUnit.SECONDS)) {
+        throw new IOException("timed out after %s: %s".formatted(MAX_TIME, command.command()));
       }
       String stdout = new String(process.getInputStream().readAllBytes(), UTF_8).trim();
       if (process.exitValue() != 0) {

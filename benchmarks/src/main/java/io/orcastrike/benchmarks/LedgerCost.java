@@ -11,6 +11,8 @@ import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.SnapshotSplitter;
 import io.orcastrike.core.internal.recorder.ErrorReader;
@@ -153,6 +155,7 @@ public final class LedgerCost {
   private double microsOnDrone() throws InterruptedException {
     RunPlan plan = Loads.plan(iterations(writes).users(USERS / DRONES), scenario(id -> {}));
     Codec codec = new Codec();
+    Header header = new Header(Header.VERSION, "run", "leader", "sender", 1, 1);
     SnapshotSplitter splitter = new SnapshotSplitter(codec);
     WriteRecorder log = new WriteRecorder(WriteIds.of("run", List.of(ORDERS)), 0);
     long begin = Programs.cpuNanos();
@@ -166,7 +169,9 @@ public final class LedgerCost {
             splitter
                 .of(snapshot)
                 .forEach(
-                    part -> LeaderMerge.encoded(codec, new Message.Batch(1, 1, part, true, null))));
+                    part ->
+                        codec.encode(
+                            new Envelope(header, new Message.Batch(1, 1, part, true, null)))));
     return (Programs.cpuNanos() - begin) / 1e3 / writes;
   }
 

@@ -2,17 +2,12 @@ package io.orcastrike.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 
 /**
  * What the programs share.
@@ -36,18 +31,6 @@ public final class Programs {
     return arguments.length < 2
         ? usual
         : Arrays.stream(arguments).skip(1).map(Integer::valueOf).toList();
-  }
-
-  /** Writes a jar with a load test of one class. */
-  static void packTest(Class<?> test, Path jar) throws IOException {
-    String name = test.getName().replace('.', '/') + ".class";
-    try (OutputStream out = Files.newOutputStream(jar);
-        JarOutputStream packed = new JarOutputStream(out);
-        InputStream in = test.getClassLoader().getResourceAsStream(name)) {
-      packed.putNextEntry(new JarEntry(name));
-      Objects.requireNonNull(in, name).transferTo(packed);
-      packed.closeEntry();
-    }
   }
 
   /** Returns the processor time of this process. */

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 
 /** What a drone records in a second: so many series, 100 values each. */
 final class RecordedSecond {
-  static final int PER_SERIES = 100;
+  private static final int PER_SERIES = 100;
 
   private final List<String> steps = new ArrayList<>();
   private final SplittableRandom random;

@@ -12,7 +12,7 @@ import java.util.concurrent.FutureTask;
 /**
  * What it takes to time and record a step, on one thread and on as many as there are cores, all in
  * one series; as the bound, the two readings of the clock. Processor time of each thread, so that
- * it can be measured where others use the machine too; see {@link StepCost} for a quiet one.
+ * it can be measured where others use the machine too.
  */
 public final class StepOnAllCores {
   private static final int STEPS = 5_000_000;

@@ -15,11 +15,10 @@ import java.util.stream.Stream;
  *
  * @param name of its folder
  * @param title how tables call it
- * @param leads the kinds of work that it can do, and for each the seconds at its beginning of which
- *     it reports nothing
+ * @param works the kinds of work that it can do
  * @param isJvm whether it runs on a JVM, which needs a long warm-up
  */
-record Peer(Site site, String name, String title, Map<String, Integer> leads, boolean isJvm) {
+record Peer(Site site, String name, String title, List<String> works, boolean isJvm) {
   private static final Duration TO_INSTALL = Duration.ofMinutes(10);
   private static final Duration TO_TELL = Duration.ofMinutes(1);
   private static final int SHORT_WARM_UP = 3;
@@ -42,36 +41,21 @@ record Peer(Site site, String name, String title, Map<String, Integer> leads, bo
    */
   static Peer install(Site site, String name) throws IOException, InterruptedException {
     Files.createDirectories(site.installed(name));
-    Peer unknown = new Peer(site, name, name, Map.of(), false);
+    Peer unknown = new Peer(site, name, name, List.of(), false);
     unknown.output("install", Map.of(), TO_INSTALL);
     List<String> title = unknown.output("title", Map.of(), TO_TELL);
     List<String> works = unknown.output("works", Map.of(), TO_TELL);
     boolean isJvm = unknown.output("runtime", Map.of(), TO_TELL).contains("jvm");
-    return new Peer(site, name, title.getFirst(), leads(works.getFirst()), isJvm);
-  }
-
-  /** Reads kinds of work, as {@code highest} or, with 10 seconds unreported, {@code stall+10}. */
-  static Map<String, Integer> leads(String works) {
-    Map<String, Integer> leads = new HashMap<>();
-    for (String work : works.split(" ", -1)) {
-      String[] parts = work.split("[+]", 2);
-      leads.put(parts[0], parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
-    }
-    return leads;
+    return new Peer(site, name, title.getFirst(), List.of(works.getFirst().split(" ", -1)), isJvm);
   }
 
   /** Returns the same, with its files in the folder of another site. */
   Peer at(Site other) {
-    return new Peer(other, name, title, leads, isJvm);
+    return new Peer(other, name, title, works, isJvm);
   }
 
   boolean can(String work) {
-    return leads.containsKey(work);
-  }
-
-  /** Returns the seconds at the beginning of a kind of work of which it reports nothing. */
-  int lead(String work) {
-    return leads.getOrDefault(work, 0);
+    return works.contains(work);
   }
 
   /** Returns the seconds of its warm-up, given those that a JVM gets. */

@@ -42,18 +42,16 @@ record Stall() implements Case {
 
   @Override
   public Map<String, Double> ask(Peer peer, Site site) throws IOException, InterruptedException {
-    int lead = peer.lead(work());
-    Duration length = Duration.ofSeconds(lead + SECONDS);
+    Duration length = Duration.ofSeconds(SECONDS);
     Work work = new Work(work(), RATE, CONNECTIONS, Duration.ZERO, length);
-    try (TargetProcess target =
-            site.target(TruthTarget.class, latency(lead).text().split(" ", -1));
+    try (TargetProcess target = site.target(TruthTarget.class, latency().text().split(" ", -1));
         ProcessTree tree = peer.start(work, target.port())) {
       Patience patience = new Patience(peer, tree);
       patience.untilFirst(() -> target.truth(0, 0).firstMillis() != 0);
-      patience.untilEnded(lead + SECONDS);
+      patience.untilEnded(SECONDS);
       Reported reported = peer.reported(work, target.port());
-      Truth seen = target.truth(lead, 1e6);
-      Percentiles truth = Percentiles.ofSchedule(latency(0), RATE, SECONDS);
+      Truth seen = target.truth(0, 1e6);
+      Percentiles truth = Percentiles.ofSchedule(latency(), RATE, SECONDS);
       Map<String, Double> figures = new HashMap<>();
       figures.put("sent", 100.0 * seen.served().count() / RATE / SECONDS);
       figures.put("connections", (double) seen.maxOpen());
@@ -69,9 +67,8 @@ record Stall() implements Case {
   }
 
   /** A stall in the middle of what is reported. */
-  private static Latency latency(int lead) {
-    return new Latency.Stall(
-        Duration.ofMillis(1), Duration.ofSeconds(lead + 9), Duration.ofSeconds(2));
+  private static Latency latency() {
+    return new Latency.Stall(Duration.ofMillis(1), Duration.ofSeconds(9), Duration.ofSeconds(2));
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.List;
  *
  * <p>Used by one thread.
  */
-public final class TargetProcess implements AutoCloseable {
+final class TargetProcess implements AutoCloseable {
   private final Process process;
   private final BufferedReader stdout;
   private final Writer asked;
@@ -31,8 +31,8 @@ public final class TargetProcess implements AutoCloseable {
    * @param stderr where what it complains of goes
    * @param arguments what follows the port
    */
-  public static TargetProcess start(
-      Class<?> main, ProcessBuilder.Redirect stderr, String... arguments) throws IOException {
+  static TargetProcess start(Class<?> main, ProcessBuilder.Redirect stderr, String... arguments)
+      throws IOException {
     List<String> command = new ArrayList<>(List.of("taskset", "-c", "1"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -50,7 +50,7 @@ public final class TargetProcess implements AutoCloseable {
   }
 
   /** Returns the port that it listens on. */
-  public int port() {
+  int port() {
     return port;
   }
 

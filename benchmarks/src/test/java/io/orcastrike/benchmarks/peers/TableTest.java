@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class TableTest {
   private static final Site SITE = new Site(Path.of(""), Path.of(""));
-  private static final Peer WRK = new Peer(SITE, "wrk", "wrk 4.1", Map.of("highest", 0), false);
-  private static final Peer ORCA = new Peer(SITE, "orca", "Orca", Map.of("highest", 0), true);
-  private static final Peer ABSENT = new Peer(SITE, "other", "Other", Map.of(), false);
+  private static final Peer WRK = new Peer(SITE, "wrk", "wrk 4.1", List.of("highest"), false);
+  private static final Peer ORCA = new Peer(SITE, "orca", "Orca", List.of("highest"), true);
+  private static final Peer ABSENT = new Peer(SITE, "other", "Other", List.of(), false);
 
   private final Figures figures = new Figures();
 
@@ -32,16 +32,6 @@ class TableTest {
             | wrk 4.1 | 7.50 (7–8) | 1 | – |
             | Orca | 9 | 1.20 | – |
             """);
-  }
-
-  @Test
-  void handlesFiguresMissingFromPeer() {
-    Peer peer = new Peer(SITE, "wrk2", "wrk2", Peer.leads("stall+10 start"), false);
-
-    assertThat(peer.can("highest")).isFalse();
-    assertThat(peer.can("start")).isTrue();
-    assertThat(peer.lead("start")).isZero();
-    assertThat(peer.lead("stall")).isEqualTo(10);
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.Locale;
  *
  * <p>Used by one thread at a time.
  */
-public final class CodecFuzz {
+final class CodecFuzz {
   /** What a message takes whatever it holds. */
   private static final long MAX_BASE = 256 << 10;
 
@@ -48,7 +48,7 @@ public final class CodecFuzz {
    *
    * @throws AssertionError at the first that does harm; it names the seed
    */
-  public void run(long from, long count) {
+  void run(long from, long count) {
     for (long seed = from; seed < from + count; seed++) {
       byte[] bytes = new HostileBytes(valid, seed).next();
       try {
@@ -116,7 +116,7 @@ public final class CodecFuzz {
   }
 
   /** Returns how many were let in. */
-  public long read() {
+  long read() {
     return read;
   }
 

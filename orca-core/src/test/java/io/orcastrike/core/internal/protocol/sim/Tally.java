@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.protocol.sim;
 
 /** What came of many runs, so that nothing is asserted of nothing. */
-public final class Tally {
+final class Tally {
   int runs;
   int went;
   int complete;
