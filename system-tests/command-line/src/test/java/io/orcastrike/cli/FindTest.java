@@ -60,7 +60,7 @@ class FindTest {
             "files",
             "  found/capacity.json",
             "next",
-            "  orca find Slots.java --threshold 'errorRate < 1%' --precision 0.1 --hold 1s");
+            "  orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
     found.at("/capacity/trials").forEach(trials::add);
@@ -171,7 +171,8 @@ class FindTest {
         "20",
         "--to",
         "10");
-    refused("must be a percentage such as 5%, was \"much\"", "--precision", "much");
+    refused(
+        "must be a percentage or fraction such as 5% or 0.05, was \"much\"", "--precision", "much");
     refused(
         "settle and hold must be whole milliseconds",
         "--threshold",

@@ -28,20 +28,4 @@ public final class PercentConverter implements ITypeConverter<Double> {
     }
     return Double.parseDouble(percent.group(1)) / 100;
   }
-
-  /** Reads a share: {@code 5%}, {@code 5%}, {@code 0.05}. */
-  static final class ShareConverter implements ITypeConverter<Double> {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(%?)");
-
-    @Override
-    public Double convert(String text) {
-      Matcher parts = FORM.matcher(text);
-      if (!parts.matches()) {
-        throw new TypeConversionException(
-            "must be a percentage such as 5%%, was \"%s\"".formatted(text));
-      }
-      double value = Double.parseDouble(parts.group(1));
-      return parts.group(2).isEmpty() ? value : value / 100;
-    }
-  }
 }

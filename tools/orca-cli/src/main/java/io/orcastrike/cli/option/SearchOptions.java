@@ -1,7 +1,6 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.cli.option.PercentConverter.ShareConverter;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
@@ -41,7 +40,7 @@ public final class SearchOptions {
   @Option(
       names = "--precision",
       paramLabel = "SHARE",
-      converter = ShareConverter.class,
+      converter = PercentConverter.class,
       description = "Maximum gap between the result's bounds; 5%% by default.")
   private double precision = 0.05;
 

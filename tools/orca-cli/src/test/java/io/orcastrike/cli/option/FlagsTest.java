@@ -21,7 +21,7 @@ class FlagsTest {
         "--sink es://a --sink es://b --sink-required --es-certificates ca.pem");
     assertRepeats(
         new BaselineOptions(), BaselineOptions::flags, "--baseline runs --min-change 30%");
-    assertRepeats(new SearchOptions(), SearchOptions::flags, "--precision 0.1 --hold 7s");
+    assertRepeats(new SearchOptions(), SearchOptions::flags, "--precision 10% --hold 7s");
     assertRepeats(new SwarmOptions(), SwarmOptions::flags, "--on redis://a:7 --namespace shop");
     assertRepeats(new ProbeOptions(), ProbeOptions::flags, "--jvm shop:9010 --jvm-no-sampling");
   }
