@@ -2,12 +2,11 @@ package io.orcastrike.maven;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -30,10 +29,9 @@ final class ResolutionTask {
         HostBom bom = new HostBom()) {
       ArtifactResolver resolver =
           new ArtifactResolver(wanted, options, repositories, bom, progress);
-      FutureTask<T> task = new FutureTask<>(() -> query.execute(resolver));
-      Thread.ofPlatform().daemon().name("orca-maven").start(task);
+      Thread.Builder thread = Thread.ofPlatform().daemon().name("orca-maven");
       try {
-        return task.get(options.deadline().toNanos(), TimeUnit.NANOSECONDS);
+        return TimeLimit.call(thread, options.deadline(), () -> query.execute(resolver));
       } catch (TimeoutException e) {
         throw TestNotFoundException.of(
             "%s was not resolved within %s".formatted(wanted, Formats.duration(options.deadline())),
@@ -53,7 +51,6 @@ final class ResolutionTask {
             : failure(wanted, repositories, e.getCause() == null ? e : e.getCause());
       } finally {
         progress.cancel();
-        task.cancel(true);
       }
     }
   }

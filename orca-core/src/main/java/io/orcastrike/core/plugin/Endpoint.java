@@ -1,5 +1,6 @@
 package io.orcastrike.core.plugin;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class Endpoint<T extends AutoCloseable> {
    * @throws IOException if the server cannot be reached, or the provider takes more than 30 s
    */
   public T open(PluginSettings settings) throws IOException, InterruptedException {
-    return TimeLimit.call(
+    return TimeLimit.open(
         "opening " + this, timeLimit, () -> guard.open(type, () -> opener.open(settings)));
   }
 

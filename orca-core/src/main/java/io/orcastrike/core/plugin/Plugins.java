@@ -3,6 +3,7 @@ package io.orcastrike.core.plugin;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.Provider;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.SinkProvider;
@@ -76,7 +77,7 @@ public final class Plugins implements AutoCloseable {
     ClassLoader host = Plugins.class.getClassLoader();
     PluginClassLoader loader = path.isEmpty() ? null : PluginClassLoader.of(path, host);
     try {
-      return TimeLimit.call(
+      return TimeLimit.open(
           "loading the plug-ins",
           timeLimit,
           () -> {

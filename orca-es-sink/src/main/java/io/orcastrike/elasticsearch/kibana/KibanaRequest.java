@@ -2,6 +2,7 @@ package io.orcastrike.elasticsearch.kibana;
 
 import io.orcastrike.core.internal.net.ConnectionError;
 import io.orcastrike.core.internal.net.ConnectionError.Kind;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.ErrorMessage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,10 +15,6 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -29,7 +26,6 @@ final class KibanaRequest implements AutoCloseable {
   private static final int MAX_BYTES = 1 << 20;
 
   private final HttpClient client;
-  private final ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
 
   KibanaRequest(HttpClient client) {
     this.client = client;
@@ -42,9 +38,8 @@ final class KibanaRequest implements AutoCloseable {
    */
   ImportResponse send(HttpRequest request, URI kibana, Duration timeout)
       throws IOException, InterruptedException {
-    Future<ImportResponse> response = thread.submit(() -> send(request));
     try {
-      return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return TimeLimit.call(Thread.ofVirtual(), timeout, () -> send(request));
     } catch (TimeoutException e) {
       throw unreachable(
           new HttpTimeoutException("no response within %s".formatted(timeout)), kibana);
@@ -103,7 +98,6 @@ final class KibanaRequest implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
     client.shutdownNow();
   }
 }

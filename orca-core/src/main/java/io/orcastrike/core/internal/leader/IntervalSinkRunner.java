@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,20 +54,17 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
 
   /** Returns why the sink cannot be reached, if so; waits for a bounded time. */
   Optional<String> check() throws InterruptedException {
-    FutureTask<Void> check =
-        new FutureTask<>(
-            () -> {
-              sink.check();
-              return null;
-            });
-    Thread.ofPlatform().name("orca-check-" + sink.name()).daemon().start(check);
     try {
-      check.get(MAX_CHECKING.toSeconds(), TimeUnit.SECONDS);
-      return Optional.empty();
+      return TimeLimit.call(
+          Thread.ofPlatform().daemon().name("orca-check-" + sink.name()),
+          MAX_CHECKING,
+          () -> {
+            sink.check();
+            return Optional.empty();
+          });
     } catch (ExecutionException e) {
       return Optional.of("%s: %s".formatted(sink.name(), reason(e)));
     } catch (TimeoutException e) {
-      check.cancel(true);
       return Optional.of(
           "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
     }

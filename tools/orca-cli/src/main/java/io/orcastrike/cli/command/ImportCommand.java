@@ -7,6 +7,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.ProjectTemplate;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.importer.TestFromRecording;
 import io.orcastrike.report.internal.text.TerminalText;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -112,10 +111,8 @@ public final class ImportCommand implements Callable<Integer> {
    * cannot be interrupted, so its thread is left to end with the process.
    */
   static <T> T within(Duration limit, Callable<T> work) throws CliException, InterruptedException {
-    FutureTask<T> task = new FutureTask<>(work);
-    Thread.ofPlatform().name("orca-import").daemon().start(task);
     try {
-      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return TimeLimit.call(Thread.ofPlatform().daemon().name("orca-import"), limit, work);
     } catch (TimeoutException e) {
       throw tooLarge("not done after " + Formats.duration(limit));
     } catch (ExecutionException e) {

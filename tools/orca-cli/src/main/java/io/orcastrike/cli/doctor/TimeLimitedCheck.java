@@ -1,10 +1,9 @@
 package io.orcastrike.cli.doctor;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -16,10 +15,9 @@ record TimeLimitedCheck(String name, Duration max, Check check) implements Check
 
   @Override
   public List<Diagnosis> run() throws InterruptedException {
-    FutureTask<List<Diagnosis>> task = new FutureTask<>(check::run);
-    Thread.ofPlatform().daemon().name("orca-doctor-" + name).start(task);
     try {
-      return task.get(max.toMillis(), TimeUnit.MILLISECONDS);
+      return TimeLimit.call(
+          Thread.ofPlatform().daemon().name("orca-doctor-" + name), max, check::run);
     } catch (TimeoutException e) {
       return List.of(
           Diagnosis.trouble(
@@ -28,8 +26,6 @@ record TimeLimitedCheck(String name, Duration max, Check check) implements Check
               "check the network and the server's load"));
     } catch (ExecutionException e) {
       return List.of(Diagnosis.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
-    } finally {
-      task.cancel(true);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.prometheus;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.Probe.Recorder;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -13,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 
 /** Scrapes one page during one run, with one request at a time. */
@@ -117,10 +117,9 @@ public final class Scraper implements AutoCloseable {
 
   private void scrape() throws InterruptedException {
     // The client's own timeout would not cover the body.
-    FutureTask<Scrape> request = new FutureTask<>(() -> endpoint.scrape(client, metrics));
-    Thread.ofVirtual().name("orca-metrics-request").start(request);
+    Thread.Builder request = Thread.ofVirtual().name("orca-metrics-request");
     try {
-      record(request.get(timeout.toNanos(), NANOSECONDS));
+      record(TimeLimit.call(request, timeout, () -> endpoint.scrape(client, metrics)));
     } catch (TimeoutException e) {
       failed(NO_ANSWER);
     } catch (ExecutionException e) {
@@ -133,8 +132,6 @@ public final class Scraper implements AutoCloseable {
       if (cause instanceof ConnectException) {
         pages.interrupt();
       }
-    } finally {
-      request.cancel(true);
     }
   }
 
