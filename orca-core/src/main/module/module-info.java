@@ -24,8 +24,6 @@ module io.orcastrike.core {
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
-  exports io.orcastrike.core.internal.metrics to
-      io.orcastrike.probes;
   exports io.orcastrike.core.internal.profile to
       io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to
@@ -36,6 +34,8 @@ module io.orcastrike.core {
       io.orcastrike.redis;
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
+  exports io.orcastrike.core.internal.text to
+      io.orcastrike.elasticsearch, io.orcastrike.probes, io.orcastrike.report;
   exports io.orcastrike.result.internal to
       io.orcastrike.report, io.orcastrike.testkit;
 

@@ -2,6 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch._types.ErrorCause;
 import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.core.internal.text.TextClipper;
 import org.apache.http.ConnectionClosedException;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,6 @@ final class ErrorExplainer {
   }
 
   private static String clip(String text) {
-    String line = text.replaceAll("\\s+", " ");
-    return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
+    return TextClipper.clip(text.replaceAll("\\s+", " "), MAX_LENGTH);
   }
 }

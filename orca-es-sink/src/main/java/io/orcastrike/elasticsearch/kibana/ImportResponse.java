@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.spi.ErrorMessage;
 import java.io.IOException;
 import java.net.URI;
@@ -148,8 +149,7 @@ record ImportResponse(URI where, int status, String location, String body) {
 
   /** Returns the start of a text from the network, in one line and without control characters. */
   static String quoted(String text) {
-    String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
-    return line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line;
+    return TextClipper.clip(text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip(), MAX_QUOTED);
   }
 
   /** Why one object was not imported, as Kibana says it and in plain words. */

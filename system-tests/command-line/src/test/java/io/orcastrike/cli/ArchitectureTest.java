@@ -208,7 +208,7 @@ class ArchitectureTest {
         "org.jsoup");
     usesOnly(
         Module.ES_SINK.classes(),
-        "elasticsearch api.internal result spi core.internal.net",
+        "elasticsearch api.internal result spi core.internal.net core.internal.text",
         "javax.net.ssl",
         "org.slf4j",
         "com.fasterxml.jackson",
@@ -250,7 +250,7 @@ class ArchitectureTest {
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
-        "report api.internal api.client result spi",
+        "report api.internal api.client result spi core.internal.text",
         "com.sun.net.httpserver",
         "com.fasterxml.jackson.core");
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import java.util.List;
 
@@ -53,8 +54,7 @@ final class TimeBreakdownSection {
           .end();
       int room = (int) (width - 10) / CHARACTER;
       if (room >= 3) {
-        String name = part.name();
-        String shown = name.length() <= room ? name : name.substring(0, room - 1) + "…";
+        String shown = TextClipper.clip(part.name(), room);
         String x = Integer.toString((int) at + 5);
         html.element("text", shown, "x", x, "y", "15", "class", "on", "fill", "#ffffff");
       }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.bundle;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -69,7 +70,7 @@ public final class BundleLock {
   }
 
   private static String brief(String sha256) {
-    return sha256.length() > 12 ? sha256.substring(0, 12) + "…" : sha256;
+    return TextClipper.clip(sha256, 13);
   }
 
   /** Computes SHA-256 digests of files and folders. */

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -109,7 +110,7 @@ public final class TestCodeRunner {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     String text = mask.apply(thrown.getClass().getSimpleName() + message(thrown));
-    return (text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…") + place;
+    return TextClipper.clip(text, MAX_LENGTH) + place;
   }
 
   /** A test's exception may throw from {@code getMessage}. */

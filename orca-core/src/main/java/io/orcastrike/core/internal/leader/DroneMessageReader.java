@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.text.TextClipper;
 
 /**
  * Decodes and validates drone messages for the leader. Anyone with a drone's password can send
@@ -54,16 +55,16 @@ public final class DroneMessageReader {
       case Message.Join join -> {
         claims.factor(join.maxFactor());
         return new Message.Join(
-            clipped(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.maxFactor());
+            TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.maxFactor());
       }
       case Message.Preparing preparing -> {
         return new Message.Preparing(
-            clipped(preparing.name(), MAX_NAME_LENGTH), preparing.needsBundle());
+            TextClipper.clip(preparing.name(), MAX_NAME_LENGTH), preparing.needsBundle());
       }
       case Message.Refuse refuse -> {
         return new Message.Refuse(
-            clipped(refuse.name(), MAX_NAME_LENGTH),
-            clipped(refuse.reason(), MAX_REASON_LENGTH),
+            TextClipper.clip(refuse.name(), MAX_NAME_LENGTH),
+            TextClipper.clip(refuse.reason(), MAX_REASON_LENGTH),
             refuse.prepareFailed());
       }
       case Message.DroneHeartbeat heartbeat -> claims.check(heartbeat);
@@ -74,9 +75,5 @@ public final class DroneMessageReader {
               "unexpected leader message from a drone: " + message.getClass().getSimpleName());
     }
     return message;
-  }
-
-  private static String clipped(String text, int maxLength) {
-    return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.SteeringEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,8 +69,7 @@ final class SteeringQueue {
 
   /** Sanitizes the name, which the sender chooses freely. */
   private static String sanitize(String by) {
-    String shown = by.replaceAll("\\p{Cntrl}", " ");
-    return shown.length() > MAX_NAME ? shown.substring(0, MAX_NAME) : shown;
+    return TextClipper.clip(by, MAX_NAME).replaceAll("\\p{Cntrl}", " ");
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.SeriesKey;
 import java.util.Set;
 

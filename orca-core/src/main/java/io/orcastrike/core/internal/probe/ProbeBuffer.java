@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.api.Cost;
-import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
@@ -10,6 +9,7 @@ import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.core.internal.profile.MethodWeights;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.TargetMetric;

@@ -24,6 +24,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
@@ -278,8 +279,7 @@ public final class Codec {
         cause instanceof JsonProcessingException json
             ? "malformed message: " + json.getOriginalMessage()
             : String.valueOf(cause.getMessage());
-    return text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH))
-        .replaceAll("\\p{Cntrl}", " ");
+    return TextClipper.clip(text, MAX_REASON_LENGTH).replaceAll("\\p{Cntrl}", " ");
   }
 
   private static final class DistributionSerializer extends StdSerializer<Distribution> {

@@ -4,7 +4,7 @@ import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.bundle.AuthorCode;
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.internal.ErrorGroupData;

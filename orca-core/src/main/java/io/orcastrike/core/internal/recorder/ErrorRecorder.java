@@ -4,7 +4,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.ErrorSamples;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SlowIteration;

@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static java.util.stream.Collectors.joining;
 
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

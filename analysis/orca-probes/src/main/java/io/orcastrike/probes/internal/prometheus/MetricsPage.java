@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.prometheus;
 
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

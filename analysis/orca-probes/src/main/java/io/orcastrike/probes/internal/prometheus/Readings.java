@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.prometheus;
 
 import io.orcastrike.api.Cost;
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.util.stream.Collectors.joining;
 
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,7 +2,7 @@ package io.orcastrike.probes.internal.threads;
 
 import static java.util.stream.Collectors.toCollection;
 
-import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Profile.Frame;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import java.util.Locale;
 
@@ -164,7 +165,7 @@ public final class SvgChart {
       return this;
     }
     straight(legendAt, 12, legendAt + 14, 12, ink.line(), ink.color(), "");
-    String shown = name.length() > 34 ? name.substring(0, 33) + "…" : name;
+    String shown = TextClipper.clip(name, 34);
     label(legendAt + 18, 16, "start", shown);
     legendAt += 34 + 6 * shown.length();
     return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -94,11 +95,7 @@ public final class HtmlWriter {
   }
 
   public static String brief(String text) {
-    if (text.length() <= MAX_CHARACTERS) {
-      return text;
-    }
-    int end = MAX_CHARACTERS - 1;
-    return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+    return TextClipper.clip(text, MAX_CHARACTERS);
   }
 
   private void escape(String text) {
