@@ -153,9 +153,7 @@ final class LiveState {
     double seconds = progress.elapsed().toNanos() / 1e9;
     String data =
         PageData.write(
-            info,
-            progress.state().name(),
-            seconds,
+            
             rows,
             PackedTimeSeries.whole(progress.series(), rows, seconds),
             history.moments(),

@@ -13,7 +13,6 @@ import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Profile;
-import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * element or open a comment.
  */
 final class PageData {
-  /** The schema version, by which a page recognizes another page's data. */
-  static final String SCHEMA = "orca.page/1";
-
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -49,9 +45,7 @@ final class PageData {
     List<StepSummary> rows = StepSummary.of(report.series());
     ChartTimeline timeline = ChartTimeline.of(report);
     return write(
-        report.info(),
-        report.verdict().name(),
-        report.elapsed().toNanos() / 1e9,
+        
         rows,
         PackedTimeSeries.of(report, rows),
         timeline.moments(),
@@ -65,9 +59,7 @@ final class PageData {
     List<StepSummary> rows = StepSummary.of(report.series());
     double seconds = report.elapsed().toNanos() / 1e9;
     return write(
-        report.info(),
-        report.verdict().name(),
-        seconds,
+        
         rows,
         PackedTimeSeries.whole(report.series(), rows, seconds),
         List.of(),
@@ -76,17 +68,8 @@ final class PageData {
         List.of());
   }
 
-  /**
-   * Returns the data.
-   *
-   * @param verdict in a word
-   * @param seconds that the run took
-   */
-  static String write(
-      RunInfo info,
-      String verdict,
-      double seconds,
-      List<StepSummary> rows,
+  /** Returns the data. */
+  static String write(List<StepSummary> rows,
       PackedTimeSeries timeSeries,
       List<ChartPoint> moments,
       List<ChartTimeline.Mark> marks,
@@ -96,12 +79,6 @@ final class PageData {
       PageData data = new PageData();
       try (JsonGenerator json = data.json) {
         json.writeStartObject();
-        json.writeStringField("schema", SCHEMA);
-        json.writeStringField("run", HtmlWriter.brief(info.runId()));
-        json.writeStringField("plan", HtmlWriter.brief(info.plan()));
-        json.writeStringField("verdict", verdict);
-        json.writeStringField("startedAt", info.startedAt().toString());
-        json.writeNumberField("seconds", seconds);
         data.writeRows(rows);
         data.writeTimeSeries(timeSeries);
         data.writeTime(moments);

@@ -17,7 +17,6 @@ final class PageFiles {
       List.of(
           "figures",
           "histogram",
-          "result",
           "courses",
           "theme",
           "charts",
@@ -28,7 +27,6 @@ final class PageFiles {
           "flames",
           "tables",
           "zoom",
-          "overlay",
           "page");
 
   /** The startup scripts, for embedded data or for data from a server. */

@@ -51,20 +51,6 @@ final class PageFrame {
   private void bar() {
     html.begin("div", "class", "bar toolbar scripted", "hidden", "hidden");
     html.element("span", "Orca", "class", "brand");
-    html.element(
-        "span", "Drop another report.html or result.json here to compare.", "class", "quiet");
-    html.begin("label", "class", "button").text("Compare with a file … ");
-    html.single(
-        "input",
-        "type",
-        "file",
-        "id",
-        "other",
-        "accept",
-        ".html,.json",
-        "aria-label",
-        "Compare with the report or result of another run");
-    html.end();
     html.element("button", "Dark", "type", "button", "id", "theme", "aria-pressed", "false");
     html.end();
   }

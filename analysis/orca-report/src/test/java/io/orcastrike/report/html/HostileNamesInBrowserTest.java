@@ -54,12 +54,6 @@ class HostileNamesInBrowserTest {
             + " of.value = option.value; of.dispatchEvent(new Event('change')); }"
             + "for (const one of document.querySelectorAll('*')) {"
             + " one.dispatchEvent(new MouseEvent('mouseover')); one.focus && one.focus(); }");
-    browser.run(
-        "const text = '<!doctype html>' + document.documentElement.outerHTML;"
-            + "const taken = new DataTransfer(); taken.items.add(new File([text], 'other.html'));"
-            + "document.dispatchEvent(new DragEvent('drop', {dataTransfer: taken, bubbles: true,"
-            + " cancelable: true}))");
-    browser.await("document.querySelectorAll('#overlay-table tbody tr').length >= 20");
     assertHarmless();
   }
 

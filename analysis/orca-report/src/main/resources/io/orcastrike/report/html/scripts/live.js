@@ -91,7 +91,6 @@ function endWith(page, message) {
   page.take(message.data);
   startMain(page);
   page.redraw();
-  if (page.other) showOverlay(page);
 }
 
 function startLive() {

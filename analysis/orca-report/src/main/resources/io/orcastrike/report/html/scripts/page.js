@@ -8,7 +8,7 @@ const DRAWN = {
 class Page {
   constructor(data) {
     this.plots = {};
-    this.other = null;
+    this.other = earlierRun();
     this.row = null;
     this.take(data);
   }
@@ -92,6 +92,21 @@ class Page {
   }
 }
 
+/** Returns the run that this one is compared with; null if the page has none. */
+function earlierRun() {
+  const embedded = document.getElementById('orca-earlier');
+  if (!embedded) return null;
+  const courses = new Courses(JSON.parse(embedded.textContent));
+  return { courses, sums: courses.sums(0, courses.grid.from.length - 1) };
+}
+
+function element(tag, text, attributes = {}) {
+  const made = document.createElement(tag);
+  made.textContent = text;
+  Object.entries(attributes).forEach(([name, value]) => made.setAttribute(name, value));
+  return made;
+}
+
 /** Points the commands that repeat an iteration to the folder that this file is in. */
 function useOwnFolder() {
   if (location.protocol !== 'file:') return;
@@ -113,7 +128,6 @@ function startWith(data) {
   const page = new Page(data);
   document.querySelectorAll('.scripted').forEach((one) => { one.hidden = false; });
   startTheme(() => page.redraw());
-  startOverlay(page);
   startMain(page);
   document.addEventListener('keydown', (event) => {
     if (event.key === 'Escape') page.zoom(null);
