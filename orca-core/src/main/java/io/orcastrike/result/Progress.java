@@ -29,8 +29,8 @@ public interface Progress {
    */
   Optional<Duration> settling();
 
-  /** Returns how the load is steered. */
-  Steering steering();
+  /** Returns the factor by which steering multiplies the arrival rates now; 1 is as planned. */
+  double rateFactor();
 
   /** Returns the iteration counts up to now. */
   Totals totals();
@@ -73,17 +73,6 @@ public interface Progress {
     FINISHING,
     /** The load has ended. The leader reads the ledgers and runs the final checks. */
     VERIFYING
-  }
-
-  /**
-   * How the load is steered.
-   *
-   * @param factor by which arrival rates are multiplied; 1: as planned
-   * @param paused whether the load is paused
-   */
-  record Steering(double factor, boolean paused) {
-    /** The planned load, unchanged. */
-    public static final Steering PLANNED = new Steering(1, false);
   }
 
   /** The current status of a drone. */

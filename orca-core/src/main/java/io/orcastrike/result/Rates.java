@@ -3,8 +3,8 @@ package io.orcastrike.result;
 import java.util.Map;
 
 /**
- * The average rates of the measured load, which excludes warm-up, pauses of the run and the wait
- * for iterations that are still running at the end. Every rate in a result uses these times.
+ * The average rates of the measured load, which excludes warm-up and the wait for iterations that
+ * are still running at the end. Every rate in a result uses these times.
  *
  * <p>Immutable.
  */

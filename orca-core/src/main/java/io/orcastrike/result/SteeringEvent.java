@@ -6,7 +6,7 @@ package io.orcastrike.result;
  * <p>Immutable.
  *
  * @param second of the run at which it came
- * @param command the command, such as {@code pause} or {@code rate 1.5}
+ * @param command the command, such as {@code stop} or {@code rate 1.5}
  * @param by its sender, such as {@code terminal} or {@code live page}
  * @param accepted whether the run accepted it
  * @param text when it takes effect, or why it was refused

@@ -7,7 +7,6 @@ import io.orcastrike.core.internal.leader.IterationBalance;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
@@ -39,13 +38,9 @@ public record SimulatedBalance(long planned, List<Totals> drones) {
     LoadProfile load =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
     Plan plan = Plan.named("simulated").load("load", load).scenario("nothing", it -> {}).build();
-    SteeredTime time = SteeredTime.UNSTEERED;
-    for (LoadChange change : steering) {
-      time = time.changed(change.instant(), change.factor(), change.paused());
-    }
     PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
     RunPlan steered =
-        RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).steered(time);
+        RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).steered(steering);
     IterationBalance balance =
         new IterationBalance(
             steered,

@@ -124,7 +124,7 @@ public final class ProgressLog implements ResultSink {
             now.working(),
             progress.drones().size(),
             valid(progress),
-            steered(progress.steering()),
+            steered(progress.rateFactor()),
             isCurrent ? "" : " note=\"no current data\"");
   }
 
@@ -137,9 +137,8 @@ public final class ProgressLog implements ResultSink {
   }
 
   /** Describes the load change; empty if none. */
-  private static String steered(Progress.Steering load) {
-    String rate = load.factor() == 1 ? "" : " rate=" + Formats.exact(load.factor());
-    return load.paused() ? rate + " load=paused" : rate;
+  private static String steered(double factor) {
+    return factor == 1 ? "" : " rate=" + Formats.exact(factor);
   }
 
   private static String rate(double perSecond) {

@@ -107,7 +107,7 @@ public final class SampleReports {
             second < report.elapsed().toSeconds()
                 ? Progress.State.RUNNING
                 : Progress.State.FINISHING)
-        .steering(Progress.Steering.PLANNED)
+        .rateFactor(1)
         .totals(report.totals())
         .rates(report.rates())
         .series(report.series().stream().filter(series -> !series.key().warmUp()).toList())

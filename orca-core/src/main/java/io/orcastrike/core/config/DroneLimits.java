@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param targets where load may go; empty: anywhere
  * @param maxRate the maximum total arrival rate per second; empty: unlimited
  * @param maxUsers the maximum users across all workloads; empty: unlimited
- * @param maxDuration the maximum load duration, excluding pauses; empty: unlimited
+ * @param maxDuration the maximum load duration; empty: unlimited
  */
 public record DroneLimits(
     List<TargetPattern> targets,

@@ -15,12 +15,6 @@ public sealed interface SteeringCommand {
   /** The highest factor of a rate. */
   double MAX_FACTOR = 100;
 
-  /** Pauses the start of new iterations. The plan later continues where it left off. */
-  record Pause() implements SteeringCommand {}
-
-  /** Resumes after a pause. */
-  record Resume() implements SteeringCommand {}
-
   /**
    * Scales every arrival rate.
    *
@@ -48,8 +42,7 @@ public sealed interface SteeringCommand {
   record Abort() implements SteeringCommand {}
 
   /**
-   * Parses a command: {@code pause}, {@code resume}, {@code rate 1.5}, {@code stop} or {@code
-   * abort}.
+   * Parses a command: {@code rate 1.5}, {@code stop} or {@code abort}.
    *
    * @throws IllegalArgumentException if the text is not a valid command
    */
@@ -61,7 +54,7 @@ public sealed interface SteeringCommand {
     SteeringCommand command = words.length == 1 ? named(words[0]) : null;
     if (command == null) {
       throw new IllegalArgumentException(
-          "unknown command \"%s\"; expected pause, resume, rate FACTOR, stop or abort"
+          "unknown command \"%s\"; expected rate FACTOR, stop or abort"
               .formatted(text.length() > 40 ? text.substring(0, 40) : text));
     }
     return command;
@@ -69,8 +62,6 @@ public sealed interface SteeringCommand {
 
   private static @Nullable SteeringCommand named(String word) {
     return switch (word) {
-      case "pause" -> new Pause();
-      case "resume" -> new Resume();
       case "stop" -> new Stop();
       case "abort" -> new Abort();
       default -> null;
@@ -89,8 +80,6 @@ public sealed interface SteeringCommand {
   /** Returns the command as {@link #parse} reads it. */
   default String text() {
     return switch (this) {
-      case Pause pause -> "pause";
-      case Resume resume -> "resume";
       case Rate rate -> "rate " + rate.factor();
       case Stop stop -> "stop";
       case Abort abort -> "abort";

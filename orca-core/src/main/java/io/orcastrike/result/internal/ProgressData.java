@@ -22,7 +22,7 @@ public record ProgressData(
     boolean hasOnlyUsers,
     State state,
     Optional<Duration> settling,
-    Steering steering,
+    double rateFactor,
     Totals totals,
     Rates rates,
     List<SeriesStats> series,

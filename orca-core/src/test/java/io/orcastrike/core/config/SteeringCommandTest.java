@@ -11,11 +11,7 @@ class SteeringCommandTest {
   void roundTripsCommands() {
     List<SteeringCommand> all =
         List.of(
-            new SteeringCommand.Pause(),
-            new SteeringCommand.Resume(),
-            new SteeringCommand.Rate(1.5),
-            new SteeringCommand.Stop(),
-            new SteeringCommand.Abort());
+            new SteeringCommand.Rate(1.5), new SteeringCommand.Stop(), new SteeringCommand.Abort());
     for (SteeringCommand command : all) {
       assertThat(SteeringCommand.parse(command.text())).isEqualTo(command);
     }
@@ -24,15 +20,14 @@ class SteeringCommandTest {
 
   @Test
   void explainsSyntaxOfInvalidCommand() {
-    for (String wrong : List.of("", "faster", "pause now", "rate", "rate 1 2")) {
+    for (String wrong : List.of("", "faster", "pause", "resume", "stop now", "rate", "rate 1 2")) {
       assertThatThrownBy(() -> SteeringCommand.parse(wrong))
           .hasMessageContaining(
-              "unknown command \"%s\"; expected pause, resume, rate FACTOR, stop or abort"
-                  .formatted(wrong));
+              "unknown command \"%s\"; expected rate FACTOR, stop or abort".formatted(wrong));
     }
     assertThatThrownBy(() -> SteeringCommand.parse("rate much"))
         .hasMessageContaining("a number such as 1.5, was \"much\"");
-    for (String wrong : List.of("0", "-1", "101", "NaN", "Infinity")) {
+    for (String wrong : List.of("0", "0.001", "-1", "101", "NaN", "Infinity")) {
       assertThatThrownBy(() -> SteeringCommand.parse("rate " + wrong))
           .hasMessageContaining("between 0.01 and 100, was ");
     }

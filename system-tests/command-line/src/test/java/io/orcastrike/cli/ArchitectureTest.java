@@ -309,7 +309,7 @@ class ArchitectureTest {
         .containsOnly(
             """
             AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
-            DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
+            DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice \
             Method ProbeResult \
             SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
             Step Check Exchange Trace Pause Write Count Value Connection Reason Stack Frame\

@@ -165,7 +165,7 @@ class ClosingTest {
     assertThat(loader.held()).isZero();
     assertThat(run.report()).containsSame(report);
     assertThat(run.progress()).isPresent();
-    assertThat(run.steer(new SteeringCommand.Pause(), "test").text())
+    assertThat(run.steer(new SteeringCommand.Rate(2), "test").text())
         .isEqualTo("the run has ended");
   }
 }

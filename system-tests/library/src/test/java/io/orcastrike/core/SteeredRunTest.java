@@ -68,7 +68,6 @@ class SteeredRunTest {
     SteeringResponse faster = run.steer(new SteeringCommand.Rate(3), "a test");
     SteeringResponse again = run.steer(new SteeringCommand.Rate(2), "another");
     assertThat(faster.accepted() && again.accepted()).isTrue();
-    refused(run, new SteeringCommand.Resume(), "not paused");
     RunReport report = run.await();
     assertThat(report.totals().balanced()).isTrue();
     long until = second(faster);
@@ -78,41 +77,15 @@ class SteeredRunTest {
     assertThat(report.totals().notReached()).isZero();
     assertThat(report.steering())
         .extracting(SteeringEvent::command, SteeringEvent::by, SteeringEvent::accepted)
-        .containsExactly(
-            tuple("rate 3.0", "a test", true),
-            tuple("rate 2.0", "another", true),
-            tuple("resume", "a test", false));
-  }
-
-  @Tag("machine")
-  @Test
-  void pauseDelaysEndOfPlan() throws Exception {
-    CountDownLatch paused = new CountDownLatch(1);
-    Run run =
-        new Script()
-            .load(arrivalRate(perSecond(50)).hold(Duration.ofSeconds(4)), it -> begun.countDown())
-            .run()
-            .sink(new Watching(progress -> progress.steering().paused(), paused))
-            .start();
-    begun.await();
-    SteeringResponse pause = run.steer(new SteeringCommand.Pause(), "a test");
-    refused(run, new SteeringCommand.Pause(), "already paused");
-    paused.await();
-    SteeringResponse resume = run.steer(new SteeringCommand.Resume(), "a test");
-    RunReport report = run.await();
-    assertThat(report.totals().planned()).isEqualTo(200);
-    assertThat(report.totals().balanced()).isTrue();
-    long length = second(resume) - second(pause);
-    assertThat(length).isPositive();
-    assertThat(report.elapsed()).isGreaterThanOrEqualTo(Duration.ofSeconds(3 + length));
+        .containsExactly(tuple("rate 3.0", "a test", true), tuple("rate 2.0", "another", true));
   }
 
   @Test
   @Tag("machine")
-  void recoversTheThresholdsOfAPausedSwarm(@TempDir Path folder, @TempDir Path copy)
+  void recoversTheThresholdsOfASteeredSwarm(@TempDir Path folder, @TempDir Path copy)
       throws Exception {
     Plan plan =
-        Plan.named("paused")
+        Plan.named("steered")
             .load("load", arrivalRate(perSecond(50)).hold(Duration.ofSeconds(6)))
             .scenario("a", it -> begun.countDown())
             .threshold(throughput().above(perSecond(40)))
@@ -125,7 +98,7 @@ class SteeredRunTest {
                         PrivateFolder.makeIn(copy).resolve("journal")))
             .build();
     ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
-    CountDownLatch paused = new CountDownLatch(1);
+    CountDownLatch changed = new CountDownLatch(1);
     RunReport live;
     try (InProcessTransport transport = new InProcessTransport()) {
       Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.3));
@@ -135,12 +108,11 @@ class SteeredRunTest {
                   .on(swarm)
                   .folder(folder)
                   .maxLag(LONG)
-                  .sink(new Watching(progress -> progress.steering().paused(), paused))
+                  .sink(new Watching(progress -> progress.rateFactor() == 2, changed))
                   .start()) {
         begun.await();
-        run.steer(new SteeringCommand.Pause(), "a test");
-        paused.await();
-        run.steer(new SteeringCommand.Resume(), "a test");
+        run.steer(new SteeringCommand.Rate(2), "a test");
+        changed.await();
         live = run.await();
       }
     }
@@ -174,19 +146,21 @@ class SteeredRunTest {
   void rejectsRateChangeForUsers() throws Exception {
     Run run = running(users(2).pacing(Duration.ofMillis(20)).hold(LONG));
     refused(run, new SteeringCommand.Rate(2), "no workload with an arrival rate");
-    accepted(run, new SteeringCommand.Pause());
     accepted(run, new SteeringCommand.Stop());
     refused(run, new SteeringCommand.Stop(), "already stopping");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons()).contains(Notice.of(Notice.Kind.STEERING, "stopped by a test"));
+    assertThat(report.steering())
+        .extracting(SteeringEvent::command, SteeringEvent::accepted)
+        .startsWith(tuple("rate 2.0", false), tuple("stop", true));
     refused(run, new SteeringCommand.Abort(), "the run has ended");
   }
 
   @Test
   void rejectsCommandsNearEndOfLoad() throws Exception {
     Run run = running(arrivalRate(perSecond(50)).hold(Duration.ofMillis(900)));
-    refused(run, new SteeringCommand.Pause(), "the load ");
+    refused(run, new SteeringCommand.Rate(2), "the load ");
     assertThat(run.await().totals().planned()).isEqualTo(45);
   }
 

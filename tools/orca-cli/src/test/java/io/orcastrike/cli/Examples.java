@@ -171,7 +171,7 @@ public final class Examples {
         .elapsed(Duration.ofSeconds(72))
         .planned(Duration.ofMinutes(5))
         .state(Progress.State.RUNNING)
-        .steering(Progress.Steering.PLANNED)
+        .rateFactor(1)
         .totals(TOTALS)
         .rates(RATES)
         .series(series())

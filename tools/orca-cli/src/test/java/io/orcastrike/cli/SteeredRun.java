@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A run that notes what is asked of it, and refuses to resume. */
+/** A run that notes what is asked of it, and refuses to triple the rate. */
 public record SteeredRun(List<String> asked) implements Run {
   public SteeredRun() {
     this(new CopyOnWriteArrayList<>());
@@ -25,8 +25,8 @@ public record SteeredRun(List<String> asked) implements Run {
   @Override
   public SteeringResponse steer(SteeringCommand command, String by) {
     asked.add(command.text() + " by " + by);
-    return command instanceof SteeringCommand.Resume
-        ? new SteeringResponse(false, "the load is not paused")
+    return command.equals(new SteeringCommand.Rate(3))
+        ? new SteeringResponse(false, "too fast for a drone")
         : new SteeringResponse(true, "does so at 00:47");
   }
 

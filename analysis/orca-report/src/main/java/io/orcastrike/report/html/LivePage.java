@@ -29,8 +29,8 @@ public final class LivePage implements ResultSink {
     /**
      * Steers the run.
      *
-     * @param command {@code pause}, {@code resume}, {@code rate 1.5}, {@code stop}, {@code abort};
-     *     any other input must be rejected
+     * @param command {@code rate 1.5}, {@code stop} or {@code abort}; any other input must be
+     *     rejected
      */
     Answer steer(String command) throws InterruptedException;
   }

@@ -53,7 +53,7 @@ final class LiveSections {
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
     html.element("h2", "Status", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
-    html.element("strong", state(), "id", "state").end();
+    html.element("strong", progress.state().name(), "id", "state").end();
     String at =
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
@@ -68,8 +68,8 @@ final class LiveSections {
       html.element("p", Formats.plural(broken, "threshold") + " failed");
     }
     html.element("p", LoadSection.sums(progress.totals()), "class", "quiet");
-    if (progress.steering().factor() != 1) {
-      String factor = Formats.threeDigits(progress.steering().factor());
+    if (progress.rateFactor() != 1) {
+      String factor = Formats.threeDigits(progress.rateFactor());
       html.element(
           "p", "Rate changed to %s times the planned rate".formatted(factor), "id", "steered");
     }
@@ -78,17 +78,6 @@ final class LiveSections {
 
   private String clockOfPlan() {
     return Formats.clock(progress.planned().toSeconds());
-  }
-
-  private String state() {
-    if (progress.steering().paused() && !isVerifying()) {
-      return "PAUSED";
-    }
-    return switch (progress.state()) {
-      case RUNNING -> "RUNNING";
-      case FINISHING -> "FINISHING";
-      case VERIFYING -> "VERIFYING";
-    };
   }
 
   private boolean isVerifying() {

@@ -153,14 +153,13 @@ final class LiveState {
     double seconds = progress.elapsed().toNanos() / 1e9;
     String data =
         PageData.write(
-            
             rows,
             PackedTimeSeries.whole(progress.series(), rows, seconds),
             history.moments(),
             ChartTimeline.marks(progress.losses(), progress.thresholds()),
             Lanes.of(target.series(), List.of(), progress.thresholds()),
             List.of());
-    double factor = progress.steering().factor();
+    double factor = progress.rateFactor();
     boolean isVerifying = progress.state() == Progress.State.VERIFYING;
     LiveMessage.Kind kind = isVerifying ? LiveMessage.Kind.VERIFYING : LiveMessage.Kind.RUNNING;
     return LiveMessage.of(version, kind, factor, main, data);

@@ -45,7 +45,6 @@ final class PageData {
     List<StepSummary> rows = StepSummary.of(report.series());
     ChartTimeline timeline = ChartTimeline.of(report);
     return write(
-        
         rows,
         PackedTimeSeries.of(report, rows),
         timeline.moments(),
@@ -59,7 +58,6 @@ final class PageData {
     List<StepSummary> rows = StepSummary.of(report.series());
     double seconds = report.elapsed().toNanos() / 1e9;
     return write(
-        
         rows,
         PackedTimeSeries.whole(report.series(), rows, seconds),
         List.of(),
@@ -69,7 +67,8 @@ final class PageData {
   }
 
   /** Returns the data. */
-  static String write(List<StepSummary> rows,
+  static String write(
+      List<StepSummary> rows,
       PackedTimeSeries timeSeries,
       List<ChartPoint> moments,
       List<ChartTimeline.Mark> marks,

@@ -84,8 +84,6 @@ final class PageFrame {
     html.begin("div", "class", "bar toolbar");
     html.element("span", "connecting …", "id", "line", "role", "status");
     html.begin("span", "id", "steering", "class", "toolbar", "hidden", "hidden");
-    button(html, "pause", "Pause", "");
-    button(html, "resume", "Resume", "");
     button(html, "slower", "Slower", "");
     button(html, "faster", "Faster", "");
     button(html, "stop", "Stop", "Confirm stop");

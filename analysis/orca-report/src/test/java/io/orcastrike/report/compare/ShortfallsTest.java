@@ -85,9 +85,9 @@ class ShortfallsTest {
   void reportsLowerScaleAndSteering() {
     assertNotComparable(
         shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");
-    SteeringEvent pause = new SteeringEvent(3, "pause", "terminal", true, "");
+    SteeringEvent slower = new SteeringEvent(3, "rate 0.5", "terminal", true, "");
     Comparison steered =
-        compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(pause).report());
+        compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(slower).report());
     assertThat(steered.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
     assertThat(steered.reasons()).containsExactly("the runs were steered differently");
   }

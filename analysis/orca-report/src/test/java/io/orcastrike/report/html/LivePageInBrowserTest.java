@@ -34,7 +34,7 @@ class LivePageInBrowserTest {
             0,
             command -> {
               commands.add(command);
-              return new LivePage.Answer(!command.equals("resume"), command + " at 00:47");
+              return new LivePage.Answer(!command.equals("rate 0.9"), command + " at 00:47");
             });
     browser.openAddress(page.address());
     browser.await("document.querySelector('h1')");
@@ -103,14 +103,12 @@ class LivePageInBrowserTest {
   @Test
   void sendsCommandsAndShowsResponses() {
     tell(5);
-    press("pause", "pause at 00:47");
-    press("resume", "Refused: resume at 00:47");
     press("faster", "rate 1.1 at 00:47");
-    press("slower", "rate 0.9 at 00:47");
+    press("slower", "Refused: rate 0.9 at 00:47");
     browser.click("[data-command=abort]");
     assertThat(browser.text("[data-command=abort]")).isEqualTo("Confirm abort");
     press("abort", "abort at 00:47");
-    assertThat(commands).containsExactly("pause", "resume", "rate 1.1", "rate 0.9", "abort");
+    assertThat(commands).containsExactly("rate 1.1", "rate 0.9", "abort");
   }
 
   private void press(String command, String answer) {
@@ -147,7 +145,7 @@ class LivePageInBrowserTest {
         .elapsed(Duration.ofSeconds(second))
         .planned(REPORT.info().planned())
         .state(Progress.State.RUNNING)
-        .steering(Progress.Steering.PLANNED)
+        .rateFactor(1)
         .totals(REPORT.totals())
         .rates(REPORT.rates())
         .series(REPORT.series())

@@ -39,8 +39,8 @@ class LivePageTest {
             0,
             command -> {
               commands.add(command);
-              return command.equals("pause")
-                  ? new LivePage.Answer(true, "pauses at 00:47")
+              return command.equals("rate 2")
+                  ? new LivePage.Answer(true, "changing at 00:47")
                   : new LivePage.Answer(false, "the run has ended");
             });
     address = URI.create(page.address());
@@ -116,16 +116,16 @@ class LivePageTest {
   @Test
   void forwardsCommandsAndReturnsResponse() throws Exception {
     String own = "Origin: http://127.0.0.1:%s\r\n".formatted(address.getPort());
-    assertThat(ask("POST /steer HTTP/1.1", token() + own, "pause"))
+    assertThat(ask("POST /steer HTTP/1.1", token() + own, "rate 2"))
         .startsWith("HTTP/1.1 200")
-        .endsWith("pauses at 00:47");
-    assertThat(ask("POST /steer HTTP/1.1", token() + own, "resume"))
+        .endsWith("changing at 00:47");
+    assertThat(ask("POST /steer HTTP/1.1", token() + own, "stop"))
         .startsWith("HTTP/1.1 409")
         .endsWith("the run has ended");
     assertThat(ask("POST /steer HTTP/1.1", token() + own, "x".repeat(101)))
         .startsWith("HTTP/1.1 413");
     assertThat(ask("GET /steer HTTP/1.1", token(), "")).startsWith("HTTP/1.1 404");
-    assertThat(commands).containsExactly("pause", "resume");
+    assertThat(commands).containsExactly("rate 2", "stop");
   }
 
   @Test

@@ -41,7 +41,12 @@ class OverlayInBrowserTest {
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
     assertThat(browser.text("#chart-curve .u-legend")).contains("other run response");
-    assertThat(browser.run("return [...document.querySelectorAll('h2')].map((one) => one.textContent).join()").toString())
+    assertThat(
+            browser
+                .run(
+                    "return [...document.querySelectorAll('h2')].map((one) =>"
+                        + " one.textContent).join()")
+                .toString())
         .containsOnlyOnce("Compared with");
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.text("#comparison"))
@@ -51,5 +56,4 @@ class OverlayInBrowserTest {
         .contains("detectable changes: p95 20%")
         .contains("parameter rate");
   }
-
 }

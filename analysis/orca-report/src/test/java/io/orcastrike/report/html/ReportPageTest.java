@@ -198,15 +198,15 @@ class ReportPageTest {
 
   @Test
   void computesRatesOverMeasuredLoadOnly() {
-    RunReportDataBuilder paused =
+    RunReportDataBuilder steered =
         RunReportData.toBuilder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
-            .steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")))
+            .steering(List.of(new SteeringEvent(5, "rate 1.2", "terminal", true, "")))
             .rates(new RatesData(20, Map.of("shop", 20.0), 120, 110, 100));
 
-    assertThat(LoadSection.rates(paused.build()))
+    assertThat(LoadSection.rates(steered.build()))
         .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");
-    assertThat(LoadSection.rates(paused.rates(RatesData.NONE).build())).isEmpty();
+    assertThat(LoadSection.rates(steered.rates(RatesData.NONE).build())).isEmpty();
   }
 
   @Test

@@ -3,10 +3,10 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.AssignmentTable;
+import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.spi.Clock;
 import java.util.ArrayList;
@@ -34,9 +34,8 @@ public final class DroneLoad {
   private final Partition partition;
   private final AssignmentTable assignments;
   private final TimerProbe probe;
-  private final long t0;
-  private final long shortestWarmUp;
-  private volatile SteeredTime time = SteeredTime.UNSTEERED;
+  private final long measuredFrom;
+  private final List<LoadChange> changes = new ArrayList<>();
   private boolean stoppedEarly;
   private boolean aborted;
 
@@ -78,14 +77,13 @@ public final class DroneLoad {
       }
       warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
-    this.t0 = t0;
-    this.shortestWarmUp = warmUp;
-    this.probe = new TimerProbe(clock, recorder, t0 + warmUp, WindowsTimer.TICK_NANOS);
+    this.measuredFrom = t0 + warmUp;
+    this.probe = new TimerProbe(clock, recorder, measuredFrom, WindowsTimer.TICK_NANOS);
   }
 
   /** Tells whether the shortest warm-up is over at an instant of the clock. Thread-safe. */
   boolean isMeasured(long nanos) {
-    return nanos >= t0 && time.profileAt(nanos - t0) >= shortestWarmUp;
+    return nanos >= measuredFrom;
   }
 
   /** Counts the delay of these loops as lag. */
@@ -119,19 +117,13 @@ public final class DroneLoad {
     }
   }
 
-  /**
-   * Changes the load from an instant on, until the next change.
-   *
-   * @param instant nanoseconds from T0
-   * @param factor of every arrival rate
-   * @param paused whether profile time is paused
-   */
-  public void steer(long instant, double factor, boolean paused) {
-    time = time.changed(instant, factor, paused);
+  /** Changes the arrival rates until the next change. */
+  public void steer(LoadChange change) {
+    changes.add(change);
     for (Part part : parts) {
-      Schedule steered = part.plan.steered(time);
+      Schedule steered = part.plan.steered(changes);
       part.run.steer(steered);
-      part.driver.steer(steered, instant);
+      part.driver.steer(steered, change.instant());
     }
   }
 

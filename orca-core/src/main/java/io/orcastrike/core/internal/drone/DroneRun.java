@@ -97,7 +97,7 @@ final class DroneRun {
   }
 
   void steer(LoadChange change) {
-    load.steer(change.instant(), change.factor(), change.paused());
+    load.steer(change);
   }
 
   /** Advances the load, and starts the cleanup when it is done. */

@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Assignment;
-import io.orcastrike.core.internal.load.Schedule;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,7 +40,7 @@ final class IterationDriver implements WorkloadDriver {
     run.inFlight().enter(user);
     try {
       while (!stopping && run.clock().nanos() < run.t0()) {
-        sleep.sleepUntil(run.clock(), run.t0(), sleep.wakeUps());
+        sleep.sleepUntil(run.clock(), run.t0());
       }
       share(user);
     } finally {
@@ -51,8 +50,7 @@ final class IterationDriver implements WorkloadDriver {
   }
 
   private void share(User user) {
-    long free = 0;
-    while (await(free)) {
+    while (!stopping) {
       long own = next.getAndIncrement();
       if (own >= ownNumbers) {
         return;
@@ -70,28 +68,7 @@ final class IterationDriver implements WorkloadDriver {
       run.counts().planned(iteration.isWarmUp(), now);
       iteration.run(now, now);
       Thread.interrupted(); // test code may have left the flag set
-      free = run.freeAt(now, run.clock().nanos());
     }
-  }
-
-  /** Waits until the load has passed a profile time; false when it was stopped. */
-  private boolean await(long profileTime) {
-    while (!stopping) {
-      long seen = sleep.wakeUps();
-      long now = run.clock().nanos();
-      long at = run.t0() + run.schedule().time().leaves(Math.max(profileTime, run.profileAt(now)));
-      if (at <= now) {
-        return true;
-      }
-      sleep.sleepUntil(run.clock(), at, seen);
-    }
-    return false;
-  }
-
-  /** Wakes the threads that wait for the end of a pause. */
-  @Override
-  public void steer(Schedule steered, long instant) {
-    sleep.wakeAll();
   }
 
   @Override

@@ -2,8 +2,6 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Assignment;
-import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.load.UserCurve;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import java.util.ArrayList;
@@ -93,12 +91,6 @@ final class UserDriver implements WorkloadDriver, Runnable {
     added.add(assignment);
   }
 
-  /** Wakes the threads that wait for the end of a pause. */
-  @Override
-  public void steer(Schedule steered, long instant) {
-    sleep.wakeAll();
-  }
-
   @Override
   public OptionalLong notReached() {
     return usersWithoutRows.get() == 0
@@ -118,7 +110,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
         if (users.isEmpty()) {
           break;
         }
-        int active = curve.active(run.profileAt(now));
+        int active = curve.active(now - run.t0());
         if (active != before || now >= nextPoll) {
           run.loadEnd().limitTo(active);
           startUsers(active, now - run.t0());
@@ -163,13 +155,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Runs a user. Due times are in profile time, which stops during a pause. */
+  /** Runs a user until it, or the load, ends. */
   private void live(UserSlot slot) {
     long user = slot.user().number();
     long now = run.clock().nanos();
-    long free = run.profileAt(now);
+    long free = now;
     long due = free;
-    while (now != SteeredTime.NEVER && isActive(user, now)) {
+    while (isActive(user, now)) {
       long number = slot.turn() * maxUsers + user;
       if (run.schedule().hasRunOut(number)) {
         if (number < run.schedule().numbers() && !slot.hasMoved()) {
@@ -181,65 +173,48 @@ final class UserDriver implements WorkloadDriver, Runnable {
         }
         return;
       }
-      if (pacing > 0 && run.profileAt(now) - due > ArrivalDriver.MAX_DELAY_NANOS) {
+      if (pacing > 0 && now - due > ArrivalDriver.MAX_DELAY_NANOS) {
         drop(due);
         slot.nextTurn();
         due += pacing;
         continue;
       }
-      now = awaitDue(user, due, now);
-      if (now == SteeredTime.NEVER) {
-        return;
+      while (now < due) {
+        sleep.sleepUntil(run.clock(), due);
+        now = run.clock().nanos();
+        if (!isActive(user, now)) {
+          return;
+        }
       }
       slot.nextTurn();
       if (!iterate(number, slot.user(), due, free, now)) {
         return;
       }
-      long end = run.clock().nanos();
-      free = run.freeAt(now, end);
-      now = awaitDue(user, free, end);
+      now = run.clock().nanos();
+      free = now;
       due = pacing > 0 ? due + pacing : free;
     }
   }
 
-  /**
-   * Waits until due and returns the time, or {@code NEVER} if the load or this user ended first.
-   */
-  private long awaitDue(long user, long due, long from) {
-    long now = from;
-    while (isActive(user, now)) {
-      long seen = sleep.wakeUps();
-      long at = run.t0() + run.schedule().time().leaves(due);
-      if (at <= now) {
-        return now;
-      }
-      sleep.sleepUntil(run.clock(), at, seen);
-      now = run.clock().nanos();
-    }
-    return SteeredTime.NEVER;
-  }
-
-  /** Runs one iteration. A pause of the run does not count as the user's waiting time. */
+  /** Runs one iteration; false if the user must not go on. */
   private boolean iterate(long number, User user, long due, long free, long now) {
-    long shift = now - run.profileAt(now);
-    IterationRun iteration = new IterationRun(run, number, user, due + shift);
+    IterationRun iteration = new IterationRun(run, number, user, due);
     if (!run.admit(iteration, now)) {
       return false;
     }
-    run.counts().planned(iteration.isWarmUp(), due + shift);
-    iteration.run(now, free + shift);
+    run.counts().planned(iteration.isWarmUp(), due);
+    iteration.run(now, free);
     return !Thread.interrupted() || !stopping;
   }
 
   /** Drops a start that a paced user missed because its previous iteration took too long. */
-  private void drop(long profileDue) {
-    long due = run.t0() + run.schedule().time().leaves(profileDue);
+  private void drop(long due) {
     boolean warm = run.isWarmUp(due);
     run.counts().planned(warm, due);
     run.counts().dropped(warm, Cause.LIMIT, run.clock().nanos(), 1);
   }
 
   private boolean isActive(long user, long now) {
-    return !stopping && now < run.end() && user < curve.active(run.profileAt(now));
+    return !stopping && now < run.end() && user < curve.active(now - run.t0());
   }
 }

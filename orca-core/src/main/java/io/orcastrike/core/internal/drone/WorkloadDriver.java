@@ -40,12 +40,12 @@ sealed interface WorkloadDriver permits ArrivalDriver, UserDriver, IterationDriv
   void takeOver(Assignment assignment);
 
   /**
-   * Changes the load. The workload's schedule has changed already.
+   * Changes the arrival rate, if the load has one. The workload's schedule has changed already.
    *
    * @param steered the schedule including the new change
    * @param instant of the change, in nanoseconds from T0
    */
-  void steer(Schedule steered, long instant);
+  default void steer(Schedule steered, long instant) {}
 
   /**
    * Returns how many of its iterations never became due, so were neither started nor dropped. For a

@@ -80,19 +80,6 @@ public final class WorkloadRun {
     schedule = steered;
   }
 
-  /** Returns the profile time τ at a clock time. */
-  long profileAt(long nanos) {
-    return schedule.time().profileAt(nanos - t0);
-  }
-
-  /**
-   * Returns the profile time at which a user is free after an iteration. All its time counts, even
-   * in a pause, so that users resume as far apart as they were, and not all at once.
-   */
-  long freeAt(long begin, long end) {
-    return profileAt(begin) + (end - begin);
-  }
-
   WorkloadRecorder counts() {
     return counts;
   }
@@ -115,7 +102,7 @@ public final class WorkloadRun {
   }
 
   boolean isWarmUp(long due) {
-    return profileAt(due) < warmUp;
+    return due - t0 < warmUp;
   }
 
   /**

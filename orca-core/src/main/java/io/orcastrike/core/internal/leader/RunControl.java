@@ -98,8 +98,8 @@ final class RunControl {
                       : stop(machine, "stopped by " + request.by(), false, now, effects);
               case SteeringCommand.Abort abort ->
                   stop(machine, "aborted by " + request.by(), true, now, effects);
-              case SteeringCommand change ->
-                  load.map(running -> running.steer(change, now, effects))
+              case SteeringCommand.Rate rate ->
+                  load.map(running -> running.steer(rate, now, effects))
                       .orElse(SteeringHandler.NO_LOAD);
             },
         command -> {

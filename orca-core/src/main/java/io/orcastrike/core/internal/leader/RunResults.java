@@ -78,18 +78,9 @@ public final class RunResults {
       ObjIntConsumer<MetricsSnapshot> unfinished,
       Consumer<Interval> seconds) {
     RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
-    TargetHistory target =
-        new TargetHistory(
-            plan.get().targetMetrics(),
-            second ->
-                second >= plan.get().measuredFrom() && plan.get().isMeasured(second, second + 1));
+    TargetHistory target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
     RunAggregator.Listener listener =
         new RunAggregator.Listener() {
-          @Override
-          public boolean isMeasured(MetricsSnapshot snapshot) {
-            return plan.get().isMeasured(snapshot.from(), snapshot.to());
-          }
-
           @Override
           public long failed(Unfinished iterations, Second second) {
             return evaluator.failed(plan.get(), iterations, second);
@@ -148,7 +139,7 @@ public final class RunResults {
   /**
    * Returns the run's progress.
    *
-   * @param load how it is steered
+   * @param rateFactor by which steering multiplies the arrival rates
    * @param heard tells whether a drone's heartbeats arrive
    * @param losses drones that were lost
    */
@@ -156,7 +147,7 @@ public final class RunResults {
       Duration elapsed,
       Duration planned,
       Progress.State state,
-      Progress.Steering load,
+      double rateFactor,
       IntPredicate heard,
       List<DroneLoss> losses) {
     List<Progress.DroneStatus> drones = new ArrayList<>();
@@ -179,7 +170,7 @@ public final class RunResults {
         .planned(planned)
         .hasOnlyUsers(!plan.get().hasArrivals())
         .state(state)
-        .steering(load)
+        .rateFactor(rateFactor)
         .totals(run.whole().totals(workload -> true, true))
         .rates(evaluator.rates(run))
         .series(run.whole().series(key -> !key.warmUp()))

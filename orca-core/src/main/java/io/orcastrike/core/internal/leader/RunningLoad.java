@@ -97,8 +97,8 @@ final class RunningLoad {
    *
    * @param effects collects the state machine's effects
    */
-  SteeringResponse steer(SteeringCommand command, ClockReading now, List<Effect> effects) {
-    return steering.change(command, now.wall() - t0, now, effects);
+  SteeringResponse steer(SteeringCommand.Rate rate, ClockReading now, List<Effect> effects) {
+    return steering.change(rate, now.wall() - t0, now, effects);
   }
 
   /** Returns the nanoseconds from the start of the load to a wall time; negative before it. */
@@ -113,21 +113,21 @@ final class RunningLoad {
 
   /** Tells whether the plan still has iterations to start. */
   boolean isDue(ClockReading now) {
-    return elapsed(now) < steering.duration(elapsed(now)).toNanos();
+    return elapsed(now) < test.plan().duration().toNanos();
   }
 
   /** Tells whether the load should have ended long ago. */
   boolean isOverdue(ClockReading now) {
-    return elapsed(now) > steering.durationWithGrace(elapsed(now)).toNanos() + MAX_OVERDUE;
+    return elapsed(now) > test.plan().durationWithGrace().toNanos() + MAX_OVERDUE;
   }
 
   Progress progress(ClockReading now, Progress.State state) {
     long elapsed = elapsed(now);
     return results.progress(
         Duration.ofNanos(elapsed),
-        steering.duration(elapsed),
+        test.plan().duration(),
         state,
-        steering.load(elapsed),
+        steering.factor(elapsed),
         machine::isHeard,
         lost);
   }

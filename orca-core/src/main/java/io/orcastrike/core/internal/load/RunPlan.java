@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,8 +57,9 @@ public final class RunPlan {
   }
 
   /** Returns the same plan in a run whose load is steered. */
-  public RunPlan steered(SteeredTime time) {
-    return new RunPlan(plan, schedules.stream().map(schedule -> schedule.steered(time)).toList());
+  public RunPlan steered(List<LoadChange> changes) {
+    return new RunPlan(
+        plan, schedules.stream().map(schedule -> schedule.steered(changes)).toList());
   }
 
   /** Tells whether any workload has an arrival rate, which steering can change. */
@@ -99,22 +99,10 @@ public final class RunPlan {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Tells whether any workload has measured load, unpaused, between two seconds of the run. */
-  public boolean isMeasured(int fromSecond, int toSecond) {
-    SteeredTime time = schedules.getFirst().time();
-    long from = time.profileAt(fromSecond * 1_000_000_000L);
-    long to = time.profileAt(toSecond * 1_000_000_000L);
-    return from < to && warmUps().anyMatch(warmUp -> warmUp < to);
-  }
-
-  private LongStream warmUps() {
-    return schedules.stream().mapToLong(each -> each.profile().bounds().warmUp().toNanos());
-  }
-
-  /** Returns the first whole second in which no workload warms up. Pauses postpone it. */
+  /** Returns the first whole second in which no workload warms up. */
   public int measuredFrom() {
-    long reached = schedules.getFirst().time().reaches(warmUps().max().orElse(0));
-    return Math.clamp(Math.ceilDiv(reached, 1_000_000_000L), 0, Integer.MAX_VALUE);
+    long warmUp = latest(schedule -> schedule.profile().bounds().warmUp()).toNanos();
+    return Math.toIntExact(Math.ceilDiv(warmUp, 1_000_000_000L));
   }
 
   /** Says which feeders have too few rows for their loads, as far as that is known beforehand. */
@@ -124,18 +112,12 @@ public final class RunPlan {
 
   /** Returns when the last load ends at the latest, excluding grace. */
   public Duration duration() {
-    return duration(SteeredTime.UNSTEERED);
+    return latest(Schedule::duration);
   }
 
-  /** Returns the duration of a steered run. */
-  public Duration duration(SteeredTime time) {
-    return latest(schedule -> Duration.ofNanos(schedule.end(time)));
-  }
-
-  /** Returns when the last iteration is cut at the latest, in a run whose load is steered. */
-  public Duration durationWithGrace(SteeredTime time) {
-    return latest(
-        schedule -> Duration.ofNanos(schedule.end(time)).plus(schedule.profile().bounds().grace()));
+  /** Returns when the last iteration is cut at the latest. */
+  public Duration durationWithGrace() {
+    return latest(schedule -> schedule.duration().plus(schedule.profile().bounds().grace()));
   }
 
   private Duration latest(Function<Schedule, Duration> end) {

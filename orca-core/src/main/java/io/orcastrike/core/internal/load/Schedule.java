@@ -37,10 +37,7 @@ public final class Schedule {
   /** The first number without a row; unbounded where rows last as long as the profile. */
   private final long rowsEnd;
 
-  /** Nanoseconds from T0 after which the load ends, whatever the time of its profile. */
-  private final long limit;
-
-  private final SteeredTime time;
+  private final List<LoadChange> changes;
 
   /** Cached, since every iteration reads it. */
   private final long end;
@@ -64,18 +61,11 @@ public final class Schedule {
     this.arrivals = planned;
     this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
     this.rowsEnd = rowsEnd();
-    this.limit =
-        Stream.concat(
-                overrides.maxDuration().stream(),
-                workload.profile().bounds().maxDuration().stream())
-            .mapToLong(Duration::toNanos)
-            .min()
-            .orElse(SteeredTime.NEVER);
-    this.time = SteeredTime.UNSTEERED;
-    this.end = end(time);
+    this.changes = List.of();
+    this.end = profile.duration().toNanos();
   }
 
-  private Schedule(Schedule plan, SteeredTime time) {
+  private Schedule(Schedule plan, List<LoadChange> changes) {
     this.workload = plan.workload;
     this.profile = plan.profile;
     this.seed = plan.seed;
@@ -83,12 +73,11 @@ public final class Schedule {
     this.mix = plan.mix;
     this.feeders = plan.feeders;
     this.planned = plan.planned;
-    this.limit = plan.limit;
-    this.time = time;
-    this.arrivals = planned == null ? null : new SteeredArrivals(planned, time, limit);
+    this.changes = List.copyOf(changes);
+    this.arrivals = planned == null ? null : new SteeredArrivals(planned, changes);
     this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
     this.rowsEnd = rowsEnd();
-    this.end = end(time);
+    this.end = plan.end;
   }
 
   /**
@@ -101,14 +90,9 @@ public final class Schedule {
     return new Schedule(workload, overrides, tests);
   }
 
-  /** Returns this schedule with load changes applied. */
-  public Schedule steered(SteeredTime changed) {
-    return changed.changes() == 0 ? this : new Schedule(this, changed);
-  }
-
-  /** Returns the mapping from run time to profile time. */
-  public SteeredTime time() {
-    return time;
+  /** Returns this schedule with all of a run's load changes applied, in order. */
+  public Schedule steered(List<LoadChange> all) {
+    return all.isEmpty() ? this : new Schedule(this, all);
   }
 
   /** Returns the workload. */
@@ -121,24 +105,14 @@ public final class Schedule {
     return profile;
   }
 
-  /**
-   * Returns the latest end of the load, from the start of the run. This is the profile's end, which
-   * pauses postpone, or the maximum duration, which counts real time.
-   */
+  /** Returns the latest end of the load, from the start of the run. */
   public Duration duration() {
-    return Duration.ofNanos(end());
+    return profile.duration();
   }
 
-  /**
-   * Returns the duration in nanoseconds; {@code NEVER} in an open-ended pause without a maximum.
-   */
+  /** Returns the duration in nanoseconds. */
   public long end() {
     return end;
-  }
-
-  /** Returns when the load ends under the given load changes. */
-  long end(SteeredTime other) {
-    return Math.min(limit, other.reaches(profile.duration().toNanos()));
   }
 
   /** Returns the total of planned iterations, or empty for a user profile. */
@@ -178,11 +152,11 @@ public final class Schedule {
     };
   }
 
-  /** Returns the {@linkplain #target target} with steering applied, disregarding pauses. */
+  /** Returns the {@linkplain #target target} with steering applied. */
   public double targetAt(double seconds) {
     long nanos = (long) (seconds * 1e9);
-    double factor = profile instanceof ArrivalRate ? time.factorAt(nanos) : 1;
-    return factor * target(time.profileAt(nanos) / 1e9);
+    double factor = profile instanceof ArrivalRate ? LoadChange.factorAt(changes, nanos) : 1;
+    return factor * target(seconds);
   }
 
   /** Returns the rate over time, of profiles that have one. */

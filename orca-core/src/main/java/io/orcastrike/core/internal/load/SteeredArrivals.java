@@ -1,31 +1,32 @@
 package io.orcastrike.core.internal.load;
 
-import io.orcastrike.core.internal.load.SteeredTime.Piece;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Arrivals of a plan while its run is steered: number n is due where
  *
  * <pre>
- *   F(t) = ∫₀ᵗ f(s)·λ(τ(s)) ds
+ *   F(t) = ∫₀ᵗ f(s)·λ(s) ds
  * </pre>
  *
- * reaches the number's point, with f = 0 in a pause. With Λ = ∫λ, substituting τ for s in each
- * piece between two changes, where f is constant and τ goes on as real time does, gives
+ * reaches the number's point. The factor f is constant in each piece between two changes, so with Λ
+ * = ∫λ
  *
  * <pre>
- *   F(t) = Fᵢ + fᵢ·(Λ(τ(t)) − Λ(τᵢ)),  Fᵢ₊₁ = F(tᵢ₊₁)
+ *   F(t) = Fᵢ + fᵢ·(Λ(t) − Λ(tᵢ)),  Fᵢ₊₁ = F(tᵢ₊₁)
  * </pre>
  *
  * and so a point p of that piece is due at
  *
  * <pre>
- *   t = tᵢ + Λ⁻¹(Λ(τᵢ) + (p − Fᵢ)/fᵢ) − τᵢ
+ *   t = Λ⁻¹(Λ(tᵢ) + (p − Fᵢ)/fᵢ)
  * </pre>
  *
  * For evenly spaced arrivals p = n. For a Poisson process the points are those of one of rate 1,
- * and the time change makes of them one of rate f·λ(τ). Which numbers belong to a piece is decided
- * in whole nanoseconds, by their due times without the change that begins it: so those due before a
+ * and the time change makes of them one of rate f·λ. Which numbers belong to a piece is decided in
+ * whole nanoseconds, by their due times without the change that begins it: so those due before a
  * change keep their due times for ever, and all others are due at its instant or later.
  *
  * <p>Immutable.
@@ -33,8 +34,9 @@ import java.util.List;
 final class SteeredArrivals implements Arrivals {
   private final PlannedArrivals plan;
   private final RateCurve curve;
-  private final List<Piece> pieces;
-  private final long limit;
+
+  /** The change that begins each piece. The first piece is the load as planned. */
+  private final List<LoadChange> pieces;
 
   /** The first number of each piece. */
   private final long[] first;
@@ -44,22 +46,23 @@ final class SteeredArrivals implements Arrivals {
 
   private final long total;
 
-  /**
-   * Steers arrivals.
-   *
-   * @param limit nanoseconds from T0 after which nothing is due, whatever the profile's time
-   */
-  SteeredArrivals(PlannedArrivals plan, SteeredTime time, long limit) {
+  /** Applies a run's changes, which must be in order. */
+  SteeredArrivals(PlannedArrivals plan, List<LoadChange> changes) {
     this.plan = plan;
     this.curve = plan.curve();
-    this.pieces = time.pieces();
-    this.limit = limit;
+    this.pieces = Stream.concat(Stream.of(new LoadChange(0, 1)), changes.stream()).toList();
     this.first = new long[pieces.size()];
     this.count = new double[pieces.size()];
     for (int i = 1; i < pieces.size(); i++) {
-      long start = pieces.get(i).start();
+      long start = pieces.get(i).instant();
+      long previous = pieces.get(i - 1).instant();
+      if (start < previous) {
+        throw new IllegalArgumentException(
+            String.format(
+                Locale.ROOT, "load change out of order: %,d ns after %,d ns", start, previous));
+      }
       first[i] = before(start, i - 1);
-      count[i] = countAt(Math.min(start, limit), i - 1);
+      count[i] = countAt(start, i - 1);
     }
     this.total = totalWith(pieces.size() - 1);
   }
@@ -97,37 +100,23 @@ final class SteeredArrivals implements Arrivals {
     while (first[i] > number) {
       i--;
     }
-    Piece piece = pieces.get(i);
-    if (piece.paused()) {
-      return SteeredTime.NEVER;
-    }
-    double reached = expected(piece.profile()) + (plan.point(number) - count[i]) / piece.factor();
-    long profile = Math.round(curve.timeOf(reached) * 1e9);
-    return piece.start() + Math.max(0, profile - piece.profile());
+    LoadChange piece = pieces.get(i);
+    double reached = expected(piece.instant()) + (plan.point(number) - count[i]) / piece.factor();
+    return Math.max(piece.instant(), Math.round(curve.timeOf(reached) * 1e9));
   }
 
   /** Returns F at an instant of a piece. */
   private double countAt(long instant, int i) {
-    Piece piece = pieces.get(i);
-    return piece.paused() ? count[i] : countAtProfile(piece.profileAt(instant), i);
+    LoadChange piece = pieces.get(i);
+    return count[i] + piece.factor() * Math.max(0, expected(instant) - expected(piece.instant()));
   }
 
-  private double countAtProfile(long profile, int i) {
-    Piece piece = pieces.get(i);
-    return count[i] + piece.factor() * Math.max(0, expected(profile) - expected(piece.profile()));
-  }
-
-  /**
-   * Returns the total if the given piece is the last. A pause is treated as ending at once, since
-   * the remaining arrivals are still planned.
-   */
+  /** Returns the total if the given piece is the last. */
   private long totalWith(int i) {
-    Piece piece = pieces.get(i);
-    long longest = piece.profile() + Math.max(0, limit - piece.start());
-    return Math.max(first[i], plan.below(countAtProfile(longest, i)));
+    return Math.max(first[i], plan.below(countAt(Long.MAX_VALUE, i)));
   }
 
-  private double expected(long profile) {
-    return curve.expected(profile / 1e9);
+  private double expected(long nanos) {
+    return curve.expected(nanos / 1e9);
   }
 }

@@ -28,19 +28,15 @@ public final class DroneAggregator {
   private int covered;
   private boolean finished;
 
-  /**
-   * Adds a part of a snapshot.
-   *
-   * @param isMeasured whether its wake-ups count; those of a pause say nothing about the load
-   */
-  void add(MetricsSnapshot snapshot, boolean closes, boolean isMeasured) {
+  /** Adds a part of a snapshot. */
+  void add(MetricsSnapshot snapshot, boolean closes) {
     received.add(snapshot);
     sums.add(MetricsSnapshotBuilder.builder(snapshot).unfinished(List.of()).build());
     if (closes) {
       covered = Math.max(covered, snapshot.to());
       last = snapshot.drone();
       lag.add(last.lag());
-      probe.add(isMeasured ? last.probe() : Distribution.EMPTY);
+      probe.add(last.probe());
       worst = worst.worst(last.health());
       namesOverflowed |= last.namesOverflowed();
     }

@@ -44,11 +44,6 @@ public final class RunAggregator {
 
   /** Receives each second of the run, in order. */
   public interface Listener {
-    /** Tells whether any second of a snapshot has load after the warm-up. */
-    default boolean isMeasured(MetricsSnapshot snapshot) {
-      return true;
-    }
-
     /** Returns how many of the unfinished iterations failed. The others were interrupted. */
     default long failed(Unfinished iterations, Second second) {
       return 0;
@@ -87,7 +82,7 @@ public final class RunAggregator {
    * @return what was added: step names above the limit are under "other"
    */
   public MetricsSnapshot add(int drone, MetricsSnapshot received, boolean closes) {
-    drones.get(drone).add(received, closes, listener.isMeasured(received));
+    drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
     // Late data must not change seconds that were passed on; the totals include it.
     int second = Math.max(covered, added.from());

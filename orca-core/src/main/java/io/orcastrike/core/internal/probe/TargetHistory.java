@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +35,7 @@ public final class TargetHistory {
   private final Map<Integer, Slots> measured = new TreeMap<>();
 
   private final Set<String> checked;
-  private final IntPredicate isMeasured;
+  private final int measuredFrom;
 
   /** By source, the first second for which anything was recorded. */
   private final Map<String, Integer> firstValues = new TreeMap<>();
@@ -56,11 +55,11 @@ public final class TargetHistory {
    * Creates an empty history.
    *
    * @param checked the names of the metrics that thresholds check
-   * @param isMeasured tells whether a second lies outside of the warm-up and of pauses
+   * @param measuredFrom the first second after the warm-up
    */
-  public TargetHistory(Set<String> checked, IntPredicate isMeasured) {
+  public TargetHistory(Set<String> checked, int measuredFrom) {
     this.checked = checked;
-    this.isMeasured = isMeasured;
+    this.measuredFrom = measuredFrom;
   }
 
   /**
@@ -102,7 +101,7 @@ public final class TargetHistory {
         Slots ofThreshold = measured.get(sample.series());
         for (int second = sample.fromSecond(); second < sample.toSecond(); second++) {
           slots.add(second, sample);
-          if (ofThreshold != null && isMeasured.test(second)) {
+          if (ofThreshold != null && second >= measuredFrom) {
             ofThreshold.add(second, sample);
           }
         }

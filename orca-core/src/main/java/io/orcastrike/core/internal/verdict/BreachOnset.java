@@ -53,7 +53,7 @@ final class BreachOnset {
   /**
    * Notes a second whose own value did not.
    *
-   * @param end when it ends, in seconds of the load
+   * @param end when it ends, in seconds of the run
    * @param events how many lay beyond the bound; with 0 throughout, the first episode counts
    */
   void failed(long end, double events) {

@@ -32,7 +32,7 @@ final class BreachTracker {
   /**
    * Notes the state of a window.
    *
-   * @param end when it ends, in seconds of the load
+   * @param end when it ends, in seconds of the run
    * @param began the end of the first second of the breach, if it is new
    */
   void observe(boolean breached, long end, long began) {

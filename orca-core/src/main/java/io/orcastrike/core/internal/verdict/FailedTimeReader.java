@@ -30,18 +30,15 @@ final class FailedTimeReader implements MetricReader {
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     Schedule schedule = Selection.workload(plan, workload);
-    LoadClock clock = LoadClock.of(plan);
     double middle = second.number() + 0.5;
+    double afterLoad = Math.max(0, middle - schedule.end() / 1e9);
     Sample sample = new Sample();
     for (SeriesStats series : second.counts().series(this::isFailure)) {
       double micros =
           series.service().mean() + (double) series.pausedMicros() / Math.max(1, series.count());
-      // A user's iteration takes the same time of the load, whether or not it ran in a pause.
-      double end = middle - clock.pausedBefore(middle - micros / 1e6);
-      double afterLoad = Math.max(0, end - LoadClock.end(schedule));
       // An iteration that holds is measured even if it began in the warm-up, which is cut off here.
       // Counting up to the end of the second leaves all other measured iterations whole.
-      double latest = series.key().warmUp() ? end : end + 0.5;
+      double latest = series.key().warmUp() ? middle : second.end();
       double measured = Math.min(micros / 1e6, latest - Selection.warmUpEnd(schedule));
       double seconds = Math.max(0, measured - afterLoad);
       sample.count += seconds * series.count();
@@ -95,7 +92,7 @@ final class FailedTimeReader implements MetricReader {
   public OptionalLong onset(Measurements run) {
     Schedule schedule = Selection.workload(run.plan(), workload);
     return stalls.seconds(run, schedule) / run.seconds(schedule) >= HANG
-        ? stalls.start(run.clock(), workload)
+        ? stalls.start(workload)
         : OptionalLong.empty();
   }
 

@@ -137,7 +137,7 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
   }
 
   /** Returns the longest successful iteration of the selected scenarios, in microseconds. */
-  static long longest(MetricsAggregator counts, Selector of) {
+  private static long longest(MetricsAggregator counts, Selector of) {
     return counts.longestSuccess((workload, scenario) -> of.covers(scenario)).orElse(0);
   }
 

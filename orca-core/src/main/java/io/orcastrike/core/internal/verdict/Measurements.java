@@ -33,18 +33,14 @@ public record Measurements(
     List<CostResult> costs) {
   private static final int STEPS_PER_SECOND = 10;
 
-  LoadClock clock() {
-    return LoadClock.of(plan);
-  }
-
   /** Returns how long a workload's measured load lasted, in seconds. */
   double seconds(Schedule workload) {
-    return between(start(workload), end(workload));
+    return between(start(workload), stoppedAt(workload));
   }
 
   /** Returns how long the measured load of several workloads lasted, in seconds. */
   double seconds(List<Schedule> workloads) {
-    double end = workloads.stream().mapToDouble(this::end).max().orElse(0);
+    double end = workloads.stream().mapToDouble(this::stoppedAt).max().orElse(0);
     return between(start(workloads), end);
   }
 
@@ -58,7 +54,7 @@ public record Measurements(
     for (Schedule workload : workloads) {
       if (seconds(workload) > 0) {
         double rate = count.applyAsDouble(workload.workload().name()) / seconds(workload);
-        sum += rate * (between(start, end(workload)) / seconds(workloads));
+        sum += rate * (between(start, stoppedAt(workload)) / seconds(workloads));
       }
     }
     return sum;
@@ -117,11 +113,5 @@ public record Measurements(
 
   private static double start(Schedule workload) {
     return Selection.warmUpEnd(workload);
-  }
-
-  /** Uses the time of the load, which stands still while the run is paused. */
-  private double end(Schedule workload) {
-    long nanos = (long) (stopped.applyAsDouble(workload.workload().name()) * 1e9);
-    return workload.time().profileAt(Math.min(workload.end(), nanos)) / 1e9;
   }
 }

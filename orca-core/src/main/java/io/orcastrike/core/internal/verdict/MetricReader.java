@@ -5,13 +5,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads the metric of one threshold, excluding warm-up. Seconds that are given as numbers are those
- * of the {@linkplain LoadClock load}, unless noted.
+ * Reads the metric of one threshold, excluding warm-up.
  *
  * <p>Used by one thread at a time.
  */
 interface MetricReader {
-  /** Receives what counts against the threshold, by the second of the run in which it happened. */
+  /** Receives what counts against the threshold, by the second in which it happened. */
   @FunctionalInterface
   interface Breaches {
     void add(int second, Sample breach);
@@ -34,11 +33,6 @@ interface MetricReader {
   /** Tells whether a second counts against the threshold as a whole, as one of a total can. */
   default boolean isBreach(Sample sample, int second) {
     return false;
-  }
-
-  /** Tells whether it is known what belongs to the latest second, and what to the next. */
-  default boolean endsExactly(int second) {
-    return true;
   }
 
   /** Tells whether the metric is a count, or a count per second, so that a window must be full. */

@@ -13,8 +13,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * A period in which no workload changes its number of users. Times are in seconds of the
- * {@linkplain LoadClock load}, so steering does not move it.
+ * A period in which no workload changes its number of users. Times are in seconds.
  *
  * @param users by workload, for those that have users at that time
  */

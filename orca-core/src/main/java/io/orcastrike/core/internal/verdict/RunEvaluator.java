@@ -66,7 +66,7 @@ public final class RunEvaluator {
     GeneratorLag lag = new GeneratorLag(second, maxLag, unfinished.takeDoubtful());
     unfinished.add(lag);
     slowdowns.add(plan, lag);
-    stalls.add(LoadClock.of(plan), lag);
+    stalls.add(lag);
     mostSucceed.add(plan, lag);
     evaluators.forEach(each -> each.add(plan, lag));
   }
@@ -126,8 +126,6 @@ public final class RunEvaluator {
 
   /** Returns the verdict of a run that has ended. */
   public Evaluation evaluate(Measurements run, RunEnd end) {
-    mostSucceed.end(run.plan());
-    evaluators.forEach(each -> each.end(run.plan()));
     List<ThresholdResult> results = thresholds(run, end.missing(), end.verified());
     ValidityCheck validity = new ValidityCheck(run, maxLag);
     List<String> invalid = new ArrayList<>(validity.reasons());

@@ -49,7 +49,7 @@ final class Selection {
         .orElseThrow();
   }
 
-  /** Returns the end of a workload's warm-up, in seconds of the {@linkplain LoadClock load}. */
+  /** Returns the end of a workload's warm-up, in seconds. */
   static double warmUpEnd(Schedule workload) {
     return workload.profile().bounds().warmUp().toNanos() / 1e9;
   }

@@ -59,18 +59,16 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, Optional<Allowanc
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return passed
-        ? ""
-        : slowdowns.worst(allowances).map(worst -> describe(worst, run.clock())).orElse("");
+    return passed ? "" : slowdowns.worst(allowances).map(SlowdownReader::describe).orElse("");
   }
 
-  private static String describe(StepHistory.Slowdown worst, LoadClock clock) {
+  private static String describe(StepHistory.Slowdown worst) {
     return "%s slowed to %s s; from %s to %s the target served %s/s%s"
         .formatted(
             Selection.name(worst.step().scenario(), worst.step().step()),
             Formats.number(worst.micros() / 1e6, 2),
-            Formats.clock(clock.runSecond(worst.from())),
-            Formats.clock(clock.runSecond(worst.to())),
+            Formats.clock(worst.from()),
+            Formats.clock(worst.to()),
             Formats.number(worst.served()),
             worst.started() - worst.served() < 0.1
                 ? ""

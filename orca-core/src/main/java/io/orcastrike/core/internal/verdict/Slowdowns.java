@@ -43,7 +43,6 @@ final class Slowdowns {
 
   void add(RunPlan plan, GeneratorLag lag) {
     Second second = lag.second();
-    LoadClock clock = LoadClock.of(plan);
     for (SeriesCount series : second.counts().counts()) {
       SeriesKey key = series.key();
       Schedule workload = Selection.workload(plan, key.workload());
@@ -53,11 +52,8 @@ final class Slowdowns {
       if (workload.profile() instanceof Users && withUsers.add(key.workload())) {
         plateaus = Plateau.of(plan);
       }
-      // A queue that the target works off in a pause does not show what it serves under load.
-      double middle = clock.at(second.number()) + 0.5;
-      if (!clock.isPaused(second.number())
-          && middle >= Selection.warmUpEnd(workload)
-          && middle <= LoadClock.end(workload)) {
+      double middle = second.number() + 0.5;
+      if (middle >= Selection.warmUpEnd(workload) && middle <= workload.end() / 1e9) {
         served.merge(key.with(IterationOutcome.SUCCEEDED, false), series.count(), Long::sum);
       }
       // With pauses of its own, the time of an iteration does not tell when it began.
@@ -65,9 +61,7 @@ final class Slowdowns {
         Distribution micros = second.counts().judgedOf(key);
         long delay =
             micros.max() > TimeCounts.FLOOR_MICROS ? lag.delay(Selection.of(key), micros.max()) : 0;
-        histories
-            .computeIfAbsent(key, unused -> new StepHistory())
-            .add(clock, second, micros, delay);
+        histories.computeIfAbsent(key, unused -> new StepHistory()).add(second, micros, delay);
       }
     }
   }
@@ -136,7 +130,7 @@ final class Slowdowns {
         : history.slowdown(step, warmUp, allowance.floorMicros()).stream().toList();
   }
 
-  /** Returns the second of the load from which the calls of a slowdown's step were slow. */
+  /** Returns the second from which the calls of a slowdown's step were slow. */
   int onset(StepHistory.Slowdown slowdown) {
     return Objects.requireNonNull(histories.get(slowdown.step())).onset(slowdown);
   }

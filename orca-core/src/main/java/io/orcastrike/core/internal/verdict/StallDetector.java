@@ -35,7 +35,7 @@ final class StallDetector {
     }
   }
 
-  void add(LoadClock clock, GeneratorLag lag) {
+  void add(GeneratorLag lag) {
     Second second = lag.second();
     List<SeriesCount> finished = second.counts().counts();
     for (SeriesCount series : finished) {
@@ -46,8 +46,7 @@ final class StallDetector {
               Math.max(
                   lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros())),
               second.number());
-      // In a pause, it is normal that nothing finishes.
-      if (clock.at(stall.to) - clock.at(stall.from) >= MIN_SECONDS
+      if (stall.seconds() >= MIN_SECONDS
           && Selection.isStep(key)
           && !key.warmUp()
           && lag.stalledDuring(series.maxMicros()) < series.maxMicros() / 2) {
@@ -66,17 +65,13 @@ final class StallDetector {
             stall ->
                 stall.step.workload().equals(workload.workload().name())
                     && stall.step.outcome() == IterationOutcome.SUCCEEDED)
-        .mapToDouble(
-            stall ->
-                Math.min(stall.seconds(), LoadClock.end(workload) - run.clock().at(stall.from)))
+        .mapToDouble(stall -> Math.min(stall.seconds(), workload.end() / 1e9 - stall.from))
         .sum();
   }
 
-  /** Returns the second of the load at which a workload's longest stall began. */
-  OptionalLong start(LoadClock clock, String workload) {
-    return Stream.ofNullable(longest.get(workload))
-        .mapToLong(stall -> clock.at(stall.from))
-        .findAny();
+  /** Returns the second at which a workload's longest stall began. */
+  OptionalLong start(String workload) {
+    return Stream.ofNullable(longest.get(workload)).mapToLong(Stall::from).findAny();
   }
 
   private Stream<Stall> unusual(Measurements run) {

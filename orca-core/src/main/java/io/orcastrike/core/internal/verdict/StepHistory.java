@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The times of a step's successful calls, ordered by their start. The start is inferred from the
- * second in which a call ended, so it is accurate to half a second. Times are those of the
- * {@linkplain LoadClock load}.
+ * second in which a call ended, so it is accurate to half a second.
  *
  * <p>Used by one thread at a time.
  */
@@ -81,8 +80,8 @@ final class StepHistory {
   }
 
   /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
-  void add(LoadClock clock, Second second, Distribution micros, long lagMicros) {
-    int now = clock.at(second.number());
+  void add(Second second, Distribution micros, long lagMicros) {
+    int now = second.number();
     while (now / secondsPerSlot >= MAX_SLOTS) {
       coarsen();
     }
@@ -91,11 +90,11 @@ final class StepHistory {
             ? List.of(new Distribution.Bucket(0, micros.count()))
             : micros.buckets();
     for (Distribution.Bucket bucket : buckets) {
-      Calls slot = slot(clock.at(second.start(bucket.upTo())));
+      Calls slot = slot(second.start(bucket.upTo()));
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
     }
-    slot(now).ended += clock.isPaused(second.number()) ? 0 : micros.count();
+    slot(now).ended += micros.count();
   }
 
   /**

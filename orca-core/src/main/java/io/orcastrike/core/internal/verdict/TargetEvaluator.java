@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 
 /**
  * Evaluates a threshold on a metric of the system under test. The worst matching series counts,
- * without warm-up and pauses.
+ * without warm-up.
  */
 record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metric)
     implements ThresholdEvaluator {
@@ -33,12 +33,7 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
 
   private ThresholdResult result(Measurements run) {
     int from = run.plan().measuredFrom();
-    LoadClock clock = run.clock();
-    List<TargetSeries> all =
-        run.target().measured(metric.name(), from).stream()
-            .map(series -> inLoadTime(series, clock))
-            .filter(series -> !series.points().isEmpty())
-            .toList();
+    List<TargetSeries> all = run.target().measured(metric.name(), from);
     if (all.isEmpty()) {
       return result(
           State.NO_DATA,
@@ -55,9 +50,9 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
     if (!passes(value(worst))) {
       String which = worst.metric().name() + " of " + worst.metric().source();
       return result(
-          State.FAILED, observed, firstBreach(worst, clock), all.size() > 1 ? "in " + which : "");
+          State.FAILED, observed, firstBreach(worst), all.size() > 1 ? "in " + which : "");
     }
-    int measured = clock.at(run.target().seconds()) - clock.at(from);
+    int measured = run.target().seconds() - from;
     int covered = all.stream().mapToInt(TargetEvaluator::seconds).min().orElseThrow();
     if (covered + EDGES < MIN_COVERED * measured) {
       String gap =
@@ -65,21 +60,6 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
       return result(State.INCONCLUSIVE, observed, OptionalLong.empty(), gap);
     }
     return result(State.PASSED, observed, OptionalLong.empty(), "");
-  }
-
-  private static TargetSeries inLoadTime(TargetSeries series, LoadClock clock) {
-    List<Point> points =
-        series.points().stream()
-            .map(
-                each ->
-                    new Point(
-                        clock.at(each.fromSecond()),
-                        clock.at(each.toSecond()),
-                        each.mean(),
-                        each.max()))
-            .filter(each -> seconds(each) > 0)
-            .toList();
-    return new TargetSeries(series.metric(), points);
   }
 
   private double value(TargetSeries series) {
@@ -90,10 +70,10 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
     return points.stream().mapToDouble(each -> each.mean() * seconds(each)).sum() / seconds(series);
   }
 
-  private OptionalLong firstBreach(TargetSeries series, LoadClock clock) {
+  private OptionalLong firstBreach(TargetSeries series) {
     return series.points().stream()
         .filter(each -> !passes(metric.isMax() ? each.max() : each.mean()))
-        .mapToLong(each -> clock.runSecond(each.toSecond()))
+        .mapToLong(Point::toSecond)
         .findFirst();
   }
 

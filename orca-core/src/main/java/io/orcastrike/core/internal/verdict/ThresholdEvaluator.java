@@ -16,9 +16,6 @@ interface ThresholdEvaluator {
   /** Adds a second. Called once for each, in order. */
   default void add(RunPlan plan, GeneratorLag lag) {}
 
-  /** Notes that no more seconds will come. */
-  default void end(RunPlan plan) {}
-
   /** Returns the threshold if it demands that the run ends now. */
   default Optional<Threshold> abortDemanded() {
     return Optional.empty();

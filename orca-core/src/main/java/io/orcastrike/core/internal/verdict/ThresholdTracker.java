@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -18,8 +17,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Evaluates a threshold on what the drones measure, each second during the run and at the end. It
- * counts the seconds of the {@linkplain LoadClock load}, so no window or breach includes a pause.
+ * Evaluates a threshold on what the drones measure, each second during the run and at the end.
  *
  * <p>Used by one thread at a time.
  */
@@ -45,8 +43,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private final BreachOnset onset = new BreachOnset();
 
-  private final Postponed postponed = new Postponed();
-  private int evaluated;
   private OptionalDouble worstBreach = OptionalDouble.empty();
   private OptionalDouble worstPass = OptionalDouble.empty();
 
@@ -82,56 +78,30 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   @Override
   public void add(RunPlan plan, GeneratorLag lag) {
-    LoadClock clock = LoadClock.of(plan);
-    Second second = lag.second();
+
     Map<Integer, Sample> breaches = new HashMap<>();
-    MetricReader.Breaches collector =
-        (at, breach) -> breaches.merge(clock.place(at), breach, Sample::add);
+    MetricReader.Breaches collector = (at, breach) -> breaches.merge(at, breach, Sample::add);
     Sample sample = reader.sample(plan, lag, Optional.of(collector).filter(any -> tolerates()));
-    int place = clock.place(second.number());
-    if (clock.isPaused(second.number())) {
-      postponed.add(place, sample, breaches);
-    } else {
-      postponed.release(place, sample, breaches);
-      evaluate(plan, sample, breaches, second.endsExactly() && reader.endsExactly(place));
-    }
-  }
-
-  @Override
-  public void end(RunPlan plan) {
-    while (!postponed.isEmpty()) {
-      Sample sample = new Sample();
-      Map<Integer, Sample> breaches = new HashMap<>();
-      postponed.release(evaluated, sample, breaches);
-      if (reader.isTotal()) {
-        sample.total = 1;
-      }
-      // These seconds have no load, so they cannot fall short of a minimum.
-      evaluate(plan, sample, breaches, !(reader.isTotal() && threshold.comparison().isMinimum()));
-    }
-  }
-
-  /** Evaluates the next second of the load. */
-  private void evaluate(
-      RunPlan plan, Sample sample, Map<Integer, Sample> breaches, boolean isExact) {
-    int second = evaluated++;
+    int second = lag.second().number();
+    int end = lag.second().end();
     if (tolerates() && reader.isBreach(sample, second)) {
       breaches.put(second, Sample.of((long) sample.count, 1));
     }
     breaches.forEach(worstSeconds::add);
     // Calls that crossed the bound in several seconds and end in one show a breach that began
     // earlier.
-    long began = evaluated - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
+    long began = end - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
     watchOnset(plan, second, sample);
-    window.ifPresent(it -> it.add(sample, Sample.sum(breaches.values().stream()), isExact));
+    window.ifPresent(
+        it -> it.add(sample, Sample.sum(breaches.values().stream()), lag.second().endsExactly()));
     (window.isPresent() ? sum(window.get(), plan) : runSoFar())
         .flatMap(sum -> reader.read(sum, 0))
         .ifPresent(
             reading -> {
               remember(reading);
-              certain.observe(isBreach(reading, it -> it.best(threshold)), evaluated, began);
-              possible.observe(isBreach(reading, it -> it.worst(threshold)), evaluated, began);
+              certain.observe(isBreach(reading, it -> it.best(threshold)), end, began);
+              possible.observe(isBreach(reading, it -> it.worst(threshold)), end, began);
             });
   }
 
@@ -294,10 +264,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       State state, OptionalDouble observed, Measurements run, String explanation) {
     return ThresholdResultData.builder(threshold, origin, state)
         .observed(observed.stream().filter(Double::isFinite).findAny())
-        .firstBreach(
-            state == State.PASSED
-                ? OptionalLong.empty()
-                : firstBreach(state, run).stream().map(run.clock()::runSecond).findAny())
+        .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
         .explanation(explanation)
         .build();
   }

@@ -22,9 +22,7 @@ final class TotalReader implements MetricReader {
   private final Slowdowns slowdowns;
   private final Selector of;
   private final boolean isMinimum;
-  private final PauseWake wake = new PauseWake();
   private int fullLoadFrom = Integer.MAX_VALUE;
-  private int waitedUntil;
   private boolean isLoaded;
 
   TotalReader(Threshold threshold, Slowdowns slowdowns, Selector of) {
@@ -43,17 +41,13 @@ final class TotalReader implements MetricReader {
             ? counts.counters().getOrDefault(counter(), 0L)
             : counts.count(Selection.series(of, IterationOutcome.SUCCEEDED));
     List<Schedule> workloads = Selection.workloads(plan, of);
-    LoadClock clock = LoadClock.of(plan);
     boolean isMeasured =
-        !clock.isPaused(second.number())
-            && workloads.stream()
-                .anyMatch(each -> clock.at(second.end()) > Selection.warmUpEnd(each));
+        workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
     Sample sample = Sample.of(count, isMeasured ? 1 : 0);
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     sample.stalledMicros = lag.stalled();
     sample.delayMicros = lag.stalledDuring(of);
-    watchLoad(workloads, clock, second, sample);
-    wake.add(clock, second, GeneratorLag.longest(second.whole(), of));
+    watchLoad(workloads, second, sample);
     return sample;
   }
 
@@ -63,36 +57,25 @@ final class TotalReader implements MetricReader {
         ? !isMinimum && sample.count > 0
         : sample.total > 0
             && accepts(second)
-            && endsExactly(second)
             && !threshold.comparison().passes(sample.count, threshold.bound());
   }
 
-  @Override
-  public boolean endsExactly(int second) {
-    return !wake.covers(second + 1);
-  }
-
-  private void watchLoad(List<Schedule> workloads, LoadClock clock, Second second, Sample sample) {
+  private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
     double start = workloads.stream().mapToDouble(Selection::warmUpEnd).max().orElse(0);
     double end =
         workloads.stream().mapToLong(each -> each.profile().duration().toNanos()).max().orElse(0)
             / 1e9;
     long oldest = second.counts().oldestMicros();
-    int now = clock.place(second.number()) + 1;
-    boolean firstHaveFinished = clock.at(second.end() - oldest / 1e6) >= start + 1;
+    int now = second.end();
+    boolean firstHaveFinished = now - oldest / 1e6 >= start + 1;
     if (second.endsExactly() && (firstHaveFinished || now >= (start + end) / 2)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }
-    // Users that wait for the target start nothing, but their load has not ended. The seconds that
-    // they waited in a pause count after it.
-    if (oldest > 0) {
-      waitedUntil = Math.max(waitedUntil, now);
-    }
+    // Users that wait for the target start nothing, but their load has not ended.
     boolean usersWait =
-        now <= waitedUntil
+        oldest > 0
             && workloads.stream()
-                .anyMatch(
-                    each -> each.profile() instanceof Users && second.end() <= each.end() / 1e9);
+                .anyMatch(each -> each.profile() instanceof Users && now <= each.end() / 1e9);
     isLoaded = sample.planned > 0 || usersWait;
   }
 
@@ -135,12 +118,7 @@ final class TotalReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    if (isCounter() && !run.whole().counters().containsKey(counter())) {
-      return "never counted";
-    }
-    return passed && wake.occurred() && threshold.over().isPresent()
-        ? "windows just after a pause were left out, because iterations outlasted it"
-        : "";
+    return isCounter() && !run.whole().counters().containsKey(counter()) ? "never counted" : "";
   }
 
   @Override

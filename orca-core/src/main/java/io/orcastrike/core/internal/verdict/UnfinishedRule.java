@@ -55,9 +55,7 @@ final class UnfinishedRule {
     OptionalLong slowest = slowest(lag.second().whole(), key);
     // Without any success, those are overdue that began in the first half of the load.
     long load = Math.min(workload.end() / 1_000, lag.second().end() * 1_000_000L - grace);
-    LoadClock clock = LoadClock.of(plan);
-    long half = Math.round(clock.runTime(clock.at(load / 1e6) / 2) * 1e6);
-    long limit = slowest.isPresent() ? OVERDUE * slowest.getAsLong() : load - half + grace;
+    long limit = slowest.isPresent() ? OVERDUE * slowest.getAsLong() : load / 2 + grace;
     Long withoutLag = slowestWithoutLag.get(scenario(key));
     long failed =
         ages.countFrom(withoutLag == null ? limit : Math.max(grace, OVERDUE * withoutLag));

@@ -19,10 +19,10 @@ class SteeringQueueTest {
   @Test
   void stillStopsRunAfterTooManyCommands() throws Exception {
     for (int i = 0; i < 1_000; i++) {
-      ask(new SteeringCommand.Pause());
+      ask(new SteeringCommand.Rate(2));
     }
 
-    assertThat(ask(new SteeringCommand.Resume()).text()).startsWith("too many commands");
+    assertThat(ask(new SteeringCommand.Rate(1)).text()).startsWith("too many commands");
     assertThat(ask(new SteeringCommand.Stop()).accepted()).isTrue();
     assertThat(listed).hasSize(1_000);
   }

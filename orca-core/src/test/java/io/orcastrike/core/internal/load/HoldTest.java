@@ -53,15 +53,6 @@ class HoldTest {
   }
 
   @Test
-  void endsLaterAfterPause() {
-    Bench bench = holding(2, Plans.of(users(2).hold(ofSeconds(5)), this::hold));
-    bench.load.steer(1_000 * Bench.MILLI, 1, true);
-    bench.load.steer(3_000 * Bench.MILLI, 1, false);
-
-    assertHeldUntil(7_000, bench);
-  }
-
-  @Test
   void endsForUsersThatRampDownRemovesAndOnStop() {
     Bench bench =
         holding(4, Plans.of(users(4).hold(ofSeconds(1)).rampTo(0, ofSeconds(4)), this::hold));

@@ -19,7 +19,7 @@ class LoadChangeTest extends LeaderFixture {
   private static final long SECOND = 1_000_000_000L;
 
   private static LoadChange at(int second) {
-    return new LoadChange(second * SECOND, 1.5, false);
+    return new LoadChange(second * SECOND, 1.5);
   }
 
   @Test
@@ -79,10 +79,8 @@ class LoadChangeTest extends LeaderFixture {
 
   @Test
   void requiresWholeSecondAndValidFactor() {
-    assertThatThrownBy(() -> new LoadChange(1, 1, false)).hasMessageContaining("a whole second");
-    assertThatThrownBy(() -> new LoadChange(SECOND, 0, false))
-        .hasMessageContaining("must be positive");
-    assertThat(new LoadChange(SECOND, 1, true).paused()).isTrue();
+    assertThatThrownBy(() -> new LoadChange(1, 1)).hasMessageContaining("a whole second");
+    assertThatThrownBy(() -> new LoadChange(SECOND, 0)).hasMessageContaining("must be positive");
   }
 
   @Test

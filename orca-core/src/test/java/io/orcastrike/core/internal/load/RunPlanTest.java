@@ -111,8 +111,7 @@ class RunPlanTest {
             .build();
 
     assertThat(Plans.runPlan(plan).duration()).isEqualTo(SECOND);
-    assertThat(Plans.runPlan(plan).durationWithGrace(SteeredTime.UNSTEERED))
-        .isEqualTo(Duration.ofMillis(2_100));
+    assertThat(Plans.runPlan(plan).durationWithGrace()).isEqualTo(Duration.ofMillis(2_100));
   }
 
   @Test

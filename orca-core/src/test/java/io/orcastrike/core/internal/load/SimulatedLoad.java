@@ -50,7 +50,7 @@ public final class SimulatedLoad {
   private final boolean renumbers;
   private final List<Gone> gone = new ArrayList<>();
   private final Map<Long, Long> startedAt = new HashMap<>();
-  private SteeredTime time = SteeredTime.UNSTEERED;
+  private final List<LoadChange> changes = new ArrayList<>();
   private Arrivals arrivals;
   private long total;
   private long excess;
@@ -108,11 +108,11 @@ public final class SimulatedLoad {
   }
 
   /** Changes the load, as {@link DroneLoad#steer} does. */
-  public void steer(long instant, double factor, boolean paused) {
-    time = time.changed(instant, factor, paused);
-    arrivals = new SteeredArrivals(plan, time, SteeredTime.NEVER);
+  public void steer(LoadChange change) {
+    changes.add(change);
+    arrivals = new SteeredArrivals(plan, changes);
     total = arrivals.total();
-    cursor.steer(arrivals, total, instant, clock.nanos());
+    cursor.steer(arrivals, total, change.instant(), clock.nanos());
     excess += cursor.takeEarly();
   }
 
@@ -210,6 +210,6 @@ public final class SimulatedLoad {
   }
 
   private long end() {
-    return t0 + time.reaches(length);
+    return t0 + length;
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A load of 10 iterations a second for 10 s, whose counters are read at every half second. */
 class CostHistoryTest {
-  private final TargetHistory load = new TargetHistory(Set.of(), second -> true);
+  private final TargetHistory load = new TargetHistory(Set.of(), 0);
   private int warmUp;
   private IntUnaryOperator endedIn = second -> 10;
   private int drained = 10;

@@ -67,7 +67,7 @@ class CodecTest {
     }
     List<LoadChange> steering =
         IntStream.range(0, 500)
-            .mapToObj(i -> new LoadChange((8_000_000L + i) * 1_000_000_000L, 1 / 3.0, false))
+            .mapToObj(i -> new LoadChange((8_000_000L + i) * 1_000_000_000L, 1 / 3.0))
             .toList();
     Message.LeaderHeartbeat heartbeat =
         new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, steering);

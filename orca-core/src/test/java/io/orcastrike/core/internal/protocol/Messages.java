@@ -99,7 +99,7 @@ final class Messages {
             HOSTILE,
             5L,
             List.of(new Loss(1, 2, 0, List.of(0, 2)), new Loss(999, 2, 0, List.of(7, 999))),
-            List.of(new LoadChange(2_000_000_000L, 0.5, true))),
+            List.of(new LoadChange(2_000_000_000L, 0.5))),
         new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
         new Message.Preparing(HOSTILE, true),

@@ -17,7 +17,8 @@ class ProtocolVersionTest {
           entry(2, "3d2c9a1005bae5e2"),
           entry(3, "44768ac647d5dd2d"),
           entry(4, "0c93aca3a63165b2"),
-          entry(5, "0e680bd3454025e6"));
+          entry(5, "0e680bd3454025e6"),
+          entry(6, "dea4a5ff793f3062"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -47,7 +47,7 @@ class RunResultsTest {
                 ofSeconds(71),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
-                Progress.Steering.PLANNED,
+                1,
                 drone -> drone == 0,
                 List.of());
 

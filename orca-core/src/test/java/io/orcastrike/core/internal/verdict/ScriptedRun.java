@@ -9,7 +9,6 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -33,8 +32,6 @@ import java.util.stream.IntStream;
 final class ScriptedRun {
   private final Plan plan;
   private final RunResults results;
-  private SteeredTime time = SteeredTime.UNSTEERED;
-  private boolean isPaused;
   private int nextSecond;
   private final Set<String> haveStep = new HashSet<>();
 
@@ -43,9 +40,7 @@ final class ScriptedRun {
     RunPlan runPlan = Plans.runPlan(plan);
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "d" + i).toList();
     this.plan = plan;
-    this.results =
-        new RunResults(
-            () -> runPlan.steered(time), names, maxLag, (cut, drone) -> {}, second -> {});
+    this.results = new RunResults(() -> runPlan, names, maxLag, (cut, drone) -> {}, second -> {});
   }
 
   ScriptedRun(Plan plan, int drones) {
@@ -83,19 +78,6 @@ final class ScriptedRun {
 
   /** Adds the next seconds of the first drone. */
   ScriptedRun seconds(int count, UnaryOperator<Slices> each) {
-    return seconds(count, each, false);
-  }
-
-  /** Adds seconds in which the run is paused. The next other second resumes it. */
-  ScriptedRun paused(int count, UnaryOperator<Slices> each) {
-    return seconds(count, each, true);
-  }
-
-  private ScriptedRun seconds(int count, UnaryOperator<Slices> each, boolean paused) {
-    if (paused != isPaused) {
-      time = time.changed(nextSecond * 1_000_000_000L, 1, paused);
-      isPaused = paused;
-    }
     for (int i = 0; i < count; i++) {
       add(0, each.apply(Slices.second(nextSecond++)));
     }

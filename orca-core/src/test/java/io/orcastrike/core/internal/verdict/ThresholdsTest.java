@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -165,6 +166,17 @@ class ThresholdsTest {
 
     assertThat(run.state()).isEqualTo(State.FAILED);
     assertThat(run.result().observed()).hasValue(0.4);
+  }
+
+  @Test
+  void treatsUsersThatWaitForTheTargetAsLowThroughput() {
+    Threshold rate = Metric.throughput().above(perSecond(90)).over(ofSeconds(2));
+    ScriptedRun run =
+        ScriptedRun.of(users(10).hold(ofSeconds(100)), rate)
+            .seconds(95, GOOD)
+            .seconds(2, s -> s.oldest(2_000));
+
+    assertThat(run.result().observed()).hasValue(0);
   }
 
   @Test

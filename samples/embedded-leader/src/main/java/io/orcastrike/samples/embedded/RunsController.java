@@ -43,11 +43,12 @@ final class RunsController {
     this.folder = Path.of(folder);
   }
 
-  /** A steering command, such as {@code pause}, {@code resume} or {@code rate 1.5}. */
+  /** A steering command, such as {@code rate 1.5} or {@code stop}. */
   record Command(String command) {
     Command {
       if (command == null) {
-        throw new IllegalArgumentException("missing command, for example {\"command\": \"pause\"}");
+        throw new IllegalArgumentException(
+            "missing command, for example {\"command\": \"rate 1.5\"}");
       }
     }
   }

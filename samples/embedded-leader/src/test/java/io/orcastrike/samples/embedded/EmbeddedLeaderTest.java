@@ -76,9 +76,11 @@ class EmbeddedLeaderTest {
     HttpResponse<String> steered =
         application.post("/runs/" + id + "/steer", "{\"command\": \"rate 2\"}");
     assertThat(steered.statusCode()).as(steered.body()).isEqualTo(200);
-    application.await(id, run -> run.at("/progress/steering/factor").asDouble() == 2);
-    assertThat(application.post("/runs/" + id + "/steer", "{\"command\": \"resume\"}").statusCode())
-        .isEqualTo(409);
+    application.await(id, run -> run.at("/progress/rateFactor").asDouble() == 2);
+    HttpResponse<String> unknown =
+        application.post("/runs/" + id + "/steer", "{\"command\": \"pause\"}");
+    assertThat(unknown.statusCode()).isEqualTo(400);
+    assertThat(unknown.body()).contains("expected rate FACTOR, stop or abort");
     assertThat(application.get("/runs/" + id + "/report").statusCode()).isEqualTo(404);
 
     assertThat(application.post("/runs/" + id + "/stop", "").statusCode()).isEqualTo(202);

@@ -108,7 +108,7 @@ class BaselineTest {
     assertThat(check(run(2).verdict(Verdict.INVALID))).isEqualTo(98);
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
     assertThat(check(run(4).slower(1.3).verdict(Verdict.FAILED))).isEqualTo(99);
-    assertThat(check(run(5).steered(new SteeringEvent(3, "pause", "terminal", true, ""))))
+    assertThat(check(run(5).steered(new SteeringEvent(3, "rate 1.5", "terminal", true, ""))))
         .isEqualTo(98);
     assertThat(kept()).hasSize(1);
     assertThat(console.out()).contains("only passed, unsteered runs can be a baseline");

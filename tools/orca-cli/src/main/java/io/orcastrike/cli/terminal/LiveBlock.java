@@ -125,12 +125,10 @@ public final class LiveBlock {
 
   /** Describes the current load change, if any. */
   private String steered() {
-    Progress.Steering load = progress.steering();
-    String rate =
-        load.factor() == 1
-            ? ""
-            : capabilities.text("   rate ×", "   rate x") + Formats.exact(load.factor());
-    return load.paused() ? rate + "   paused  " : rate + (rate.isEmpty() ? "" : "  ");
+    double factor = progress.rateFactor();
+    return factor == 1
+        ? ""
+        : capabilities.text("   rate ×", "   rate x") + Formats.exact(factor) + "  ";
   }
 
   private String latency() {

@@ -183,7 +183,7 @@ public final class LiveTerminal implements ResultSink {
                 while (!isEnding()) {
                   int key = canvas.key(BETWEEN_DRAWINGS_MILLIS);
                   if (key >= 0) {
-                    pressed.press((char) key, load());
+                    pressed.press((char) key, rateFactor());
                   }
                 }
               } catch (InterruptedException e) {
@@ -201,10 +201,10 @@ public final class LiveTerminal implements ResultSink {
     }
   }
 
-  private Progress.Steering load() {
+  private double rateFactor() {
     lock.lock();
     try {
-      return latest == null ? Progress.Steering.PLANNED : latest.steering();
+      return latest == null ? 1 : latest.rateFactor();
     } finally {
       lock.unlock();
     }

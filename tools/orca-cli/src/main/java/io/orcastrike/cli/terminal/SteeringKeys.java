@@ -3,7 +3,6 @@ package io.orcastrike.cli.terminal;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
-import io.orcastrike.result.Progress;
 import java.util.Locale;
 
 /**
@@ -13,7 +12,7 @@ import java.util.Locale;
  */
 final class SteeringKeys {
   /** The key legend shown to the user. */
-  static final String HINT = "p pause   r resume   + - rate   s stop   a abort";
+  static final String HINT = "+ - rate   s stop   a abort";
 
   private static final String BY = "terminal";
   private static final double STEP = 0.1;
@@ -30,25 +29,31 @@ final class SteeringKeys {
   }
 
   /** Handles a key. Any key but "a" cancels a pending abort. */
-  void press(char key, Progress.Steering now) throws InterruptedException {
+  void press(char key, double rateFactor) throws InterruptedException {
     boolean again = sure;
     sure = false;
-    follow(now);
+    follow(rateFactor);
     switch (Character.toLowerCase(key)) {
-      case 'p' -> steer(new SteeringCommand.Pause());
-      case 'r' -> steer(new SteeringCommand.Resume());
       case '+', '=' -> rate(factor + STEP);
       case '-' -> rate(factor - STEP);
       case 's' -> steer(new SteeringCommand.Stop());
       case 'a' -> abort(again);
-      default -> {}
+      default -> unknown(key);
+    }
+  }
+
+  /** Answers only small letters, since arrow and function keys arrive as other characters. */
+  private void unknown(char key) {
+    if (key >= 'a' && key <= 'z') {
+      screen.line(
+          "unknown key \"%s\"; expected + or - (rate), s (stop) or a (abort)".formatted(key));
     }
   }
 
   /** Adopts the reported rate only when it changes, since our own request may still be pending. */
-  private void follow(Progress.Steering now) {
-    if (now.factor() != shown) {
-      shown = now.factor();
+  private void follow(double rateFactor) {
+    if (rateFactor != shown) {
+      shown = rateFactor;
       factor = shown;
     }
   }

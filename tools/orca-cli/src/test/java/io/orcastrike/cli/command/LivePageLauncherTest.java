@@ -33,16 +33,16 @@ class LivePageLauncherTest {
     OutputOptions output = new OutputOptions();
     output.live = true;
     try (LivePageLauncher view = LivePageLauncher.open(console.console(), output).orElseThrow()) {
-      assertThat(post("pause").body()).isEqualTo("the run has not started yet");
+      assertThat(post("stop").body()).isEqualTo("the run has not started yet");
       view.steers(run);
       HttpResponse<String> answer = post("rate 1.5");
       assertThat(answer.statusCode()).isEqualTo(200);
       assertThat(answer.body()).isEqualTo("does so at 00:47");
-      assertThat(post("resume").statusCode()).isEqualTo(409);
-      assertThat(post("dance").body())
-          .startsWith("unknown command \"dance\"; expected pause, resume, rate FACTOR");
+      assertThat(post("rate 3").statusCode()).isEqualTo(409);
+      assertThat(post("pause").body())
+          .isEqualTo("unknown command \"pause\"; expected rate FACTOR, stop or abort");
     }
-    assertThat(run.asked()).containsExactly("rate 1.5 by live page", "resume by live page");
+    assertThat(run.asked()).containsExactly("rate 1.5 by live page", "rate 3.0 by live page");
   }
 
   private HttpResponse<String> post(String command) throws Exception {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.SteeredRun;
 import io.orcastrike.cli.TestConsole;
-import io.orcastrike.result.Progress;
 import org.junit.jupiter.api.Test;
 
 class SteeringKeysTest {
@@ -13,23 +12,35 @@ class SteeringKeysTest {
   private final SteeringKeys keys = new SteeringKeys(run, console.console().screen());
 
   private void press(String all) throws InterruptedException {
-    press(all, Progress.Steering.PLANNED);
+    press(all, 1);
   }
 
-  private void press(String all, Progress.Steering now) throws InterruptedException {
+  private void press(String all, double now) throws InterruptedException {
     for (char key : all.toCharArray()) {
       keys.press(key, now);
     }
   }
 
   @Test
-  void pausesResumesAndStops() throws Exception {
-    press("pRs?\n");
-    assertThat(run.asked())
-        .containsExactly("pause by terminal", "resume by terminal", "stop by terminal");
+  void stopsAndShowsTheResponse() throws Exception {
+    press("S?\n");
+    assertThat(run.asked()).containsExactly("stop by terminal");
+    assertThat(console.err()).contains("the run does so at 00:47").doesNotContain("unknown");
+  }
+
+  @Test
+  void showsWhyACommandWasRefused() throws Exception {
+    press("+", 2.9);
+    assertThat(console.err()).contains("rate 3.0 refused: too fast for a drone");
+  }
+
+  @Test
+  void listsTheKeysAfterAnUnknownLetter() throws Exception {
+    press("pr");
+    assertThat(run.asked()).isEmpty();
     assertThat(console.err())
-        .contains("the run does so at 00:47")
-        .contains("resume refused: the load is not paused");
+        .contains("unknown key \"p\"; expected + or - (rate), s (stop) or a (abort)")
+        .contains("unknown key \"r\"");
   }
 
   @Test
@@ -48,7 +59,7 @@ class SteeringKeysTest {
   @Test
   void continuesFromExternallySetRate() throws Exception {
     press("+");
-    press("+", new Progress.Steering(3, false));
+    press("+", 3);
     assertThat(run.asked()).containsExactly("rate 1.1 by terminal", "rate 3.1 by terminal");
   }
 

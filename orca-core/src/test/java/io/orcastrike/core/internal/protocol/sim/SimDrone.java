@@ -334,7 +334,7 @@ final class SimDrone extends Participant {
   private void steer(LoadChange change) {
     world.truth(run).part(process).steered(change);
     if (load != null) {
-      load.steer(change.instant(), change.factor(), change.paused());
+      load.steer(change);
       checkExcess();
     }
   }

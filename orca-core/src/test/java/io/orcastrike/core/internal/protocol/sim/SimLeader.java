@@ -189,13 +189,13 @@ final class SimLeader extends Participant {
   }
 
   /** Changes the load, where the machine lets it. */
-  void steer(double factor, boolean paused, int secondsLater) {
+  void steer(double factor, int secondsLater) {
     if (!isRunning()) {
       return;
     }
     long instant = machine.steerableFrom(clock.now()) + secondsLater * SECOND;
     try {
-      perform(machine.steer(new LoadChange(instant, factor, paused), clock.now()));
+      perform(machine.steer(new LoadChange(instant, factor), clock.now()));
       world.counts.steered++;
     } catch (IllegalArgumentException | IllegalStateException e) {
       world.counts.notSteered++;

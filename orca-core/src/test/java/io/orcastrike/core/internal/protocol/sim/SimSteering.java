@@ -12,7 +12,7 @@ final class SimSteering {
   static void sometimes(SimLeader leader, SplittableRandom random) {
     if (leader.world.steers && leader.isRunning() && random.nextInt(SELDOM) == 0) {
       double factor = FACTORS[random.nextInt(FACTORS.length)];
-      leader.steer(factor, random.nextInt(3) == 0, random.nextInt(3));
+      leader.steer(factor, random.nextInt(3));
     }
   }
 }

@@ -76,7 +76,7 @@ final class Situations {
                       drone.deafUntil = drone.muteUntil;
                       drone.trouble(drone.muteUntil);
                     }));
-    at(cutOff + 2 * SECOND, () -> leader.steer(0.3, false, 0));
+    at(cutOff + 2 * SECOND, () -> leader.steer(0.3, 0));
   }
 
   private void stall(SimDrone drone) {

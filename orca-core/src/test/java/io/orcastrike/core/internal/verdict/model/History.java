@@ -26,33 +26,13 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
     double seconds() {
       return end - begin;
     }
-
-    Call later(int seconds, int longer) {
-      return new Call(
-          step,
-          begin + seconds,
-          end + seconds + (answered ? 0 : longer),
-          succeeded,
-          isRight,
-          struck,
-          answered);
-    }
   }
 
   /** An iteration that was due and not started. */
   record Drop(
-      Design.Load load,
-      long number,
-      double due,
-      double time,
-      WorkloadRecorder.Cause cause,
-      boolean isWarmUp) {
-    Drop(Design.Load load, long number, double due, double time, WorkloadRecorder.Cause cause) {
-      this(load, number, due, time, cause, History.isWarmUp(load, due));
-    }
-
-    Drop later(int seconds) {
-      return new Drop(load, number, due + seconds, time + seconds, cause, isWarmUp);
+      Design.Load load, long number, double due, double time, WorkloadRecorder.Cause cause) {
+    boolean isWarmUp() {
+      return History.isWarmUp(load, due);
     }
   }
 
@@ -67,7 +47,7 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
 
     final double due;
     final double start;
-    private boolean isWarmUp;
+    private final boolean isWarmUp;
     final List<Call> calls = new ArrayList<>();
 
     /** By how much the generator started it late. */
@@ -85,18 +65,6 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
       this.due = due;
       this.start = start;
       this.isWarmUp = History.isWarmUp(load, due);
-    }
-
-    /** Returns a copy that begins later, and whose unanswered call or last pause takes longer. */
-    Trip later(int seconds, int longer) {
-      Trip copy = new Trip(load, visit, number, owner, due + seconds, start + seconds);
-      calls.forEach(call -> copy.calls.add(call.later(seconds, longer)));
-      copy.isWarmUp = isWarmUp;
-      copy.lag = lag;
-      copy.paused = paused + (longer > 0 && calls.getLast().answered ? longer : 0);
-      copy.end = end + seconds + longer;
-      copy.outcome = outcome;
-      return copy;
     }
 
     boolean isWarmUp() {

@@ -46,17 +46,14 @@ public final class Judge {
                 "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
   }
 
-  /** Returns what is wrong with Orca's result for a seed if the run is paused. */
-  static Optional<String> checkPaused(long seed) {
-    RandomGenerator random = new SplittableRandom(seed);
-    ModelRun run = withManyThresholds(ModelRun.of(seed), random);
-    Pauses pauses = Pauses.draw(random, run.design(), run.fault());
-    RunReport report = run.report(pauses);
+  /** Returns what is wrong with Orca's result for a seed if the plan has many thresholds. */
+  static Optional<String> checkManyThresholds(long seed) {
+    ModelRun run = withManyThresholds(ModelRun.of(seed), new SplittableRandom(seed));
+    RunReport report = run.report();
     return check(run, report)
         .map(
             problem ->
-                "%s%n  %s: %s%n  %s%n  %s"
-                    .formatted(problem, report.verdict(), report.reasons(), pauses, run));
+                "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
   }
 
   /** Returns what is wrong with the slowdown of users whose target does not change. */

@@ -41,15 +41,15 @@ class JudgeTest {
         .isEqualTo(run.family() == ModelRun.Family.HEALTHY);
   }
 
-  static LongStream pausedSeeds() {
+  static LongStream healthySeeds() {
     return LongStream.range(0, 30 + RandomCases.times(10))
-        .filter(seed -> ModelRun.familyOf(seed) != ModelRun.Family.DISTURBED);
+        .filter(seed -> ModelRun.familyOf(seed) == ModelRun.Family.HEALTHY);
   }
 
   @ParameterizedTest
-  @MethodSource("pausedSeeds")
-  void givesAPausedRunTheRightVerdict(long seed) {
-    assertThat(Judge.checkPaused(seed)).isEmpty();
+  @MethodSource("healthySeeds")
+  void passesAHealthyRunWithManyThresholds(long seed) {
+    assertThat(Judge.checkManyThresholds(seed)).isEmpty();
   }
 
   static LongStream usersSeeds() {

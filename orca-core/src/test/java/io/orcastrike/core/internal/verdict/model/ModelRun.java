@@ -129,18 +129,6 @@ public record ModelRun(
         mistake);
   }
 
-  /** Returns Orca's report of this run with pauses, and an idle generator. */
-  RunReport report(Pauses pauses) {
-    Design longer = pauses.applyTo(design);
-    return Replay.of(
-        longer.plan(thresholds, seed).steered(pauses.time()),
-        longer,
-        pauses.applyTo(history),
-        Disturbance.NONE,
-        design.drones(),
-        Mistake.NONE);
-  }
-
   ModelRun with(Fault other) {
     History changed = TargetModel.run(design, quirks, other, Disturbance.NONE, seed);
     return new ModelRun(

@@ -163,19 +163,17 @@ record UsersRun(long seed, Design design, Span hold, Target target, Slowing slow
         : Optional.empty();
   }
 
-  /** Returns Orca's report. Some runs have a threshold on time, and some are paused. */
+  /** Returns Orca's report. Some runs have a threshold on time. */
   RunReport report() {
     RandomGenerator random = new SplittableRandom(~seed);
     Duration bound = Duration.ofMillis((long) (4_000 * target.mean(peak())));
     List<Threshold> thresholds =
         random.nextBoolean() ? List.of() : List.of(Metric.p50().below(bound));
     History history = history(random);
-    Pauses pauses = random.nextInt(4) == 0 ? Pauses.draw(random, design, Fault.NONE) : Pauses.NONE;
-    Design longer = pauses.applyTo(design);
     return Replay.of(
-        longer.plan(thresholds, seed).steered(pauses.time()),
-        longer,
-        pauses.applyTo(history),
+        design.plan(thresholds, seed),
+        design,
+        history,
         Disturbance.NONE,
         Design.pick(random, 1, 1, 2),
         Mistake.NONE);
