@@ -101,9 +101,10 @@
     <commons-codec.version>1.21.0</commons-codec.version>
     <!-- Logs through SLF4J by itself since 1.3. -->
     <commons-logging.version>1.3.6</commons-logging.version>
-    <elasticsearch.version>8.19.12</elasticsearch.version>
+    <!-- Not 9: this client works with servers 8 and 9. -->
+    <elasticsearch.version>8.19.25</elasticsearch.version>
     <!-- The version that the client above depends on. -->
-    <elasticsearch-rest.version>8.19.0</elasticsearch-rest.version>
+    <elasticsearch-rest.version>8.19.18</elasticsearch-rest.version>
     <!-- What the sink is tested with. -->
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
     <brotli.version>0.1.2</brotli.version>
@@ -404,6 +405,22 @@
         <groupId>jakarta.json</groupId>
         <artifactId>jakarta.json-api</artifactId>
         <version>${jakarta-json.version}</version>
+      </dependency>
+      <!-- The Elasticsearch client's dependencies conflict on these three. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpclient</artifactId>
+        <version>4.5.14</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpcore</artifactId>
+        <version>4.4.16</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpcore-nio</artifactId>
+        <version>4.4.16</version>
       </dependency>
       <dependency>
         <groupId>org.apache.maven</groupId>
