@@ -136,12 +136,14 @@
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.7.0</prometheus.version>
     <mima.version>2.4.48</mima.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <plexus-utils.version>3.6.1</plexus-utils.version>
+    <!-- Newer than Lettuce's version, which has known vulnerabilities. -->
+    <reactor.version>3.9.1</reactor.version>
     <selenium.version>4.45.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -395,6 +397,11 @@
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
         <version>${opentelemetry-proto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
