@@ -128,7 +128,8 @@
     <record-builder.version>52</record-builder.version>
     <junit.version>5.14.4</junit.version>
     <junit6.version>6.1.3</junit6.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <!-- Not 7, which fails on the Netty 4.1 of Quarkus 3.33. Orca works with 7 if an application chooses it. -->
+    <lettuce.version>6.9.0.RELEASE</lettuce.version>
     <logback.version>1.5.38</logback.version>
     <!-- The version MIMA targets; its dependencies conflict on it. -->
     <maven-model.version>3.9.16</maven-model.version>

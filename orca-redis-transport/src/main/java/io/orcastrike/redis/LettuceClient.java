@@ -2,7 +2,6 @@ package io.orcastrike.redis;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
-import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisURI;
@@ -103,11 +102,22 @@ final class LettuceClient implements AutoCloseable {
         .build();
   }
 
+  /**
+   * Turns off the maintenance notifications of Lettuce 7, which Spring Boot 4 chooses. They need a
+   * further permission, and change timeouts. Orca is compiled with Lettuce 6, which has none.
+   */
   private static ClientOptions.Builder optionsBuilder() {
+    ClientOptions.Builder options = ClientOptions.builder();
     try {
-      return ClientOptions.builder().maintNotificationsConfig(MaintNotificationsConfig.disabled());
-    } catch (NoClassDefFoundError e) {
-      return ClientOptions.builder(); // Spring Boot 3 chooses Lettuce 6, which has none to disable
+      Class<?> config = Class.forName("io.lettuce.core.MaintNotificationsConfig");
+      ClientOptions.Builder.class
+          .getMethod("maintNotificationsConfig", config)
+          .invoke(options, config.getMethod("disabled").invoke(null));
+      return options;
+    } catch (ClassNotFoundException e) {
+      return options;
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("unsupported version of Lettuce: use 6 or 7", e);
     }
   }
 
