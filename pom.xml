@@ -95,12 +95,12 @@
     <!-- Multiplier for the number of random cases: see RandomCases. -->
     <tests.cases>1</tests.cases>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Maven's and Elasticsearch's HTTP clients conflict on this. -->
-    <commons-codec.version>1.21.0</commons-codec.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <!-- Logs through SLF4J by itself since 1.3. -->
-    <commons-logging.version>1.3.6</commons-logging.version>
+    <commons-logging.version>1.4.0</commons-logging.version>
     <!-- Not 9: this client works with servers 8 and 9. -->
     <elasticsearch.version>8.19.25</elasticsearch.version>
     <!-- The version that the client above depends on. -->
@@ -113,42 +113,43 @@
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->
     <google-java-format.version>1.35.0</google-java-format.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
     <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jline.version>4.5.0</jline.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jline.version>4.7.0</jline.version>
     <jmh.version>1.37</jmh.version>
-    <jetty.version>12.1.15</jetty.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
+    <jetty.version>12.1.16</jetty.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
     <record-builder.version>52</record-builder.version>
-    <junit.version>5.14.4</junit.version>
+    <!-- Not 6: an extension that is built with 5 runs on both. -->
+    <junit.version>5.14.5</junit.version>
     <junit6.version>6.1.3</junit6.version>
     <!-- Not 7, which fails on the Netty 4.1 of Quarkus 3.33. Orca works with 7 if an application chooses it. -->
     <lettuce.version>6.9.0.RELEASE</lettuce.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <!-- The version MIMA targets; its dependencies conflict on it. -->
     <maven-model.version>3.9.16</maven-model.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The version that Micrometer uses. -->
-    <prometheus.version>1.7.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <mima.version>2.4.48</mima.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.66.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
-    <plexus-utils.version>3.6.1</plexus-utils.version>
+    <plexus-utils.version>3.7.0</plexus-utils.version>
     <!-- Newer than Lettuce's version, which has known vulnerabilities. -->
     <reactor.version>3.9.1</reactor.version>
-    <selenium.version>4.45.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <tomcat.version>11.0.29</tomcat.version>
+    <tomcat.version>11.0.30</tomcat.version>
     <uplot.version>1.6.30</uplot.version>
     <d3-selection.version>3.0.0</d3-selection.version>
     <d3-ease.version>3.0.1</d3-ease.version>
@@ -307,6 +308,11 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
+        <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
       </dependency>
       <dependency>

@@ -56,7 +56,7 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>3.1.7</version>
+      <version>3.3.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -18,8 +18,8 @@
 
   <properties>
     <module.name>io.orcastrike.http.websocket</module.name>
-    <spring.version>7.0.10</spring.version>
-    <spring-graphql.version>2.0.0</spring-graphql.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-graphql.version>2.1.1</spring-graphql.version>
   </properties>
 
   <dependencies>

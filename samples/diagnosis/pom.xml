@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.sample.diagnosis</module.name>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencyManagement>

@@ -17,8 +17,8 @@
 
   <properties>
     <module.name>io.orcastrike.sample.messaging</module.name>
-    <activemq.version>6.3.1</activemq.version>
-    <kafka.version>4.1.0</kafka.version>
+    <activemq.version>6.4.0</activemq.version>
+    <kafka.version>4.4.0</kafka.version>
   </properties>
 
   <!-- The Kafka broker's dependencies conflict on these. -->
@@ -27,12 +27,12 @@
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
-        <version>2.13.16</version>
+        <version>2.13.18</version>
       </dependency>
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-reflect</artifactId>
-        <version>2.13.16</version>
+        <version>2.13.18</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

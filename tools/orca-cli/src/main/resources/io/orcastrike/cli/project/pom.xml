@@ -13,8 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
     <repository>${project.baseUri}target/repository</repository>
-$GRPC     <grpc.version>1.85.1</grpc.version>
-$GRPC     <protobuf.version>4.36.2</protobuf.version>
+$GRPC     <grpc.version>1.86.0</grpc.version>
+$GRPC     <protobuf.version>4.37.1</protobuf.version>
   </properties>
 
   <!-- Where Orca comes from. If Maven cannot find io.orcastrike, see README.md. -->
@@ -93,7 +93,7 @@ $GRPC     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.4</version>
+      <version>5.14.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
