@@ -110,7 +110,7 @@
     <brotli.version>0.1.2</brotli.version>
     <crawler-commons.version>1.6</crawler-commons.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->
     <google-java-format.version>1.35.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
@@ -139,7 +139,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <mima.version>2.4.48</mima.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
@@ -586,11 +586,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -607,7 +607,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.7.3</version>
+          <version>1.8.0</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <updatePomFile>true</updatePomFile>
@@ -956,7 +956,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.6.2</version>
             <executions>
               <execution>
                 <id>module-info</id>

@@ -25,7 +25,7 @@
     <module.name>io.orcastrike.plugin</module.name>
     <!-- The goals run in Maven's JVM. Only the forked command line needs Java 21. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <plugin-tools.version>3.15.1</plugin-tools.version>
+    <plugin-tools.version>3.16.0</plugin-tools.version>
     <japicmp.skip>true</japicmp.skip>
   </properties>
 
