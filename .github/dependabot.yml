@@ -1,0 +1,64 @@
+# Not covered, and updated by hand:
+# - the templates of orca new, and versions in the docs;
+# - benchmarks/peers, whose versions the published figures name;
+# - distribution/image/Dockerfile, whose base is an argument, and which names one Debian release's packages.
+version: 2
+updates:
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ["*"]
+
+  - package-ecosystem: maven
+    directories: [/, /.ci/consumer]
+    schedule:
+      interval: monthly
+    # Each new major version gets a pull request of its own.
+    groups:
+      plugins:
+        patterns: ["*-plugin", "com.google.errorprone:*", "com.uber.nullaway:*"]
+        update-types: [minor, patch]
+      libraries:
+        patterns: ["*"]
+        update-types: [minor, patch]
+    ignore:
+      # Lettuce 7 fails on the Netty 4.1 of Quarkus 3.33.
+      - dependency-name: io.lettuce:lettuce-core
+        update-types: ["version-update:semver-major"]
+      # Client 8 works with servers 8 and 9.
+      - dependency-name: co.elastic.clients:elasticsearch-java
+        update-types: ["version-update:semver-major"]
+      # An extension that is built with JUnit 5 runs on 5 and 6.
+      - dependency-name: "org.junit*"
+        update-types: ["version-update:semver-major"]
+      # Spring Boot 3 and 4 are both tested.
+      - dependency-name: "org.springframework.boot:*"
+        update-types: ["version-update:semver-major"]
+      # Tests name old versions on purpose. Orca's own comes from jackson-bom.
+      - dependency-name: "com.fasterxml.jackson.core:*"
+
+      # These follow the library that brings them: the Elasticsearch client, gRPC, Micrometer, MIMA and Kafka.
+      - dependency-name: org.elasticsearch.client:elasticsearch-rest-client
+      - dependency-name: "com.google.protobuf:*"
+      - dependency-name: "io.prometheus:*"
+      - dependency-name: "org.apache.maven:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      - dependency-name: org.codehaus.plexus:plexus-utils
+        update-types: ["version-update:semver-major"]
+      - dependency-name: "org.scala-lang:*"
+        update-types: ["version-update:semver-major"]
+
+      # These do not run on Maven 3.8.
+      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
+        versions: ["[3.7,)"]
+      - dependency-name: org.codehaus.mojo:build-helper-maven-plugin
+        versions: ["[3.7,)"]
+      - dependency-name: org.codehaus.mojo:exec-maven-plugin
+        versions: ["[3.7,)"]
+      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
+        versions: ["[1.9,)"]
+      - dependency-name: org.codehaus.mojo:license-maven-plugin
+        versions: ["[2.8,)"]
