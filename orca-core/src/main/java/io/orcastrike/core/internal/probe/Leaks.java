@@ -52,7 +52,7 @@ final class Leaks {
         new Leaks(first, to - first).warning(each).ifPresent(warnings::add);
       }
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   private long started(List<LoadSlot> load, int part) {

@@ -154,7 +154,7 @@ final class RequestTime {
         suspects.add(new Suspect(metric(lead), text, lead.count(), share));
       }
     }
-    return suspects;
+    return List.copyOf(suspects);
   }
 
   /** A full pool cannot have more threads than before, so all that occupies it counts. */

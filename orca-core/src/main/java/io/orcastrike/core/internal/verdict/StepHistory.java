@@ -152,7 +152,7 @@ final class StepHistory {
         during.add(slot);
       }
     }
-    return during;
+    return List.copyOf(during);
   }
 
   /** Returns the second from which most calls were slow; a slowdown only knows the tenth. */

@@ -99,7 +99,7 @@ public final class SinkOptions {
             e);
       }
     }
-    return sinks;
+    return List.copyOf(sinks);
   }
 
   /** Returns these options as flags. */

@@ -289,7 +289,7 @@ public final class LiveBlock {
           new TerminalLine(capabilities, width).label("").add(rows.get(i), TextStyle.DOUBTFUL);
       lines.add(line.add(i == rows.size() - 1 ? more : "", TextStyle.DIM).toString());
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String millis(Distribution distribution, double percent) {

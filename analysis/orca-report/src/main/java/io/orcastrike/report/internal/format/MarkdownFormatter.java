@@ -13,14 +13,11 @@ public final class MarkdownFormatter {
   public static String plain(String text) {
     StringBuilder safe = new StringBuilder();
     for (char character : withoutControls(text).toCharArray()) {
-      if (character == '<') {
-        safe.append("&lt;");
-      } else if (character == '&') {
-        safe.append("&amp;");
-      } else if (character == '@') {
-        safe.append("&#64;"); // avoids @mentions
-      } else {
-        safe.append("\\`*_[]|~#".indexOf(character) >= 0 ? "\\" : "").append(character);
+      switch (character) {
+        case '<' -> safe.append("&lt;");
+        case '&' -> safe.append("&amp;");
+        case '@' -> safe.append("&#64;"); // avoids @mentions
+        default -> safe.append("\\`*_[]|~#".indexOf(character) >= 0 ? "\\" : "").append(character);
       }
     }
     return safe.toString();

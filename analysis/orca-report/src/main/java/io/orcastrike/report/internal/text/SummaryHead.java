@@ -67,7 +67,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
     lines.add("  " + TerminalText.harmless(reason.text()));
     wrapped(reason.explanation()).forEach(line -> lines.add("    " + line));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the whole of an explanation; on a terminal, in lines that leave room to indent. */

@@ -74,7 +74,7 @@ public final class TextTable {
     if (!table.omitted().isEmpty()) {
       lines.add("  and " + table.omitted());
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private <R> String fitted(Column<R> column, R row, List<R> rows, int max) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public record JsonScalars(String text, List<Scalar> scalars) {
           values.put(context.pathAsPointer().toString(), parser.getText());
         }
       }
-      return values;
+      return Collections.unmodifiableMap(values);
     } catch (IOException e) {
       return Map.of();
     }

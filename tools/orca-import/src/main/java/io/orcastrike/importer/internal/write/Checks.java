@@ -157,6 +157,6 @@ final class Checks {
     if (root.has("data") && !root.has("errors")) {
       checks.add(Symbol.NO_JSON_ERRORS);
     }
-    return checks;
+    return List.copyOf(checks);
   }
 }
