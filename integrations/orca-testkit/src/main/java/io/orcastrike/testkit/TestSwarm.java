@@ -33,7 +33,9 @@ import java.util.function.Supplier;
  * <p>Used by one thread at a time.
  */
 public final class TestSwarm implements AutoCloseable {
-  static final ProtocolTiming TIMING = ProtocolTiming.SWARM.scaled(0.1);
+  /** Ten times as fast as a real swarm, but with the usual time to load and prepare a test. */
+  static final ProtocolTiming TIMING =
+      ProtocolTiming.SWARM.scaled(0.1).withQuorumWithin(ProtocolTiming.SWARM.quorumWithin());
 
   /** A generous lag limit, since these tests are not about measurement accuracy. */
   private static final Duration WIDE = Duration.ofHours(1);
