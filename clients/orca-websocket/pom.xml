@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>io.orcastrike.http.websocket</module.name>
+    <forks>2</forks>
     <spring.version>7.1.1</spring.version>
     <spring-graphql.version>2.1.1</spring-graphql.version>
   </properties>
