@@ -47,6 +47,12 @@
       <artifactId>commons-logging</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Named so that users get the version that Orca is tested with. -->
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-testkit</artifactId>

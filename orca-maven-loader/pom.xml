@@ -46,6 +46,12 @@
       <artifactId>commons-logging</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Named so that users get the version that Orca is tested with. -->
+    <dependency>
+      <groupId>org.codehaus.plexus</groupId>
+      <artifactId>plexus-utils</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-testkit</artifactId>

@@ -78,6 +78,13 @@
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>
+      <exclusions>
+        <!-- Annotations, which are not needed at run time. -->
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
@@ -95,6 +102,10 @@
         <exclusion>
           <groupId>io.prometheus</groupId>
           <artifactId>prometheus-metrics-exposition-formats</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
