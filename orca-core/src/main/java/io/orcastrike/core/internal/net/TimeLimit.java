@@ -50,10 +50,10 @@ public final class TimeLimit {
         case null, default -> throw new IOException(what + " failed: " + e.getCause(), e);
       }
     } catch (TimeoutException e) {
-      var unused = opened.thenAccept(TimeLimit::close);
+      var unused = opened.thenAcceptAsync(TimeLimit::close, Thread::startVirtualThread);
       throw new IOException("%s took more than %s".formatted(what, Formats.duration(max)));
     } catch (InterruptedException e) {
-      var unused = opened.thenAccept(TimeLimit::close);
+      var unused = opened.thenAcceptAsync(TimeLimit::close, Thread::startVirtualThread);
       throw e;
     }
   }
