@@ -33,20 +33,12 @@ final class SteeringKeys {
     boolean again = sure;
     sure = false;
     follow(rateFactor);
-    switch (Character.toLowerCase(key)) {
+    switch (key) { // no capitals: the escape sequences of arrow and function keys end in them
       case '+', '=' -> rate(factor + STEP);
       case '-' -> rate(factor - STEP);
       case 's' -> steer(new SteeringCommand.Stop());
       case 'a' -> abort(again);
-      default -> unknown(key);
-    }
-  }
-
-  /** Answers only small letters, since arrow and function keys arrive as other characters. */
-  private void unknown(char key) {
-    if (key >= 'a' && key <= 'z') {
-      screen.line(
-          "unknown key \"%s\"; expected + or - (rate), s (stop) or a (abort)".formatted(key));
+      default -> {}
     }
   }
 

@@ -23,9 +23,9 @@ class SteeringKeysTest {
 
   @Test
   void stopsAndShowsTheResponse() throws Exception {
-    press("S?\n");
+    press("s?\n");
     assertThat(run.asked()).containsExactly("stop by terminal");
-    assertThat(console.err()).contains("the run does so at 00:47").doesNotContain("unknown");
+    assertThat(console.err()).contains("the run does so at 00:47");
   }
 
   @Test
@@ -35,12 +35,10 @@ class SteeringKeysTest {
   }
 
   @Test
-  void listsTheKeysAfterAnUnknownLetter() throws Exception {
-    press("pr");
+  void ignoresArrowAndFunctionKeys() throws Exception {
+    press("\033[A\033OS");
     assertThat(run.asked()).isEmpty();
-    assertThat(console.err())
-        .contains("unknown key \"p\"; expected + or - (rate), s (stop) or a (abort)")
-        .contains("unknown key \"r\"");
+    assertThat(console.err()).isEmpty();
   }
 
   @Test
