@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
@@ -54,6 +55,17 @@ class HostileNamesInBrowserTest {
             + " of.value = option.value; of.dispatchEvent(new Event('change')); }"
             + "for (const one of document.querySelectorAll('*')) {"
             + " one.dispatchEvent(new MouseEvent('mouseover')); one.focus && one.focus(); }");
+    assertHarmless();
+  }
+
+  @Test
+  void rendersNamesOfTheBaselineAsPlainText() throws Exception {
+    Path page = folder.resolve("compared.html");
+    ReportPage.of(REPORT)
+        .against(REPORT, Comparisons.faster(REPORT.series().get(0).key()))
+        .writeTo(page);
+    browser.open(page);
+    browser.await("document.querySelector('#chart-curve canvas')");
     assertHarmless();
   }
 

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +10,14 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -26,6 +30,27 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class RunResultsTest {
+  @Test
+  void leavesTheWarmUpOutOfATargetThreshold() {
+    ScriptedRun run =
+        ScriptedRun.of(
+            arrivalRate(perSecond(100)).hold(ofSeconds(10)).warmUp(ofSeconds(5)),
+            Metric.targetMax("cpu").below(0.7));
+    run.idle(5).seconds(5, s -> s.iterations(100, 0, 10));
+    TargetMetric cpu = new TargetMetric("target", "cpu", TargetMetric.Kind.SHARE, "cpu");
+    run.results()
+        .add(
+            new ProbeBatch(
+                List.of(new ProbeBatch.Definition(0, cpu, false)),
+                List.of(
+                    new ProbeBatch.Sample(0, 0, 5, 1, 1, 1),
+                    new ProbeBatch.Sample(0, 5, 10, 0.5, 1, 0.5)),
+                List.of()));
+
+    assertThat(run.result().observed()).hasValue(0.5);
+    assertThat(run.report().rates().throughput()).isEqualTo(100);
+  }
+
   @Test
   void showsTheProgressOfARun() {
     ScriptedRun run = new ScriptedRun(Slices.plan(Metric.p95().below(ofMillis(100))), 2);

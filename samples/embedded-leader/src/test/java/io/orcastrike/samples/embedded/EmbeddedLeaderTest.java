@@ -87,6 +87,8 @@ class EmbeddedLeaderTest {
     JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
     assertThat(ended.get("verdict").asText()).isEqualTo("INTERRUPTED");
     assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("stopped by http");
+    assertThat(application.post("/runs/" + id + "/steer", "{\"command\": \"rate 3\"}").statusCode())
+        .isEqualTo(409);
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
     assertThat(report.headers().firstValue("Content-Type").orElseThrow()).contains("text/html");
     assertThat(report.body()).contains(id, "echo");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a comparison, which also draws the earlier run. */
 @InBrowser
-class OverlayInBrowserTest {
+class ComparisonPageInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
   private static final RunReport SLOWER = MadeUpRun.slower(60, 2);
 
@@ -19,7 +19,7 @@ class OverlayInBrowserTest {
 
   private final Browser browser;
 
-  OverlayInBrowserTest(Browser browser) {
+  ComparisonPageInBrowserTest(Browser browser) {
     this.browser = browser;
   }
 
