@@ -1,5 +1,6 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public sealed interface SteeringCommand {
     if (command == null) {
       throw new IllegalArgumentException(
           "unknown command \"%s\"; expected rate FACTOR, stop or abort"
-              .formatted(text.length() > 40 ? text.substring(0, 40) : text));
+              .formatted(TextClipper.clip(text, 40)));
     }
     return command;
   }

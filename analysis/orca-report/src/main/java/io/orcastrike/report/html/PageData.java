@@ -66,7 +66,7 @@ final class PageData {
         List.of());
   }
 
-  /** Returns the data. */
+  /** Returns the JSON from which the page draws its charts. */
   static String write(
       List<StepSummary> rows,
       PackedTimeSeries timeSeries,

@@ -103,7 +103,7 @@ public final class RunResults {
     this.maxLag = maxLag;
     this.evaluator = evaluator;
     this.target = target;
-    this.costs = new CostHistory(target, () -> plan.get().measuredFrom());
+    this.costs = new CostHistory(target, plan.get().measuredFrom());
     this.writes =
         new WriteHistory(
             plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());

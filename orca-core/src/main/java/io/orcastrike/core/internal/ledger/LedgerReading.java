@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.ledger;
 
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.internal.LedgerResultData;
@@ -118,10 +119,7 @@ public final class LedgerReading implements Consumer<String> {
   }
 
   private String printable(String id) {
-    String text = mask.apply(id).replaceAll("\\p{Cc}", " ");
-    return text.codePointCount(0, text.length()) <= MAX_ID_LENGTH
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_ID_LENGTH - 1)) + "…";
+    return TextClipper.clip(mask.apply(id).replaceAll("\\p{Cc}", " "), MAX_ID_LENGTH);
   }
 
   /**

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntSupplier;
 
 /**
  * Divides the increases of the target's counters by the iterations between the same readings. An
@@ -29,7 +28,7 @@ public final class CostHistory {
   private static final int MAX_WAITING = 100_000;
 
   private final TargetHistory load;
-  private final IntSupplier measuredFrom;
+  private final int measuredFrom;
 
   /** Increases whose iterations are not known yet, or that may lie after the last start. */
   private final Deque<Increase> waiting = new ArrayDeque<>();
@@ -44,9 +43,9 @@ public final class CostHistory {
   /**
    * Creates an empty history.
    *
-   * @param measuredFrom returns the second at which the warm-up ends
+   * @param measuredFrom the second at which the warm-up ends
    */
-  public CostHistory(TargetHistory load, IntSupplier measuredFrom) {
+  public CostHistory(TargetHistory load, int measuredFrom) {
     this.load = load;
     this.measuredFrom = measuredFrom;
   }
@@ -80,13 +79,12 @@ public final class CostHistory {
 
   /** Tells whether there was a warm-up, and most of the time since lies before the last start. */
   private boolean hasShortTail() {
-    int start = measuredFrom.getAsInt();
-    return start > 0 && load.seconds() - load.lastStart() < load.lastStart() - start;
+    return measuredFrom > 0 && load.seconds() - load.lastStart() < load.lastStart() - measuredFrom;
   }
 
   /** Tells whether counting should end at the last start rather than when nothing is running. */
   private boolean isSteady() {
-    long running = load.running(measuredFrom.getAsInt());
+    long running = load.running(measuredFrom);
     return hasShortTail() && Math.abs(load.running(load.lastStart()) - running) <= running;
   }
 
@@ -95,12 +93,12 @@ public final class CostHistory {
    * the first one after the warm-up, or at the warm-up's end if the counter stood still then.
    */
   private void count(Increase increase) {
-    int start = measuredFrom.getAsInt();
     Ratio ratio = ratio(increase);
-    if (increase.to() > start
-        && (increase.from() >= start || start == 0 || increase.amount() == 0)) {
+    if (increase.to() > measuredFrom
+        && (increase.from() >= measuredFrom || measuredFrom == 0 || increase.amount() == 0)) {
       ratio.add(
-          increase.amount(), load.iterations(Math.max(start, increase.from()), increase.to()));
+          increase.amount(),
+          load.iterations(Math.max(measuredFrom, increase.from()), increase.to()));
     }
   }
 
@@ -112,7 +110,7 @@ public final class CostHistory {
 
   /** Returns the costs so far. One that is unknown has a coverage of 0. */
   public List<CostResult> results(ProbeTotals totals) {
-    double all = load.iterations(measuredFrom.getAsInt(), load.seconds());
+    double all = load.iterations(measuredFrom, load.seconds());
     List<CostResult> results = new ArrayList<>();
     costs.forEach(
         (name, bySource) -> {

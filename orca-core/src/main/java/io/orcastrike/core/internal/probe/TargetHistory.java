@@ -43,7 +43,7 @@ public final class TargetHistory {
   /** By source, the last second for which a value was set. */
   private final Map<String, Integer> lastValues = new TreeMap<>();
 
-  /** The seconds of the load so far. */
+  /** The seconds of the run so far. */
   private int end;
 
   private int lastStart;
@@ -63,7 +63,7 @@ public final class TargetHistory {
   }
 
   /**
-   * Adds a second of the load. Call once for each, in order.
+   * Adds a second of the run. Call once for each, in order.
    *
    * @param micros the times of the iterations that ended in it, whatever their outcome
    */
@@ -114,7 +114,7 @@ public final class TargetHistory {
     }
   }
 
-  /** Returns the seconds of the load so far. */
+  /** Returns the seconds of the run so far. */
   public int seconds() {
     return end;
   }

@@ -78,7 +78,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   @Override
   public void add(RunPlan plan, GeneratorLag lag) {
-
     Map<Integer, Sample> breaches = new HashMap<>();
     MetricReader.Breaches collector = (at, breach) -> breaches.merge(at, breach, Sample::add);
     Sample sample = reader.sample(plan, lag, Optional.of(collector).filter(any -> tolerates()));

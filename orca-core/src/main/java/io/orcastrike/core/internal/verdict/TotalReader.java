@@ -62,9 +62,7 @@ final class TotalReader implements MetricReader {
 
   private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
     double start = workloads.stream().mapToDouble(Selection::warmUpEnd).max().orElse(0);
-    double end =
-        workloads.stream().mapToLong(each -> each.profile().duration().toNanos()).max().orElse(0)
-            / 1e9;
+    double end = workloads.stream().mapToLong(Schedule::end).max().orElse(0) / 1e9;
     long oldest = second.counts().oldestMicros();
     int now = second.end();
     boolean firstHaveFinished = now - oldest / 1e6 >= start + 1;

@@ -21,11 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A load of 10 iterations a second for 10 s, whose counters are read at every half second. */
 class CostHistoryTest {
   private final TargetHistory load = new TargetHistory(Set.of(), 0);
-  private int warmUp;
   private IntUnaryOperator endedIn = second -> 10;
   private int drained = 10;
   private List<ProbeResult> probes = List.of();
-  private final CostHistory costs = new CostHistory(load, () -> warmUp);
+  private CostHistory costs = new CostHistory(load, 0);
 
   @Test
   void countsFromLastReadingBeforeLoadToFirstOneAfterIt() {
@@ -38,7 +37,7 @@ class CostHistoryTest {
 
   @Test
   void leavesOutWarmUp() {
-    warmUp = 4;
+    warmUp(4);
 
     read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10) + 1_000 * Math.min(time, 4));
 
@@ -49,7 +48,7 @@ class CostHistoryTest {
   @ParameterizedTest
   @CsvSource({"0, 0", "0, 3", "3, 0", "3, 1", "3, 3"})
   void doesNotDependOnWhereIterationsPause(int warmUpSeconds, int pauseBeforeWork) {
-    warmUp = warmUpSeconds;
+    warmUp(warmUpSeconds);
     endedIn = second -> second < 3 ? 0 : 10;
     drained = 13;
 
@@ -61,7 +60,7 @@ class CostHistoryTest {
 
   @Test
   void countsBacklogUntilItHasDrained() {
-    warmUp = 2;
+    warmUp(2);
     endedIn = second -> second < 4 ? 10 : 5;
     drained = 16;
 
@@ -72,7 +71,7 @@ class CostHistoryTest {
 
   @Test
   void countsWorkThatGoesOnLongAfterLastStart() {
-    warmUp = 2;
+    warmUp(2);
     endedIn = second -> second < 10 ? 10 : 0;
     drained = 30;
 
@@ -83,7 +82,7 @@ class CostHistoryTest {
 
   @Test
   void countsShortRunToItsEnd() {
-    warmUp = 8;
+    warmUp(8);
 
     read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10));
 
@@ -108,7 +107,7 @@ class CostHistoryTest {
 
   @Test
   void countsTimeBeforeCounterAppeared() {
-    warmUp = 2;
+    warmUp(2);
 
     add(new Increase("shop", "calls", -0.5, 7, 0));
     add(new Increase("shop", "calls", 7, 8, 30));
@@ -118,7 +117,7 @@ class CostHistoryTest {
 
   @Test
   void isUnknownWithoutReadingAfterWarmUp() {
-    warmUp = 2;
+    warmUp(2);
     add(new Increase("shop", "calls", 1.5, 10.5, 450));
 
     assertThat(only().coverage()).isZero();
@@ -165,5 +164,9 @@ class CostHistoryTest {
     }
     costs.end();
     return costs.results(new ProbeTotals(probes, List.of(), Map.of())).getFirst();
+  }
+
+  private void warmUp(int seconds) {
+    costs = new CostHistory(load, seconds);
   }
 }

@@ -47,7 +47,6 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
 
     final double due;
     final double start;
-    private final boolean isWarmUp;
     final List<Call> calls = new ArrayList<>();
 
     /** By how much the generator started it late. */
@@ -64,11 +63,10 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
       this.owner = owner;
       this.due = due;
       this.start = start;
-      this.isWarmUp = History.isWarmUp(load, due);
     }
 
     boolean isWarmUp() {
-      return isWarmUp;
+      return History.isWarmUp(load, due);
     }
 
     double response() {
