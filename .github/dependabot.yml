@@ -24,6 +24,7 @@ updates:
       libraries:
         patterns: ["*"]
         update-types: [minor, patch]
+    # An entry without update-types would also hold back security updates.
     ignore:
       # Lettuce 7 fails on the Netty 4.1 of Quarkus 3.33.
       - dependency-name: io.lettuce:lettuce-core
@@ -39,11 +40,15 @@ updates:
         update-types: ["version-update:semver-major"]
       # Tests name old versions on purpose. Orca's own comes from jackson-bom.
       - dependency-name: "com.fasterxml.jackson.core:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
 
       # These follow the library that brings them: the Elasticsearch client, gRPC, Micrometer, MIMA and Kafka.
       - dependency-name: org.elasticsearch.client:elasticsearch-rest-client
+        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
       - dependency-name: "com.google.protobuf:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
       - dependency-name: "io.prometheus:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
       - dependency-name: "org.apache.maven:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: org.codehaus.plexus:plexus-utils
