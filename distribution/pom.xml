@@ -313,7 +313,7 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
             <configuration>
-              <!-- The zip contains them. -->
+              <!-- The zip contains the dependencies. -->
               <pomElements>
                 <dependencies>remove</dependencies>
               </pomElements>

@@ -54,7 +54,7 @@
 
   <build>
     <plugins>
-      <!-- Simulations and fuzz tests, which benchmarks run for longer, and fixtures for the system tests. -->
+      <!-- The judge of verdicts, and fixtures, for the system tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -64,9 +64,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/orcastrike/core/internal/protocol/sim/**</include>
                 <include>io/orcastrike/core/internal/verdict/model/**</include>
-                <include>io/orcastrike/core/internal/load/SimulatedLoad*</include>
                 <include>io/orcastrike/core/RandomCases*</include>
                 <include>io/orcastrike/core/Script*</include>
                 <include>io/orcastrike/core/Threads*</include>
@@ -74,11 +72,6 @@
                 <include>io/orcastrike/core/loader/Jar.class</include>
                 <include>io/orcastrike/core/loader/Packed.class</include>
                 <include>io/orcastrike/core/internal/leader/NotedRecordSink*</include>
-                <include>io/orcastrike/core/internal/protocol/CodecFuzz.class</include>
-                <include>io/orcastrike/core/internal/protocol/HostileBytes.class</include>
-                <include>io/orcastrike/core/internal/protocol/HostileDistributions.class</include>
-                <include>io/orcastrike/core/internal/protocol/Messages.class</include>
-                <include>io/orcastrike/core/internal/protocol/Slices.class</include>
               </includes>
             </configuration>
           </execution>

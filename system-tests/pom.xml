@@ -14,7 +14,7 @@
   <packaging>pom</packaging>
 
   <name>Orca System Tests</name>
-  <description>Tests of whole runs. No other module waits for them</description>
+  <description>Tests of whole runs, and the fixtures that all tests share</description>
 
   <modules>
     <module>fixtures</module>

@@ -17,10 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         stage: [demo, verify, machine, publish]
-        java: [21, 25]
-        include:
-          - stage: jdk-21
-            java: 21
+        java: [21, 25] # on 21, demo and machine do all that the stage jdk-21 does
     # .ci/run installs Debian packages as root, and some tests create network namespaces.
     container:
       image: debian:bookworm

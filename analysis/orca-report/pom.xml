@@ -83,7 +83,7 @@
 
   <build>
     <plugins>
-      <!-- A run whose figures are known, which benchmarks compare. -->
+      <!-- A run whose figures are known, for the system tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
