@@ -40,6 +40,13 @@
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-redis-transport</artifactId>
+      <exclusions>
+        <!-- Here and below: annotations, which are not needed at run time. -->
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
@@ -79,7 +86,6 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>
       <exclusions>
-        <!-- Annotations, which are not needed at run time. -->
         <exclusion>
           <groupId>org.jspecify</groupId>
           <artifactId>jspecify</artifactId>
