@@ -89,6 +89,12 @@
         </dependency>
         <dependency>
           <groupId>io.orcastrike</groupId>
+          <artifactId>orca-fixtures</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
           <artifactId>orca-maven-loader</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
