@@ -15,6 +15,11 @@
   <name>Orca System Tests: Installation</name>
   <description>Tests of the files that bring Orca up on machines, in containers and in clusters</description>
 
+  <properties>
+    <!-- They run beside the tests of the command line, and both start whole swarms. -->
+    <forks>1</forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.orcastrike</groupId>
