@@ -39,7 +39,7 @@ class HostileNamesInBrowserTest {
           .as(name)
           .anyMatch(cell -> plain(cell.toString()).equals(plain(shown)));
     }
-    assertHarmless();
+    assertHarmless(2);
   }
 
   @Test
@@ -55,7 +55,7 @@ class HostileNamesInBrowserTest {
             + " of.value = option.value; of.dispatchEvent(new Event('change')); }"
             + "for (const one of document.querySelectorAll('*')) {"
             + " one.dispatchEvent(new MouseEvent('mouseover')); one.focus && one.focus(); }");
-    assertHarmless();
+    assertHarmless(2);
   }
 
   @Test
@@ -66,14 +66,14 @@ class HostileNamesInBrowserTest {
         .writeTo(page);
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
-    assertHarmless();
+    assertHarmless(3); // one more holds the baseline's data
   }
 
-  private void assertHarmless() {
+  private void assertHarmless(int scripts) {
     assertThat(browser.run("return window." + Hostile.SIGN)).isNull();
     assertThat((long) browser.run("return document.querySelectorAll('img, iframe, object').length"))
         .isZero();
-    assertThat((long) browser.run("return document.scripts.length")).isEqualTo(2);
+    assertThat((long) browser.run("return document.scripts.length")).isEqualTo(scripts);
     assertThat(browser.run("return ({}).scenario")).isNull();
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.requests())
