@@ -54,6 +54,10 @@ public final class LeaderStateMachine {
   private final TransportMonitor ownHeartbeats = new TransportMonitor();
   private long repeatAt;
   private long heartbeatAt;
+
+  /** From when the next echo counts towards the silence of drones. */
+  private long echoCountsFrom;
+
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
   private final long quorumBy;
@@ -73,6 +77,7 @@ public final class LeaderStateMachine {
     this.quorumBy = now.nanos() + timing.quorumWithin().toNanos();
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
+    this.echoCountsFrom = now.nanos();
   }
 
   /** Replays a dead leader's journal entry for {@code orca report}. Call in journal order. */
@@ -373,11 +378,12 @@ public final class LeaderStateMachine {
 
   /**
    * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
-   * does not mark drones as lost.
+   * does not mark drones as lost. Heartbeats in quick succession, as after commands, count as one.
    */
   private void handleOwnHeartbeat(Header from, ClockReading now) {
     boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.handle(from, now);
-    if (isNew && state == State.RUNNING && from.sentAt() >= t0) {
+    if (isNew && state == State.RUNNING && from.sentAt() >= t0 && now.nanos() >= echoCountsFrom) {
+      echoCountsFrom = now.nanos() + timing.heartbeat().toNanos() / 2;
       for (RegisteredDrone peer : team.undone()) {
         if (++peer.missedHeartbeats > timing.lostAfterHeartbeats()) {
           lose(peer, "no heartbeat for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);

@@ -48,6 +48,15 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
+  void acceptsManyChangesInQuickSuccession() {
+    running();
+    for (int i = 0; i < 20; i++) {
+      done(leader.steer(at(10), times.now()));
+    }
+    assertThat(leader.steering()).hasSize(20);
+  }
+
+  @Test
   void rejectsChangeWhileDroneIsUnresponsive() {
     running();
     pass(6, "a");
