@@ -104,11 +104,13 @@ class LivePageInBrowserTest {
   void sendsCommandsAndShowsResponses() {
     tell(5);
     press("faster", "rate 1.1 at 00:47");
+    tell(6); // the new rate is not yet in effect
+    press("slower", "rate 1 at 00:47");
     press("slower", "Refused: rate 0.9 at 00:47");
     browser.click("[data-command=abort]");
     assertThat(browser.text("[data-command=abort]")).isEqualTo("Confirm abort");
     press("abort", "abort at 00:47");
-    assertThat(commands).containsExactly("rate 1.1", "rate 0.9", "abort");
+    assertThat(commands).containsExactly("rate 1.1", "rate 1", "rate 0.9", "abort");
   }
 
   private void press(String command, String answer) {

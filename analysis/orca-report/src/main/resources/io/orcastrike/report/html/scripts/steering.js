@@ -6,7 +6,8 @@ const SURE_WITHIN = 5000;
 function startSteering(token) {
   const bar = document.getElementById('steering');
   const status = document.getElementById('answer');
-  let factor = 1;
+  let shown = 1;
+  let factor = 1; // ahead of what is shown while a change is pending
 
   async function send(command) {
     status.textContent = command + ' …';
@@ -17,6 +18,7 @@ function startSteering(token) {
       const text = await response.text();
       status.textContent = response.ok ? text : 'Refused: ' + text;
       status.className = response.ok ? 'better' : 'worse';
+      if (response.ok && command.startsWith('rate ')) factor = Number(command.slice('rate '.length));
     } catch (error) {
       status.textContent = command + ' failed: connection lost';
       status.className = 'worse';
@@ -51,7 +53,8 @@ function startSteering(token) {
 
   return {
     know(message) {
-      factor = message.factor || 1;
+      const reported = message.factor || 1;
+      if (reported !== shown) factor = shown = reported;
       bar.hidden = message.kind !== 'running';
     },
   };
