@@ -27,7 +27,7 @@ public record SteeredRun(List<String> asked) implements Run {
     asked.add(command.text() + " by " + by);
     return command.equals(new SteeringCommand.Rate(3))
         ? new SteeringResponse(false, "too fast for a drone")
-        : new SteeringResponse(true, "does so at 00:47");
+        : new SteeringResponse(true, "doing so at 00:47");
   }
 
   @Override

@@ -74,7 +74,7 @@ final class SteeringKeys {
     SteeringResponse answer = run.steer(command, BY);
     screen.line(
         answer.accepted()
-            ? "the run " + answer.text()
+            ? "the run is " + answer.text()
             : "%s refused: %s".formatted(command.text(), answer.text()));
     return answer.accepted();
   }

@@ -37,7 +37,7 @@ class LivePageLauncherTest {
       view.steers(run);
       HttpResponse<String> answer = post("rate 1.5");
       assertThat(answer.statusCode()).isEqualTo(200);
-      assertThat(answer.body()).isEqualTo("does so at 00:47");
+      assertThat(answer.body()).isEqualTo("doing so at 00:47");
       assertThat(post("rate 3").statusCode()).isEqualTo(409);
       assertThat(post("pause").body())
           .isEqualTo("unknown command \"pause\"; expected rate FACTOR, stop or abort");

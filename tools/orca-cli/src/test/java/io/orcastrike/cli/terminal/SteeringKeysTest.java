@@ -25,7 +25,7 @@ class SteeringKeysTest {
   void stopsAndShowsTheResponse() throws Exception {
     press("s?\n");
     assertThat(run.asked()).containsExactly("stop by terminal");
-    assertThat(console.err()).contains("the run does so at 00:47");
+    assertThat(console.err()).contains("the run is doing so at 00:47");
   }
 
   @Test
