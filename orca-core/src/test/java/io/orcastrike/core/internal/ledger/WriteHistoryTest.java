@@ -344,7 +344,7 @@ class WriteHistoryTest {
     assertThat(unexpected.count()).isEqualTo(1_500);
     assertThat(unexpected.ids())
         .hasSize(1_000)
-        .containsOnly(IDS.prefix() + "x" + "\ud83d\ude00".repeat(87) + "…");
+        .containsOnly(IDS.prefix() + "x" + "\ud83d\ude00".repeat(43) + "…");
   }
 
   @Test
