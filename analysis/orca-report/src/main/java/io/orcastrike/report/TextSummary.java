@@ -26,6 +26,7 @@ public final class TextSummary {
   private boolean color;
   private boolean unicode;
   private boolean truncate;
+  private boolean repeatOutcome;
   private List<String> warnings = List.of();
   private List<Path> files = List.of();
   private String explanation = "";
@@ -68,6 +69,12 @@ public final class TextSummary {
     return this;
   }
 
+  /** Sets whether the outcome also ends the text, since a terminal shows only the last lines. */
+  public TextSummary repeatOutcome(boolean enabled) {
+    repeatOutcome = enabled;
+    return this;
+  }
+
   /** Sets warnings to show after those of the result. */
   public TextSummary warnings(List<String> others) {
     warnings = List.copyOf(others);
@@ -86,7 +93,7 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets the suggestion for what to do next, which ends the summary. */
+  /** Sets the suggestion for what to do next, which is the last section. */
   public TextSummary next(String suggestion) {
     next = suggestion;
     return this;
@@ -103,6 +110,10 @@ public final class TextSummary {
     }
     page.section("files", files.stream().map(file -> "  " + file).toList());
     page.section("next", next.isEmpty() ? List.of() : List.of("  " + next));
+    if (repeatOutcome) {
+      page.add(List.of(""));
+      subject.addOutcome(page);
+    }
     return page.text();
   }
 

@@ -77,7 +77,8 @@ public record Console(
     return summary
         .color(capabilities.color())
         .unicode(capabilities.unicode())
-        .truncate(capabilities.terminal());
+        .truncate(capabilities.terminal())
+        .repeatOutcome(capabilities.terminal());
   }
 
   /** Prints a result for people. Text from a target in it cannot command GitHub Actions. */

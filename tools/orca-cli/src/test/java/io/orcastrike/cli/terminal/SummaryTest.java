@@ -60,6 +60,16 @@ class SummaryTest {
   }
 
   @Test
+  void repeatsTheVerdictAtTheEndOfATerminal() {
+    TerminalCapabilities terminal = new TerminalCapabilities(true, false, true);
+    String verdict = Console.styled(TextSummary.of(Examples.report()), terminal).brief();
+
+    assertThat(verdict).startsWith("FAILED  shop");
+    assertThat(text(terminal)).startsWith(verdict).endsWith(verdict);
+    assertThat(text(UNICODE)).containsOnlyOnce("FAILED  shop");
+  }
+
+  @Test
   void showsResponseAndServiceTimeOfScenariosAndSteps() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
