@@ -63,6 +63,14 @@ class ChartsInBrowserTest {
   }
 
   @Test
+  void explainsTheShadesOfTheHeatmapOnce() {
+    browser.await("document.querySelector('#chart-heat canvas')");
+    type("to", 10); // draws the charts again
+    assertThat(browser.run("return document.querySelectorAll('.shades').length")).isEqualTo(1L);
+    assertThat(browser.text("#chart-heat .shades")).startsWith("iterations per cell: 1");
+  }
+
+  @Test
   void makesNoExternalRequests() {
     browser.click("#theme");
     List<String> requests = browser.requests();

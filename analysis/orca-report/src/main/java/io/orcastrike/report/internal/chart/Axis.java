@@ -43,11 +43,6 @@ public record Axis(double min, double max, Scale scale, DoubleFunction<String> l
     return new Axis(round(low, false), round(high, true), Scale.LOGARITHMIC, Axis::plain);
   }
 
-  /** Returns a copy with a different range. */
-  Axis within(double from, double to) {
-    return new Axis(from, Math.max(to, from * 1.01), scale, label);
-  }
-
   boolean isLogarithmic() {
     return scale == Scale.LOGARITHMIC;
   }

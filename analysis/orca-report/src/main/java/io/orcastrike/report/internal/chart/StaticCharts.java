@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Interval;
 import java.util.Arrays;
@@ -54,22 +55,21 @@ public final class StaticCharts {
                 Axis.latency(min(p50, service), max(max, service)))
             .line("response max", ChartColor.GREY, true, at, max)
             .line("response p99", ChartColor.RED, false, at, p99)
-            .line("response p95", ChartColor.ORANGE, false, at, p95)
+            .line("response p95", ChartColor.PURPLE, false, at, p95)
             .line("response p50", ChartColor.BLUE, false, at, p50)
             .line("service p99", ChartColor.GREEN, true, at, service));
   }
 
   public HtmlWriter heat(HeatMap map) {
-    double low = map.lowest() / 1e3;
-    double high = map.highest() / 1e3;
-    Axis latency = Axis.latency(low, high).within(low, high);
+    Axis latency = Axis.latency(map.lowest() / 1e3, map.highest() / 1e3);
     SvgChart plot =
         new SvgChart(
                 "Latency heatmap: iterations by response time, over time; in milliseconds,"
                     + " logarithmic",
                 time,
                 latency)
-            .legend("darker means more iterations", ChartColor.BLUE);
+            .legend(
+                "1 (faint) to %s iterations".formatted(Formats.count(map.max())), ChartColor.BLUE);
     for (int shade = 1; shade <= SHADES; shade++) {
       StringBuilder cells = new StringBuilder();
       for (HeatMap.Column column : map.columns()) {

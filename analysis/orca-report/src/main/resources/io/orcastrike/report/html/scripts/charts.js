@@ -206,7 +206,7 @@ function drawLatency(page) {
   return draw(page, 'latency', overTime(page, latencyScale(), [
     series(timeKind(page) + ' max', 'grey', threeDigits, { dash: [1, 3] }),
     series('p99', 'red', threeDigits),
-    series('p95', 'orange', threeDigits),
+    series('p95', 'purple', threeDigits),
     series('p50', 'blue', threeDigits),
     series('service p99', 'green', threeDigits, { dash: [6, 4] }),
   ].slice(0, lines)), [

@@ -8,14 +8,23 @@ function drawHeat(page) {
     heat.read = heat.from.map(() => reader.buckets());
   }
   const low = heat.lowest / 1000;
-  const edges = () => [page.heat.lowest / 1000, Math.max(page.heat.highest, page.heat.lowest * 2) / 1000];
+  const edges = () => logEdges(page.heat.lowest / 1000, page.heat.highest / 1000);
   const at = heat.from.map((from, i) => (from + heat.to[i]) / 2);
   const most = heat.read.map((pairs) => largest(pairs));
   const options = overTime(page, { distr: 3, range: edges }, [
     { label: 'most frequent, ms', stroke: 'transparent', points: { show: false }, value: (_, __, ___, i) => busiestRange(page.heat, i) },
   ]);
   options.hooks.draw.unshift((plot) => drawCells(page.heat, plot));
-  return draw(page, 'heat', options, [at, most.map(() => low)]);
+  const plot = draw(page, 'heat', options, [at, most.map(() => low)]);
+  if (plot) drawShades(heat, plot);
+  return plot;
+}
+
+/** Shows below the chart what the shades mean. */
+function drawShades(heat, plot) {
+  const key = plot.root.querySelector('.shades') || plot.root.appendChild(document.createElement('p'));
+  key.className = 'shades';
+  key.replaceChildren('iterations per cell: 1', document.createElement('span'), count(heat.most));
 }
 
 /** The bucket that holds the most. */
