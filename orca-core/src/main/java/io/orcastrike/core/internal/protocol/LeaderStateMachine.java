@@ -55,7 +55,7 @@ public final class LeaderStateMachine {
   private long repeatAt;
   private long heartbeatAt;
 
-  /** From when the next echo counts towards the silence of drones. */
+  /** The earliest wall time of sending at which an echo counts as a missed heartbeat. */
   private long echoCountsFrom;
 
   private long bundleAt = Long.MAX_VALUE;
@@ -77,7 +77,6 @@ public final class LeaderStateMachine {
     this.quorumBy = now.nanos() + timing.quorumWithin().toNanos();
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
-    this.echoCountsFrom = now.nanos();
   }
 
   /** Replays a dead leader's journal entry for {@code orca report}. Call in journal order. */
@@ -382,8 +381,8 @@ public final class LeaderStateMachine {
    */
   private void handleOwnHeartbeat(Header from, ClockReading now) {
     boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.handle(from, now);
-    if (isNew && state == State.RUNNING && from.sentAt() >= t0 && now.nanos() >= echoCountsFrom) {
-      echoCountsFrom = now.nanos() + timing.heartbeat().toNanos() / 2;
+    if (isNew && state == State.RUNNING && from.sentAt() >= Math.max(t0, echoCountsFrom)) {
+      echoCountsFrom = from.sentAt() + timing.heartbeat().toNanos() / 2;
       for (RegisteredDrone peer : team.undone()) {
         if (++peer.missedHeartbeats > timing.lostAfterHeartbeats()) {
           lose(peer, "no heartbeat for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);

@@ -59,6 +59,7 @@ class LoadChangeTest extends LeaderFixture {
   @Test
   void rejectsChangeWhileDroneIsUnresponsive() {
     running();
+    done(leader.steer(at(10), times.now()));
     pass(6, "a");
     assertThatThrownBy(() -> leader.steer(at(60), times.now()))
         .isInstanceOf(IllegalStateException.class)
