@@ -3,6 +3,8 @@ package io.orcastrike.cli.terminal;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -19,7 +21,10 @@ final class SteeringKeys {
 
   private final Run run;
   private final Screen screen;
-  private double factor = 1;
+
+  /** The accepted rates that are not yet in effect, in order. */
+  private final List<Double> pending = new ArrayList<>();
+
   private double shown = 1;
   private boolean sure;
 
@@ -33,6 +38,7 @@ final class SteeringKeys {
     boolean again = sure;
     sure = false;
     follow(rateFactor);
+    double factor = pending.isEmpty() ? shown : pending.getLast();
     switch (key) { // no capitals: the escape sequences of arrow and function keys end in them
       case '+', '=' -> rate(factor + STEP);
       case '-' -> rate(factor - STEP);
@@ -42,11 +48,12 @@ final class SteeringKeys {
     }
   }
 
-  /** Adopts the reported rate only when it changes, since our own request may still be pending. */
+  /** Forgets the rates up to the one in effect, or all if someone else has set it. */
   private void follow(double rateFactor) {
     if (rateFactor != shown) {
       shown = rateFactor;
-      factor = shown;
+      int reached = pending.indexOf(shown);
+      pending.subList(0, reached < 0 ? pending.size() : reached + 1).clear();
     }
   }
 
@@ -57,7 +64,7 @@ final class SteeringKeys {
             Double.parseDouble(
                 String.format(Locale.ROOT, "%.1f", Math.min(SteeringCommand.MAX_FACTOR, rounded))));
     if (steer(command)) {
-      factor = command.factor();
+      pending.add(command.factor());
     }
   }
 

@@ -35,6 +35,13 @@ class SteeringKeysTest {
   }
 
   @Test
+  void stepsFromTheLastOfSeveralPendingRates() throws Exception {
+    press("+++");
+    press("+", 1.1);
+    assertThat(run.asked()).last().isEqualTo("rate 1.4 by terminal");
+  }
+
+  @Test
   void ignoresArrowAndFunctionKeys() throws Exception {
     press("\033[A\033OS");
     assertThat(run.asked()).isEmpty();

@@ -7,8 +7,9 @@ function startSteering(token) {
   const bar = document.getElementById('steering');
   const status = document.getElementById('answer');
   let shown = 1;
-  let factor = 1; // ahead of what is shown while a change is pending
+  let pending = []; // the rates that were asked for and are not yet in effect, in order
 
+  /** Tells whether the command was accepted. */
   async function send(command) {
     status.textContent = command + ' …';
     try {
@@ -18,18 +19,24 @@ function startSteering(token) {
       const text = await response.text();
       status.textContent = response.ok ? text : 'Refused: ' + text;
       status.className = response.ok ? 'better' : 'worse';
-      if (response.ok && command.startsWith('rate ')) factor = Number(command.slice('rate '.length));
+      return response.ok;
     } catch (error) {
       status.textContent = command + ' failed: connection lost';
       status.className = 'worse';
+      return false;
     }
   }
 
-  function commandOf(button) {
-    const word = button.dataset.command;
-    if (word !== 'faster' && word !== 'slower') return word;
-    const wanted = factor + (word === 'faster' ? STEP : -STEP);
-    return 'rate ' + Math.max(STEP, Number(wanted.toFixed(2)));
+  async function stepRate(step) {
+    const wanted = Math.max(STEP, Number(((pending.at(-1) ?? shown) + step).toFixed(2)));
+    pending.push(wanted);
+    if (!await send('rate ' + wanted)) pending = pending.filter((rate) => rate !== wanted);
+  }
+
+  function press(word) {
+    if (word === 'faster') stepRate(STEP);
+    else if (word === 'slower') stepRate(-STEP);
+    else send(word);
   }
 
   /** What cannot be taken back is asked for twice. */
@@ -47,14 +54,17 @@ function startSteering(token) {
 
   bar.querySelectorAll('button').forEach((button) => {
     button.addEventListener('click', () => {
-      if (isSure(button)) send(commandOf(button));
+      if (isSure(button)) press(button.dataset.command);
     });
   });
 
   return {
     know(message) {
       const reported = message.factor || 1;
-      if (reported !== shown) factor = shown = reported;
+      if (reported !== shown) {
+        shown = reported;
+        pending = pending.includes(shown) ? pending.slice(pending.indexOf(shown) + 1) : [];
+      }
       bar.hidden = message.kind !== 'running';
     },
   };
