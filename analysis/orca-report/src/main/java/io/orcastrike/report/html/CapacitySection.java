@@ -68,7 +68,7 @@ final class CapacitySection {
                 Axis.upTo(rates[rates.length - 1]),
                 Axis.latency(min, max))
             .line("p99, by rate /s", ChartColor.RED, false, rates, p99)
-            .line("p95", ChartColor.ORANGE, false, rates, p95)
+            .line("p95", ChartColor.PURPLE, false, rates, p95)
             .line("p50", ChartColor.BLUE, false, rates, p50);
     for (int i = 0; i < rates.length; i++) {
       ChartColor ink =

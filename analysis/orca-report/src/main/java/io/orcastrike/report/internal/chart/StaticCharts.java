@@ -69,7 +69,8 @@ public final class StaticCharts {
                 time,
                 latency)
             .legend(
-                "1 (faint) to %s iterations".formatted(Formats.count(map.max())), ChartColor.BLUE);
+                "solid: %s per cell".formatted(Formats.plural(map.max(), "iteration")),
+                ChartColor.BLUE);
     for (int shade = 1; shade <= SHADES; shade++) {
       StringBuilder cells = new StringBuilder();
       for (HeatMap.Column column : map.columns()) {

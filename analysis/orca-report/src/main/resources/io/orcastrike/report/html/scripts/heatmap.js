@@ -16,15 +16,17 @@ function drawHeat(page) {
   ]);
   options.hooks.draw.unshift((plot) => drawCells(page.heat, plot));
   const plot = draw(page, 'heat', options, [at, most.map(() => low)]);
-  if (plot) drawShades(heat, plot);
+  if (plot) drawShades(page, plot);
   return plot;
 }
 
 /** Shows below the chart what the shades mean. */
-function drawShades(heat, plot) {
+function drawShades(page, plot) {
   const key = plot.root.querySelector('.shades') || plot.root.appendChild(document.createElement('p'));
   key.className = 'shades';
-  key.replaceChildren('iterations per cell: 1', document.createElement('span'), count(heat.most));
+  key.hidden = page.heat.most < 2;
+  const what = isStep(page) ? 'calls' : 'iterations';
+  key.replaceChildren(what + ' per cell: 1', document.createElement('span'), count(page.heat.most));
 }
 
 /** The bucket that holds the most. */
