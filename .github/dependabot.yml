@@ -24,7 +24,7 @@ updates:
       libraries:
         patterns: ["*"]
         update-types: [minor, patch]
-    # An entry without update-types would also hold back security updates.
+    # An entry with only a name would also hold back security updates.
     ignore:
       # Lettuce 7 fails on the Netty 4.1 of Quarkus 3.33.
       - dependency-name: io.lettuce:lettuce-core
