@@ -23,11 +23,13 @@ public final class TimeLimit {
   public static <T> T call(Thread.Builder thread, Duration max, Callable<T> call)
       throws ExecutionException, InterruptedException, TimeoutException {
     FutureTask<T> task = new FutureTask<>(call);
-    thread.start(task);
+    Thread started = thread.start(task);
     try {
       return task.get(max.toNanos(), TimeUnit.NANOSECONDS);
     } finally {
-      task.cancel(true);
+      if (!task.isDone()) {
+        started.interrupt(); // cancelling would skip a call whose thread has not yet been scheduled
+      }
     }
   }
 
