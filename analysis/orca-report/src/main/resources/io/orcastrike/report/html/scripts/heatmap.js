@@ -22,11 +22,10 @@ function drawHeat(page) {
 
 /** Shows below the chart what the shades mean. */
 function drawShades(page, plot) {
-  const key = plot.root.querySelector('.shades') || plot.root.appendChild(document.createElement('p'));
-  key.className = 'shades';
+  const key = plot.root.querySelector('.shades') || plot.root.appendChild(element('p', '', { class: 'shades' }));
   key.hidden = page.heat.most < 2;
   const what = isStep(page) ? 'calls' : 'iterations';
-  key.replaceChildren(what + ' per cell: 1', document.createElement('span'), count(page.heat.most));
+  key.replaceChildren(what + ' per cell: 1', element('span', ''), count(page.heat.most));
 }
 
 /** The bucket that holds the most. */
