@@ -58,7 +58,7 @@ public class Planted implements LoadTest {
     HttpUser user = http.user(it);
     it.step("step " + secret("step"), () -> it.check("check " + secret("check"), false));
     it.step("x".repeat(185) + secret("clipped"), () -> it.forClient().trace(secret("trace")));
-    it.timed("timed" + Iteration.PART + secret("phase"), Duration.ofMillis(1));
+    it.recordPhase("timed", secret("phase"), Duration.ofMillis(1));
     it.count("counter " + secret("counter"), 1);
     it.record("value " + secret("distribution"), 1);
     drone.count("of drone " + secret("background"), 1);

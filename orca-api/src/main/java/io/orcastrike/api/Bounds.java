@@ -9,21 +9,22 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param maxDuration when the load ends at the latest; if empty, it ends with its profile
- * @param grace how long iterations that still run at the end of the load may take to finish
- * @param warmUp the initial period, whose iterations are reported but not evaluated
+ * @param grace how long iterations that still run at the end of the load may take to finish; if
+ *     empty, as {@link LoadProfile#grace} says
+ * @param warmUp the initial period, which is reported but not evaluated
  */
-public record Bounds(Optional<Duration> maxDuration, Duration grace, Duration warmUp) {
+public record Bounds(Optional<Duration> maxDuration, Optional<Duration> grace, Duration warmUp) {
 
-  /** No warm-up, 30 s of grace, the profile's own duration. */
+  /** No warm-up, the usual grace period, and the profile's own duration. */
   public static final Bounds DEFAULT =
-      new Bounds(Optional.empty(), Duration.ofSeconds(30), Duration.ZERO);
+      new Bounds(Optional.empty(), Optional.empty(), Duration.ZERO);
 
   Bounds withMaxDuration(Duration value) {
     return new Bounds(Optional.of(value), grace, warmUp);
   }
 
   Bounds withGrace(Duration value) {
-    return new Bounds(maxDuration, value, warmUp);
+    return new Bounds(maxDuration, Optional.of(value), warmUp);
   }
 
   Bounds withWarmUp(Duration value) {

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Only Orca implements this interface, and methods may be added to it.
  */
 public interface Iteration {
-  /** The separator between the names of a step and its sub-step. */
-  String PART = " > ";
 
   /** Returns this iteration's number in its workload, unique in the whole swarm, from 0. */
   long number();
@@ -43,9 +41,12 @@ public interface Iteration {
   <T> T row(Feeder<T> feeder);
 
   /**
-   * Runs and times a named action. A name containing {@value #PART} marks a sub-step. Reports show
-   * {@code "catalog > first byte"} below {@code "catalog"}, and do not count its time twice in the
-   * time breakdown.
+   * Runs and times a named action. A step without steps inside it is a <em>request</em>, whatever
+   * its protocol. A step around others is a <em>group</em>, and is not among all requests. A group
+   * that fails although no step inside it caused that counts as one failed request.
+   *
+   * <p>A step on another thread is inside the step that the iteration's own thread is in, unless
+   * that is the call of a client.
    *
    * @return what the action returned
    * @throws Exception what the action threw, after counting the step as failed
@@ -63,7 +64,7 @@ public interface Iteration {
   }
 
   /**
-   * Repeats an attempt until its result meets a condition, as one step. Unlike a {@link #pause},
+   * Repeats an attempt until its result meets a condition, as one group. Unlike a {@link #pause},
    * the wait counts in the times of step and scenario, and is never skipped.
    *
    * <pre>{@code
@@ -89,11 +90,20 @@ public interface Iteration {
       throws Exception;
 
   /**
-   * Records a successful step that was timed elsewhere and has just ended.
+   * Records a successful request that was timed elsewhere and has just ended.
    *
    * @throws IllegalArgumentException if the duration is negative
    */
-  void timed(String name, Duration took);
+  void recordRequest(String name, Duration took);
+
+  /**
+   * Records a detail of a request, such as the time that the server reports for its database. A
+   * phase is not among all requests. Reports and thresholds call it {@code <request> > <phase>}.
+   *
+   * @param request the name of the step that it belongs to
+   * @throws IllegalArgumentException if the duration is negative
+   */
+  void recordPhase(String request, String phase, Duration took);
 
   /**
    * Returns state that the user keeps across iterations, such as a login or a connection. It is

@@ -35,9 +35,19 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
   /** Returns a copy of this profile with a maximum duration. */
   LoadProfile maxDuration(Duration maximum);
 
-  /** Returns a copy with a grace period for iterations still running when the load ends. */
+  /**
+   * Returns a copy with a grace period for iterations still running when the load ends. Without
+   * one, arrivals get 10 minutes to finish, and users 30 s.
+   *
+   * <p>After the load, a request without an answer fails after 30 s, or after its own timeout or
+   * this period if that is longer. With a period below 30 s, it fails if it takes all of it.
+   */
   LoadProfile grace(Duration grace);
 
-  /** Returns a copy with a warm-up period, which is reported but not evaluated. */
+  /**
+   * Returns a copy with a warm-up period, which is reported but not evaluated. It has the
+   * iterations that were due during it, and the steps, checks and custom metrics that began during
+   * it.
+   */
   LoadProfile warmUp(Duration warmUp);
 }

@@ -8,6 +8,15 @@ import java.util.Optional;
  * A measurement that a threshold checks. Call {@code below} or {@code above} to create the
  * threshold.
  *
+ * <p>Times and throughput are those of whole iterations, unless they are narrowed:
+ *
+ * <pre>{@code
+ * p95("buy").below(ofSeconds(3))              // the whole journey, without its pauses
+ * p95().allRequests().below(ofMillis(300))    // all requests together
+ * p95().eachRequest().below(ofMillis(800))    // the requests of each name
+ * p95().step("pay").below(ofMillis(500))      // one step
+ * }</pre>
+ *
  * <p>Immutable.
  */
 public sealed interface Metric {
@@ -87,12 +96,17 @@ public sealed interface Metric {
     return new Latency(Statistic.Max.MAX, Selector.scenario(scenario), false);
   }
 
-  /** Returns the share of failed iterations, 0 to 1, over all scenarios. */
+  /**
+   * Returns the share of failures, 0 to 1, over all scenarios. A limit holds both for iterations
+   * and for all requests, so a failed request counts even if the test catches its exception. Steps
+   * with a limit of their own are left out of the requests. Iterations that were interrupted count
+   * as not failed.
+   */
   static ErrorRate errorRate() {
     return new ErrorRate(Selector.ALL);
   }
 
-  /** Returns the share of a scenario's failed iterations, 0 to 1. */
+  /** Returns a scenario's {@linkplain #errorRate() error rate}. */
   static ErrorRate errorRate(String scenario) {
     return new ErrorRate(Selector.scenario(scenario));
   }
@@ -120,6 +134,9 @@ public sealed interface Metric {
    * Returns the iterations per second that started and did not fail, over all scenarios. The time
    * is that of the measured load, without warm-up and grace period. If the target fell behind (see
    * {@link #slowdown()}), and in windows, only iterations that succeeded within that time count.
+   *
+   * <p>For steps and requests, it is the successes that ended within that time, divided by it. A
+   * step that was reached only later has no throughput.
    */
   static Throughput throughput() {
     return new Throughput(Selector.ALL);
@@ -138,6 +155,20 @@ public sealed interface Metric {
   /** Returns the share of a workload's planned iterations, 0 to 1, that were dropped. */
   static Dropped dropped(String workload) {
     return new Dropped(Optional.of(workload));
+  }
+
+  /**
+   * Returns the share of arrivals, 0 to 1, that were cut off at the end of the grace period, so
+   * that their later steps were not tested. Holds and stopped runs do not count. Not available in
+   * windows.
+   */
+  static Interrupted interrupted() {
+    return new Interrupted(Selector.ALL);
+  }
+
+  /** Returns a scenario's share of {@linkplain #interrupted() interrupted arrivals}. */
+  static Interrupted interrupted(String scenario) {
+    return new Interrupted(Selector.scenario(scenario));
   }
 
   /**
@@ -257,6 +288,7 @@ public sealed interface Metric {
       case Throughput throughput -> Threshold.Kind.THROUGHPUT;
       case Slowdown slowdown -> Threshold.Kind.SLOWDOWN;
       case Dropped dropped -> Threshold.Kind.DROPPED;
+      case Interrupted interrupted -> Threshold.Kind.INTERRUPTED;
       case FailedTime failedTime -> Threshold.Kind.FAILED_TIME;
       case ErrorRate errorRate -> Threshold.Kind.ERROR_RATE;
       case LostConnections lost -> Threshold.Kind.LOST_CONNECTIONS;
@@ -278,6 +310,7 @@ public sealed interface Metric {
       case Throughput throughput -> throughput.of().step();
       case Slowdown slowdown -> slowdown.of().step();
       case Dropped dropped -> Optional.empty();
+      case Interrupted interrupted -> Optional.empty();
       case FailedTime failedTime -> Optional.empty();
       case ErrorRate errorRate -> errorRate.of().step();
       case LostConnections lost -> Optional.empty();
@@ -291,7 +324,7 @@ public sealed interface Metric {
   }
 
   /**
-   * Response time of iterations, or service time of a step.
+   * Response time of iterations or of all requests, or service time of a step.
    *
    * @param statistic the statistic to compute
    * @param of the scenario or step to measure
@@ -302,6 +335,20 @@ public sealed interface Metric {
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public Latency step(String step) {
       return new Latency(statistic, of.step(step), failuresToo);
+    }
+
+    /**
+     * Narrows this metric to all requests together. An iteration's first request includes the time
+     * by which the iteration started late, and arrivals that were dropped at the in-flight limit
+     * count as slower than any bound.
+     */
+    public Latency allRequests() {
+      return new Latency(statistic, of.with(Selector.Scope.ALL_REQUESTS), failuresToo);
+    }
+
+    /** Applies this metric to the requests of each name separately; the worst name counts. */
+    public Latency eachRequest() {
+      return new Latency(statistic, of.with(Selector.Scope.EACH_REQUEST), failuresToo);
     }
 
     /** Returns this metric over both successes and failures. */
@@ -333,12 +380,22 @@ public sealed interface Metric {
     }
   }
 
-  /** The share of failed iterations, or of a step's failures. */
+  /** The share of iterations, requests or calls of a step that failed. */
   record ErrorRate(Selector of) implements Share {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public ErrorRate step(String step) {
       return new ErrorRate(of.step(step));
+    }
+
+    /** Narrows this metric to all requests together, without steps that have their own limit. */
+    public ErrorRate allRequests() {
+      return new ErrorRate(of.with(Selector.Scope.ALL_REQUESTS));
+    }
+
+    /** Applies this metric to the requests of each name that has no limit of its own. */
+    public ErrorRate eachRequest() {
+      return new ErrorRate(of.with(Selector.Scope.EACH_REQUEST));
     }
 
     @Override
@@ -374,12 +431,22 @@ public sealed interface Metric {
     }
   }
 
-  /** Iterations or steps per second that did not fail. */
+  /** Iterations, steps or requests per second that did not fail. */
   record Throughput(Selector of) implements Metric {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public Throughput step(String step) {
       return new Throughput(of.step(step));
+    }
+
+    /** Narrows this metric to all requests together. */
+    public Throughput allRequests() {
+      return new Throughput(of.with(Selector.Scope.ALL_REQUESTS));
+    }
+
+    /** Applies this metric to the requests of each name separately; the worst name counts. */
+    public Throughput eachRequest() {
+      return new Throughput(of.with(Selector.Scope.EACH_REQUEST));
     }
 
     /** Passes if throughput is above the given rate. */
@@ -408,6 +475,14 @@ public sealed interface Metric {
     @Override
     public String toString() {
       return "dropped" + workload.map(name -> "(" + name + ")").orElse("");
+    }
+  }
+
+  /** The share of arrivals that were cut off, in one scenario or else in all. */
+  record Interrupted(Selector of) implements Share {
+    @Override
+    public String toString() {
+      return "interrupted" + of;
     }
   }
 

@@ -127,7 +127,7 @@ final class PlanRules {
     }
     Bounds bounds = profile.bounds();
     bounds.maxDuration().ifPresent(time -> checkMaxDuration(time, mistakes));
-    checkTime("grace", bounds.grace(), mistakes);
+    bounds.grace().ifPresent(time -> checkTime("grace", time, mistakes));
     checkTime("warmUp", bounds.warmUp(), mistakes);
     Duration duration = profile.duration();
     mistakes.rule(

@@ -181,6 +181,7 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   private V exchange(Iteration it, Waiter waiter, Callable<K> send) throws Exception {
+    it.forClient().stepTimeout(Duration.ofNanos(waiter.timeoutNanos));
     FutureTask<Boolean> sending = new FutureTask<>(() -> send(waiter, send), true);
     try {
       sender.execute(sending);

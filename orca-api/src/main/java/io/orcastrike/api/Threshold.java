@@ -30,15 +30,17 @@ public record Threshold(
   public enum Kind {
     /** A response time or a service time. */
     LATENCY(Unit.MILLISECONDS),
-    /** The iterations or steps per second that did not fail. */
+    /** The iterations, steps or requests per second that did not fail. */
     THROUGHPUT(Unit.PER_SECOND),
     /** The factor by which a step slowed down. */
     SLOWDOWN(Unit.NONE),
     /** The share of iterations that were dropped. */
     DROPPED(Unit.SHARE),
+    /** The share of arrivals that were cut off before they had finished. */
+    INTERRUPTED(Unit.SHARE),
     /** The share of the users' time that was spent in failed iterations or stalls. */
     FAILED_TIME(Unit.SHARE),
-    /** The share of iterations or steps that failed. */
+    /** The share of iterations, steps or requests that failed. */
     ERROR_RATE(Unit.SHARE),
     /** The share of sockets and streams that were lost. */
     LOST_CONNECTIONS(Unit.SHARE),
@@ -72,7 +74,15 @@ public record Threshold(
     public boolean hasWindows() {
       return switch (this) {
         case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
-        case SLOWDOWN, FAILED_TIME, LOST_CONNECTIONS, TARGET, COST, LEDGER, FINAL_CHECK -> false;
+        case SLOWDOWN,
+            INTERRUPTED,
+            FAILED_TIME,
+            LOST_CONNECTIONS,
+            TARGET,
+            COST,
+            LEDGER,
+            FINAL_CHECK ->
+            false;
       };
     }
 
@@ -81,6 +91,7 @@ public record Threshold(
       return switch (this) {
         case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
         case ERROR_RATE,
+            INTERRUPTED,
             LOST_CONNECTIONS,
             CHECK_RATE,
             COUNTER,

@@ -106,6 +106,10 @@ final class ThresholdParser {
         check("%", Comparison.BELOW);
         yield new Metric.LostConnections(selector());
       }
+      case "interrupted" -> {
+        check("%", Comparison.BELOW);
+        yield new Metric.Interrupted(selector());
+      }
       case "checkRate" -> {
         check("%", Comparison.ABOVE);
         yield new Metric.CheckRate(name());
@@ -145,8 +149,9 @@ final class ThresholdParser {
       default ->
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
-                  + " throughput, dropped, failedTime, slowdown, counter, targetMax, targetMean,"
-                  + " perIteration, lostConnections, lost, duplicated or unexpected");
+                  + " throughput, dropped, interrupted, failedTime, slowdown, counter, targetMax,"
+                  + " targetMean, perIteration,"
+                  + " lostConnections, lost, duplicated or unexpected");
     };
   }
 
@@ -196,6 +201,16 @@ final class ThresholdParser {
   private Selector selector() {
     if (of == null) {
       return Selector.ALL;
+    }
+    for (Selector.Scope scope : List.of(Selector.Scope.ALL_REQUESTS, Selector.Scope.EACH_REQUEST)) {
+      Selector overall = Selector.ALL.with(scope);
+      Selector ofScenario =
+          Selector.scenario(of.substring(0, Math.max(0, of.lastIndexOf(", ")))).with(scope);
+      for (Selector candidate : List.of(overall, ofScenario)) {
+        if (candidate.toString().equals("(" + of + ")")) {
+          return candidate;
+        }
+      }
     }
     int step = of.startsWith(STEP) ? 0 : of.indexOf(", " + STEP) + 2;
     boolean ofStep = of.startsWith(STEP) || step >= 2;

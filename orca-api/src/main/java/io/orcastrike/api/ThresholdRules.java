@@ -54,7 +54,19 @@ final class ThresholdRules {
       case Metric.LostConnections lost -> {
         checkSelector(lost.of());
         mistakes.rule(
-            lost.of().step().isEmpty(), "lostConnections applies to scenarios; remove the step");
+            lost.of().scope() == Selector.Scope.ITERATIONS,
+            "lostConnections applies to scenarios; remove the step");
+      }
+      case Metric.Interrupted interrupted -> {
+        checkSelector(interrupted.of());
+        mistakes.rule(
+            interrupted.of().scope() == Selector.Scope.ITERATIONS,
+            "interrupted applies to scenarios; remove the step");
+        List<Workload> selected =
+            plan.workloads().stream().filter(interrupted.of()::covers).toList();
+        mistakes.rule(
+            selected.isEmpty() || selected.stream().anyMatch(each -> hasArrivals(each.name())),
+            "interrupted needs a scenario with an arrival rate");
       }
       case Metric.Throughput throughput -> checkSelector(throughput.of());
       case Metric.CheckRate checkRate -> mistakes.checkName("check", checkRate.check());
@@ -82,6 +94,9 @@ final class ThresholdRules {
       }
       case Metric.Slowdown slowdown -> {
         checkSelector(slowdown.of());
+        mistakes.rule(
+            slowdown.of().scope() != Selector.Scope.ALL_REQUESTS,
+            "slowdown judges each step separately; remove \"all requests\"");
         List<Workload> selected = plan.workloads().stream().filter(slowdown.of()::covers).toList();
         mistakes.rule(
             selected.isEmpty()

@@ -87,7 +87,7 @@ class ArrivalRateTest {
                 Spacing.EVEN,
                 0,
                 WhenFull.DROP,
-                new Bounds(Optional.empty(), ofSeconds(30), ZERO)));
+                new Bounds(Optional.empty(), Optional.empty(), ZERO)));
   }
 
   @Test
@@ -114,7 +114,7 @@ class ArrivalRateTest {
     assertThat(oneOrder.maxInFlight()).isEqualTo(7);
     assertThat(oneOrder.whenFull()).isEqualTo(WhenFull.QUEUE);
     assertThat(oneOrder.bounds())
-        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), ofSeconds(2), ofSeconds(1)));
+        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Iteration.WriteFunction;
 import io.orcastrike.api.client.ClientIteration;
 import java.io.IOException;
 import java.time.Duration;
@@ -133,7 +134,12 @@ class IterationTest {
     }
 
     @Override
-    public void timed(String name, Duration took) {
+    public void recordPhase(String request, String phase, Duration took) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void recordRequest(String name, Duration took) {
       events.add(name + " ok");
     }
 

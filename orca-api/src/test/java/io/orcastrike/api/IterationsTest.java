@@ -28,7 +28,9 @@ class IterationsTest {
     assertThat(profile)
         .isEqualTo(
             new Iterations(
-                100, 8, new Bounds(Optional.of(ofMinutes(30)), ofSeconds(2), ofSeconds(1))));
+                100,
+                8,
+                new Bounds(Optional.of(ofMinutes(30)), Optional.of(ofSeconds(2)), ofSeconds(1))));
     assertThat(profile.duration()).isEqualTo(ofMinutes(30));
   }
 }

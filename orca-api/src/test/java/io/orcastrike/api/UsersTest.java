@@ -52,7 +52,7 @@ class UsersTest {
     assertThat(oneOrder.pacing()).isEqualTo(ofSeconds(4));
     assertThat(oneOrder.duration()).isEqualTo(ofSeconds(3));
     assertThat(oneOrder.bounds())
-        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), ofSeconds(2), ofSeconds(1)));
+        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
   }
 
   @Test

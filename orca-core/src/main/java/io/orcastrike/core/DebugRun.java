@@ -184,8 +184,7 @@ public record DebugRun(
   private static List<ThresholdResult> verify(
       TestLifecycle leader, String runId, WriteRecorder writes) throws InterruptedException {
     RunResults results =
-        new RunResults(
-            leader::plan, List.of("debug"), Duration.ZERO, (cut, drone) -> {}, second -> {});
+        new RunResults(leader::plan, List.of("debug"), Duration.ZERO, second -> {});
     results.writes().add(0, writes.cut(true));
     Verifier verifier = new Verifier(leader, runId, results.writes(), drone -> true);
     return results.finalThresholds(verifier.verifyWithoutSettling(Clock.system()));

@@ -18,10 +18,7 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   /** Returns the id of the drone process, new for each start. */
   String process();
 
-  /**
-   * Returns the number that identifies the interval within the process; all its parts share it. It
-   * is negative for the iterations that were cut off at the end of a grace period.
-   */
+  /** Returns the number that identifies the interval within the process; all its parts share it. */
   long number();
 
   /** Returns the iterations and steps that ended. */

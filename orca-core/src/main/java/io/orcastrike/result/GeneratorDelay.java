@@ -122,7 +122,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
           && key.scenario().equals(iteration.scenario())) {
         if (key.isIteration()) {
           iterations += series.count();
-        } else if (!key.isPart() && !key.step().equals(SeriesKey.WAITING)) {
+        } else if (key.kind() == SeriesKey.Kind.REQUEST) {
           steps += series.count();
         }
       }

@@ -37,6 +37,15 @@ public interface Interval {
   /** Returns the service times of successful iterations, in microseconds. */
   Distribution service();
 
+  /**
+   * Returns the response times of the requests that succeeded, in microseconds. For a scenario
+   * without steps, each iteration counts as a request.
+   */
+  Distribution requests();
+
+  /** Returns how many {@linkplain #requests() requests} failed. */
+  long failedRequests();
+
   /** Merges this interval with a later one. */
   Interval join(Interval later);
 

@@ -14,7 +14,7 @@ public sealed interface IterationEvent {
    * A step ended.
    *
    * @param note its outcome in a few words, such as a status and an address; may be empty
-   * @param phase whether it is a sub-step that was timed elsewhere, such as connecting
+   * @param phase whether it is a phase of another step, such as connecting
    */
   record Step(
       String name, Duration duration, Optional<Throwable> failure, String note, boolean phase)

@@ -4,7 +4,7 @@ package io.orcastrike.result;
 public enum IterationOutcome {
   /** Its code returned. */
   SUCCEEDED,
-  /** Its code threw, a requirement failed, or it was stuck when the grace period ended. */
+  /** Its code threw, a requirement failed, or it was stuck in a request after the load. */
   FAILED,
   /** It was still making progress when the grace period ended, or the load was aborted. */
   INTERRUPTED

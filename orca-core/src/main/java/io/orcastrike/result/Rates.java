@@ -26,6 +26,9 @@ public interface Rates {
    */
   double throughput();
 
+  /** Returns the requests per second that succeeded and ended within the measured load. */
+  double requests();
+
   /** Converts a count of a workload's iterations or steps to a rate; NaN without measured load. */
   default double perSecond(String workload, long count) {
     double time = workloadSeconds().getOrDefault(workload, 0.0);

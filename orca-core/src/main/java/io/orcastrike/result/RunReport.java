@@ -43,7 +43,11 @@ public interface RunReport {
   /** Returns the averages of the measured load. */
   Rates rates();
 
-  /** Returns the times by workload, scenario, step and outcome; warm-up has series of its own. */
+  /**
+   * Returns the times by workload, scenario, step and outcome; warm-up has series of its own.
+   * Within a scenario, its iterations come first, then all requests, then its steps in the order of
+   * the journey.
+   */
   List<SeriesStats> series();
 
   /**

@@ -22,8 +22,14 @@ public interface SeriesStats {
   long pausedMicros();
 
   /**
+   * Returns how many ended between the end of the warm-up and the end of the load, whenever they
+   * began. The throughput of steps and requests is based on it.
+   */
+  long duringLoad();
+
+  /**
    * Returns the successful steps with the highest 99th percentile, slowest first. Returns scenarios
-   * if there are no steps. Sub-steps and warm-up are excluded.
+   * if there are no steps. Phases and warm-up are excluded.
    *
    * @param max how many at most
    */
@@ -33,11 +39,11 @@ public interface SeriesStats {
             .filter(
                 series ->
                     series.key().outcome() == IterationOutcome.SUCCEEDED && !series.key().warmUp())
-            .filter(series -> series.count() > 0 && !series.key().isPart())
+            .filter(series -> series.count() > 0)
             .toList();
-    boolean steps = succeeded.stream().anyMatch(series -> !series.key().isIteration());
+    boolean steps = succeeded.stream().anyMatch(series -> series.key().isStep());
     return succeeded.stream()
-        .filter(series -> series.key().isIteration() != steps)
+        .filter(series -> steps ? series.key().isStep() : series.key().isIteration())
         .sorted(Comparator.comparingLong((SeriesStats series) -> -series.judged().percentile(99)))
         .limit(max)
         .toList();
@@ -48,8 +54,11 @@ public interface SeriesStats {
     return service().count();
   }
 
-  /** Returns the times that latency thresholds use: response for iterations, service for steps. */
+  /**
+   * Returns the times that latency thresholds use: response times if it has them, else service
+   * times.
+   */
   default Distribution judged() {
-    return key().isIteration() ? response() : service();
+    return key().hasResponseTimes() ? response() : service();
   }
 }

@@ -68,6 +68,9 @@ public interface SlowIteration {
     /** Returns the name that the author gave it. */
     String name();
 
+    /** Tells whether it is a phase of another step. */
+    boolean phase();
+
     /** Returns how it ended; an unfinished step gets the iteration's outcome. */
     IterationOutcome outcome();
 

@@ -42,8 +42,8 @@ public record TimeSeries(SeriesKey key, List<Point> points) {
     }
   }
 
-  /** Returns a point's response times for iterations, or its service times for steps. */
+  /** Returns a point's response times if the series has them, or else its service times. */
   public Distribution judged(Point point) {
-    return key.isIteration() ? point.response() : point.service();
+    return key.hasResponseTimes() ? point.response() : point.service();
   }
 }

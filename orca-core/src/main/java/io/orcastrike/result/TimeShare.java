@@ -8,7 +8,8 @@ import java.util.Map;
 
 /**
  * One step's share of the total response time of all iterations. It covers all outcomes and
- * excludes warm-up. Time spent outside of steps has its own share.
+ * excludes warm-up. A group stands for the steps inside it. Time spent outside of steps has its own
+ * share.
  *
  * <p>Immutable.
  *
@@ -47,7 +48,8 @@ public record TimeShare(String scenario, String step, double share) {
       double micros = series.judged().mean() * series.judged().count();
       if (series.key().isIteration()) {
         iterations += micros;
-      } else if (!series.key().isPart()) {
+      } else if (series.key().kind() == SeriesKey.Kind.WAITING
+          || (series.key().isStep() && series.key().parent().isEmpty())) {
         steps.merge(series.key().step(), micros, Double::sum);
       }
     }

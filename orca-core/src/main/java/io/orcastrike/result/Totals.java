@@ -14,7 +14,7 @@ package io.orcastrike.result;
  * @param planned due in the whole plan; with users, as many as were started or dropped
  * @param started begun
  * @param succeeded whose code returned
- * @param failed whose code threw, or which were stuck when the grace period ended
+ * @param failed whose code threw, or which were stuck in a request after the load
  * @param interrupted which were still running when the grace period ended, the run was aborted, a
  *     drone lost its lease, or a lost drone was last heard
  * @param dropped due, and not begun

@@ -84,8 +84,9 @@ class ProtocolSupportTest {
         iterations(1),
         it -> {
           long begin = System.nanoTime() - 900 * MILLI;
-          it.forClient().timed("reply", begin, begin + 40 * MILLI, null);
-          it.forClient().timed("reply", begin, begin + 70 * MILLI, new IOException("wrong answer"));
+          it.forClient().recordRequest("reply", begin, begin + 40 * MILLI, null);
+          it.forClient()
+              .recordRequest("reply", begin, begin + 70 * MILLI, new IOException("wrong answer"));
         });
 
     RunReport report = script.run().start().await();
@@ -121,7 +122,7 @@ class ProtocolSupportTest {
         it -> {
           IOException failure = new IOException("wrong answer");
           long now = System.nanoTime();
-          it.forClient().timed("reply", now - MILLI, now, failure);
+          it.forClient().recordRequest("reply", now - MILLI, now, failure);
           throw failure;
         });
 

@@ -118,7 +118,7 @@ public final class Script {
 
   /** A body that only records a step, without which a run has a warning. */
   public static void step(Iteration iteration) {
-    iteration.timed("step", Duration.ZERO);
+    iteration.recordRequest("step", Duration.ZERO);
   }
 
   /** A body that waits until it is interrupted. */

@@ -88,7 +88,7 @@ final class CallRecorder {
   /** Records a call that did not run in {@link #step}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
     describe(status);
-    iteration.forClient().timed(name, begin, end, failure);
+    iteration.forClient().recordRequest(name, begin, end, failure);
     if (lastArrival - firstArrival > 0) {
       long rate = Math.round((received - 1) * 1e9 / (lastArrival - firstArrival));
       iteration.record(name + " messages per second", rate);

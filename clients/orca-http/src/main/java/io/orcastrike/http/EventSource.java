@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import static io.orcastrike.api.Iteration.PART;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
@@ -25,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -431,7 +431,7 @@ final class EventSource implements EventReader.Listener {
   /** Records the stream's time, unless that only reflects the length of the load. */
   private void recordStream(long nanos, @Nullable IOException cause) {
     if (followed == null && !state.isKept()) {
-      state.iteration().forClient().timed(name + PART + "stream", begin, nanos, cause);
+      state.iteration().forClient().recordPhase(name, "stream", begin, nanos, cause);
     }
   }
 

@@ -4,7 +4,6 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpSettings.Owner;
-import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.sse.OpenStreams;
 import io.orcastrike.http.internal.wire.Connections;
@@ -44,7 +43,6 @@ public final class Http implements AutoCloseable {
   private final Connections shared;
 
   private final BoundedCache<Route.Key, Route> routes;
-  private final BoundedCache<String, PartNames> names = new BoundedCache<>(PartNames::of);
 
   /** The access tokens that all users share. */
   private final BoundedCache<OAuth.TokenKey, AccessToken> tokens =
@@ -158,10 +156,6 @@ public final class Http implements AutoCloseable {
 
   AccessToken token(OAuth.TokenKey key) {
     return tokens.of(key);
-  }
-
-  PartNames names(String step) {
-    return step.length() > MAX_CACHED ? PartNames.of(step) : names.of(step);
   }
 
   Connections connections() {

@@ -28,7 +28,14 @@ final class HttpStep {
   Response run() throws IOException, InterruptedException {
     String name = call.step() == null ? route.name() : call.step();
     try {
-      iteration.step(name, this::exchangeUnlessCancelled);
+      iteration
+          .forClient()
+          .request(
+              name,
+              () -> {
+                exchangeUnlessCancelled();
+                return true;
+              });
       Response received = response;
       if (received == null) {
         throw new InterruptedException("the call was cancelled");
@@ -122,9 +129,9 @@ final class HttpStep {
   private void recordParts(String name) {
     Http http = call.user().http();
     if (http.settings().parts()) {
-      exchange.parts().recordTo(iteration, http.names(name));
+      exchange.parts().recordTo(iteration, name);
     } else if (exchange.parts().waited()) {
-      exchange.parts().recordWaitTo(iteration, http.names(name));
+      exchange.parts().recordWaitTo(iteration, name);
     }
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());

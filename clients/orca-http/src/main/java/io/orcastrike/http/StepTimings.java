@@ -68,50 +68,24 @@ final class StepTimings {
   }
 
   /** Records the wait for a connection, if there was one. */
-  void recordWaitTo(Iteration it, PartNames names) {
-    record(it, names.waiting(), wait);
+  void recordWaitTo(Iteration it, String step) {
+    record(it, step, Phase.POOL_WAIT, wait);
   }
 
   /** Records the phases that occurred. */
-  void recordTo(Iteration it, PartNames names) {
-    recordWaitTo(it, names);
-    record(it, names.connect(), connect);
-    record(it, names.tls(), tls);
-    record(it, names.send(), send);
-    record(it, names.firstByte(), firstByte);
-    record(it, names.body(), body);
-    record(it, names.resources(), resources);
+  void recordTo(Iteration it, String step) {
+    recordWaitTo(it, step);
+    record(it, step, Phase.CONNECT, connect);
+    record(it, step, Phase.TLS, tls);
+    record(it, step, Phase.SEND, send);
+    record(it, step, Phase.FIRST_BYTE, firstByte);
+    record(it, step, Phase.BODY, body);
+    record(it, step, Phase.RESOURCES, resources);
   }
 
-  private static void record(Iteration it, String name, long nanos) {
+  private static void record(Iteration it, String step, Phase phase, long nanos) {
     if (nanos >= 0) {
-      it.timed(name, Duration.ofNanos(nanos));
-    }
-  }
-
-  /**
-   * The names of a step's phases, built once per step.
-   *
-   * <p>Immutable.
-   */
-  record PartNames(
-      String waiting,
-      String connect,
-      String tls,
-      String send,
-      String firstByte,
-      String body,
-      String resources) {
-
-    static PartNames of(String step) {
-      return new PartNames(
-          Phase.POOL_WAIT.nameIn(step),
-          Phase.CONNECT.nameIn(step),
-          Phase.TLS.nameIn(step),
-          Phase.SEND.nameIn(step),
-          Phase.FIRST_BYTE.nameIn(step),
-          Phase.BODY.nameIn(step),
-          Phase.RESOURCES.nameIn(step));
+      it.recordPhase(step, phase.label(), Duration.ofNanos(nanos));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Iteration.WriteFunction;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -192,8 +193,13 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public void timed(String name, Duration took) {
-    real.timed(name, took);
+  public void recordRequest(String name, Duration took) {
+    real.recordRequest(name, took);
+  }
+
+  @Override
+  public void recordPhase(String request, String phase, Duration took) {
+    real.recordPhase(request, phase, took);
   }
 
   @Override

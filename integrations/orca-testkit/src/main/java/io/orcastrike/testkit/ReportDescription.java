@@ -104,7 +104,9 @@ final class ReportDescription {
       Map<String, Distribution> times = new TreeMap<>();
       for (SeriesStats series : report.series()) {
         SeriesKey key = series.key();
-        if (!key.warmUp() && !key.isPart() && key.outcome() == IterationOutcome.SUCCEEDED) {
+        if (!key.warmUp()
+            && (key.isIteration() || key.isStep())
+            && key.outcome() == IterationOutcome.SUCCEEDED) {
           times.merge(name(key), series.judged(), Distribution::plus);
         }
       }

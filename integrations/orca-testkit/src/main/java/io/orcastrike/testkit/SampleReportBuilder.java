@@ -142,7 +142,12 @@ public final class SampleReportBuilder {
         .workloads(Map.of(WORKLOAD, totals))
         .rates(
             new RatesData(
-                seconds, Map.of(WORKLOAD, seconds), rate, rate, totals.succeeded() / seconds))
+                seconds,
+                Map.of(WORKLOAD, seconds),
+                rate,
+                rate,
+                totals.succeeded() / seconds,
+                totals.succeeded() / seconds))
         .series(times.entrySet().stream().map(SampleReportBuilder::series).toList())
         .thresholds(thresholds)
         .errors(

@@ -142,6 +142,7 @@ public final class SampleReports {
           Map.of(name, time),
           totals.planned() / time,
           totals.started() / time,
+          totals.succeeded() / time,
           totals.succeeded() / time);
     }
 
@@ -278,7 +279,9 @@ public final class SampleReports {
           .outcome(IterationOutcome.SUCCEEDED)
           .trace(clipped())
           .steps(
-              List.of(new SlowStepData(clipped(), IterationOutcome.FAILED, 100, 7_000, clipped())))
+              List.of(
+                  new SlowStepData(
+                      clipped(), false, IterationOutcome.FAILED, 100, 7_000, clipped())))
           .build();
     }
 
@@ -315,6 +318,7 @@ public final class SampleReports {
           .dropped(1)
           .inFlight(2)
           .response(times(99, 5_000))
+          .requests(times(99, 5_000))
           .service(times(99, 4_000))
           .build();
     }

@@ -122,7 +122,7 @@ class FakesTest {
     AutoCloseable made = it.userState("basket", () -> () -> closed.add("basket"));
     AutoCloseable again = it.userState("basket", () -> () -> closed.add("another"));
     assertThat(again).isSameAs(made);
-    it.timed("get > first byte", Duration.ofMillis(3));
+    it.recordPhase("get", "first byte", Duration.ofMillis(3));
     assertThat(it.steps()).containsExactly("get > first byte");
 
     it.close();

@@ -2,6 +2,7 @@ package io.orcastrike.api.client;
 
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -16,9 +17,31 @@ import org.jspecify.annotations.Nullable;
  * methods may be added to it.
  */
 public interface ClientIteration {
+
   /**
-   * Records a step that began and ended at the given instants, for work that does not fit into one
-   * call of {@link Iteration#step}. A message that waited in a buffer is thus timed until it
+   * Runs a step that is one request, whatever steps other threads run meanwhile. Otherwise as
+   * {@link Iteration#step}.
+   */
+  <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception;
+
+  /**
+   * Runs a request that other iterations may wait for too, such as that for an access token. It may
+   * run on any thread, is inside no step, and is recorded even if this iteration has ended.
+   *
+   * @throws Exception what the action threw, after counting the request as failed
+   */
+  <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action) throws Exception;
+
+  /**
+   * Reports the timeout that the client applies to the calling thread's current step. After the
+   * load, the step does not count as stuck before that has passed. Outside of a step, it does
+   * nothing.
+   */
+  void stepTimeout(Duration timeout);
+
+  /**
+   * Records a request that began and ended at the given instants, for work that does not fit into
+   * one call of {@link Iteration#step}. A message that waited in a buffer is thus timed until it
    * arrived. A failure is reported as an error of the step, and fails the iteration only if it is
    * also thrown. Does nothing once the iteration has ended.
    *
@@ -27,7 +50,14 @@ public interface ClientIteration {
    * @param failure why the step failed, or null if it succeeded
    * @throws IllegalArgumentException if the end is before the beginning
    */
-  void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+  void recordRequest(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
+   * Records a {@linkplain Iteration#recordPhase phase} that began and ended at the given instants.
+   * Otherwise as {@link #recordRequest}.
+   */
+  void recordPhase(
+      String request, String phase, long beginNanos, long endNanos, @Nullable Throwable failure);
 
   /**
    * Dates back the end of the calling thread's current step, for a client whose responses arrive on
@@ -94,7 +124,7 @@ public interface ClientIteration {
   void sent(boolean isSafe, int times, Predicate<String> mayContain);
 
   /**
-   * Waits for work that is not to be measured, such as fetching an access token. On the iteration's
+   * Waits for something that is not to be measured, such as the end of a hold. On the iteration's
    * own thread the wait is excluded like a {@link Iteration#pause}, but it is never skipped.
    *
    * @param work must end by itself, as it does with a timeout

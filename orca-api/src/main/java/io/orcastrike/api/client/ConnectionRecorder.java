@@ -1,7 +1,5 @@
 package io.orcastrike.api.client;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Records what happens on one socket or stream. {@link ClientIteration#opened} returns it.
  *
@@ -25,10 +23,12 @@ public interface ConnectionRecorder {
   void reconnected();
 
   /**
-   * Records a step in the scenario that opened the connection, even if the iteration has ended.
-   * Otherwise as {@link ClientIteration#timed}.
+   * Records a {@linkplain Iteration#recordPhase phase} in the scenario that opened the connection,
+   * even if the iteration has ended. The instants are by {@link System#nanoTime()}.
+   *
+   * @throws IllegalArgumentException if the end is before the beginning
    */
-  void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+  void recordPhase(String request, String phase, long beginNanos, long endNanos);
 
   /**
    * Counts a normal end that the test did not ask for. Only a connection's first end counts.

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A part of a call's time that a client records as a sub-step, such as {@code search > connect}.
- * Reports list phases apart from the other steps.
+ * A part of a call's time that a client {@linkplain Iteration#recordPhase records}, such as {@code
+ * search > connect}. Reports list these apart from the steps.
  */
 public enum Phase {
   /**
@@ -27,19 +27,19 @@ public enum Phase {
   /** Loading the resources of a page. */
   RESOURCES("resources");
 
-  private final String suffix;
+  private final String label;
 
-  Phase(String name) {
-    this.suffix = Iteration.PART + name;
+  Phase(String label) {
+    this.label = label;
   }
 
-  /** Returns the phase that a sub-step stands for; empty for any other step. */
-  public static Optional<Phase> of(String step) {
-    return Arrays.stream(values()).filter(phase -> step.endsWith(phase.suffix)).findFirst();
+  /** Returns the phase with this label; empty for any other, such as the gaps of a stream. */
+  public static Optional<Phase> of(String label) {
+    return Arrays.stream(values()).filter(phase -> phase.label.equals(label)).findFirst();
   }
 
-  /** Returns the name under which this phase of a step is recorded. */
-  public String nameIn(String step) {
-    return step + suffix;
+  /** Returns the name under which this phase is recorded. */
+  public String label() {
+    return label;
   }
 }

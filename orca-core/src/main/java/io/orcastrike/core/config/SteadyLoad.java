@@ -71,13 +71,10 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
         switch (workload.profile()) {
           case ArrivalRate rate -> arrivals(rate, perSecond * share(workload, plan));
           case Users users ->
-              LoadProfile.users(users.maxUsers())
-                  .pacing(users.pacing())
-                  .hold(settle.plus(hold))
-                  .grace(users.bounds().grace());
+              LoadProfile.users(users.maxUsers()).pacing(users.pacing()).hold(settle.plus(hold));
           case Iterations iterations -> iterations.maxDuration(settle.plus(hold));
         };
-    return steady.warmUp(settle);
+    return workload.profile().bounds().grace().map(steady::grace).orElse(steady).warmUp(settle);
   }
 
   private ArrivalRate arrivals(ArrivalRate planned, double rate) {
@@ -86,11 +83,8 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
         settle.isZero()
             ? LoadProfile.arrivalRate(kept)
             : LoadProfile.arrivalRate(Rate.perSecond(0)).rampTo(kept, settle);
-    steady =
-        steady
-            .hold(hold)
-            .grace(planned.bounds().grace())
-            .maxInFlight(planned.maxInFlight(), planned.whenFull());
+    steady = steady.hold(hold).maxInFlight(planned.maxInFlight(), planned.whenFull());
+
     return switch (planned.spacing()) {
       case EVEN -> steady;
       case POISSON -> steady.poisson();

@@ -16,7 +16,9 @@ public record IntervalData(
     long dropped,
     long inFlight,
     Distribution response,
-    Distribution service)
+    Distribution service,
+    Distribution requests,
+    long failedRequests)
     implements Interval {
   @Override
   public Interval join(Interval later) {
@@ -31,6 +33,8 @@ public record IntervalData(
         .inFlight(later.inFlight())
         .response(response.plus(later.response()))
         .service(service.plus(later.service()))
+        .requests(requests.plus(later.requests()))
+        .failedRequests(failedRequests + later.failedRequests())
         .build();
   }
 
@@ -39,6 +43,7 @@ public record IntervalData(
     return IntervalDataBuilder.builder(this)
         .response(response.packed())
         .service(service.packed())
+        .requests(requests.packed())
         .build();
   }
 }

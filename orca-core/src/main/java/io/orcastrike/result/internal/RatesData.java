@@ -11,10 +11,11 @@ public record RatesData(
     Map<String, Double> workloadSeconds,
     double planned,
     double started,
-    double throughput)
+    double throughput,
+    double requests)
     implements Rates {
   /** The rates of a run without measured load. */
-  public static final Rates NONE = new RatesData(0, Map.of(), 0, 0, 0);
+  public static final Rates NONE = new RatesData(0, Map.of(), 0, 0, 0, 0);
 
   /** Copies the map. */
   public RatesData {

@@ -6,5 +6,12 @@ import io.orcastrike.result.SeriesStats;
 
 /** The implementation of {@link SeriesStats}. */
 public record SeriesStatsData(
-    SeriesKey key, Distribution response, Distribution service, long pausedMicros)
-    implements SeriesStats {}
+    SeriesKey key, Distribution response, Distribution service, long pausedMicros, long duringLoad)
+    implements SeriesStats {
+
+  /** Creates a series that ended during the measured load, unless it belongs to the warm-up. */
+  public SeriesStatsData(
+      SeriesKey key, Distribution response, Distribution service, long pausedMicros) {
+    this(key, response, service, pausedMicros, key.warmUp() ? 0 : service.count());
+  }
+}

@@ -5,7 +5,12 @@ import io.orcastrike.result.SlowIteration;
 
 /** The implementation of {@link SlowIteration.Step}. */
 public record SlowStepData(
-    String name, IterationOutcome outcome, long beganMicros, long tookMicros, String trace)
+    String name,
+    boolean phase,
+    IterationOutcome outcome,
+    long beganMicros,
+    long tookMicros,
+    String trace)
     implements SlowIteration.Step {
   /** Validates the values, which may come from the network. */
   public SlowStepData {

@@ -72,7 +72,7 @@ class SteadyLoadTest {
     RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
     ArrivalRate shoppers = (ArrivalRate) profile(run, 0);
     assertThat(shoppers.spacing()).isEqualTo(Spacing.POISSON);
-    assertThat(shoppers.bounds().grace()).isEqualTo(ofSeconds(7));
+    assertThat(shoppers.bounds().grace()).contains(ofSeconds(7));
     ArrivalRate robots = (ArrivalRate) profile(run, 1);
     assertThat(robots.spacing()).isEqualTo(Spacing.EVEN);
     assertThat(robots.maxInFlight()).isEqualTo(50);

@@ -185,12 +185,12 @@ class MistakesTest {
             .scenario(
                 "browse",
                 it -> {
-                  it.timed("catalog", Duration.ZERO);
-                  it.timed("catalog > connect", Duration.ZERO);
+                  it.recordRequest("catalog", Duration.ZERO);
+                  it.recordPhase("catalog", "connect", Duration.ZERO);
                   it.check("ok", true);
                   it.count("errors", 1);
                 })
-            .scenario("buy", it -> it.timed("pay", Duration.ZERO))
+            .scenario("buy", it -> it.recordRequest("pay", Duration.ZERO))
             .threshold(p95("browse").step("pay").below(LONG))
             .threshold(p95().step("catalogue").below(LONG))
             .threshold(checkRate("catalog").above(0.9))

@@ -109,7 +109,7 @@ public final class Examples {
               .steps(
                   List.of(
                       new SlowStepData(
-                          "card", IterationOutcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
+                          "card", false, IterationOutcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
               .build());
 
   /** Latencies from 1 ms in equal steps, so that percentiles are plain. */
@@ -149,7 +149,7 @@ public final class Examples {
           .build();
 
   private static final Rates RATES =
-      new RatesData(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996);
+      new RatesData(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996, 1_996);
 
   public static Progress progress() {
     List<Interval> recent = new ArrayList<>();
@@ -164,6 +164,7 @@ public final class Examples {
               .succeeded(rate)
               .inFlight(412)
               .response(upTo(5))
+              .requests(upTo(5))
               .service(upTo(4))
               .build());
     }

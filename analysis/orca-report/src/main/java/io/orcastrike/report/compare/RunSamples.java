@@ -62,7 +62,7 @@ final class RunSamples {
       if (key.workload().equals(scenario.workload())
           && key.scenario().equals(scenario.scenario())
           && !key.isIteration()
-          && !key.isPart()
+          && (key.isIteration() || key.isStep())
           && !key.step().equals(SeriesKey.OTHER)
           && !key.step().equals(SeriesKey.WAITING)) {
         steps.add(key);

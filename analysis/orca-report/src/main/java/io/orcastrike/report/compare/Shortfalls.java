@@ -114,7 +114,7 @@ final class Shortfalls {
   }
 
   private void addStep(SeriesKey step) {
-    SeriesKey scenario = step.withStep("");
+    SeriesKey scenario = step.withStep(SeriesKey.Kind.ITERATION, "", "");
     EventShare calls = was.errors(step);
     double now = is.errors(step).all();
     // Failed calls may have been retried, so fewer of them are no shortfall.

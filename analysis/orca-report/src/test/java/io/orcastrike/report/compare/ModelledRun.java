@@ -106,10 +106,10 @@ final class ModelledRun {
     boolean search = random.nextDouble() < searching;
     SeriesKey key =
         new SeriesKey(workload, search ? "search" : "visit", "", IterationOutcome.SUCCEEDED, false);
-    double end = step(key.withStep("list"), start + lag) + pauseSeconds;
+    double end = step(key.withStep(SeriesKey.Kind.REQUEST, "", "list"), start + lag) + pauseSeconds;
     if (!search && random.nextDouble() < buying) {
       for (int i = 0; i < purchases; i++) {
-        end = step(key.withStep("buy"), end);
+        end = step(key.withStep(SeriesKey.Kind.REQUEST, "", "buy"), end);
         checks += random.nextDouble() < checking ? 1 : 0;
       }
     }
@@ -145,7 +145,7 @@ final class ModelledRun {
     Map<String, Double> each = new HashMap<>();
     workloads.keySet().forEach(workload -> each.put(workload, seconds));
     double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
-    return new RatesData(seconds, each, rate, rate, rate);
+    return new RatesData(seconds, each, rate, rate, rate, rate);
   }
 
   RunReport report() {
@@ -176,6 +176,7 @@ final class ModelledRun {
               .toSecond(at + 1)
               .target(due.getOrDefault(at, 0L))
               .response(Distribution.EMPTY)
+              .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build());
     }

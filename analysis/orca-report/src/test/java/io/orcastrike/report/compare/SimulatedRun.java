@@ -321,7 +321,8 @@ public final class SimulatedRun {
             each.key().outcome() == IterationOutcome.SUCCEEDED ? each.count() / measured : 0;
       }
     }
-    return new RatesData(measured, Map.of("shoppers", measured), started, started, succeeded);
+    return new RatesData(
+        measured, Map.of("shoppers", measured), started, started, succeeded, succeeded);
   }
 
   private ThresholdResult threshold() {

@@ -87,7 +87,7 @@ final class RandomReports {
         .complete(random.nextBoolean())
         .totals(totals())
         .workloads(map(this::totals))
-        .rates(new RatesData(amount(), map(this::amount), amount(), amount(), amount()))
+        .rates(new RatesData(amount(), map(this::amount), amount(), amount(), amount(), amount()))
         .series(list(full ? max : random.nextInt(max + 1), this::series))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
@@ -161,6 +161,7 @@ final class RandomReports {
                 () ->
                     new SlowStepData(
                         text(),
+                        false,
                         IterationOutcome.values()[random.nextInt(3)],
                         micros(),
                         micros(),
@@ -312,6 +313,7 @@ final class RandomReports {
         .dropped(whole())
         .inFlight(whole())
         .response(distribution())
+        .requests(distribution())
         .service(distribution())
         .build();
   }

@@ -204,6 +204,7 @@ public final class MadeUpRun {
               .dropped(i % 50 == 0 ? 1 : 0)
               .inFlight(i % 20)
               .response(response[i].build())
+              .requests(response[i].build())
               .service(service[i].build())
               .build());
     }
@@ -241,7 +242,7 @@ public final class MadeUpRun {
   private SlowIteration slow(String name) {
     String text = name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
     SlowIteration.Step step =
-        new SlowStepData(text, IterationOutcome.FAILED, 1_000, 1_869_000, text);
+        new SlowStepData(text, false, IterationOutcome.FAILED, 1_000, 1_869_000, text);
     return SlowIterationDataBuilder.builder()
         .workload("load")
         .scenario(name)

@@ -1,6 +1,5 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
@@ -55,7 +54,7 @@ final class ProbedRun {
         new SeriesKey(
             "load",
             "browse",
-            step.key().step() + Iteration.PART + "connect",
+            SeriesKey.nameOfPhase(step.key().step(), "connect"),
             IterationOutcome.SUCCEEDED,
             false);
     series.add(new SeriesStatsData(phase, step.response(), step.service(), 0));

@@ -1,7 +1,5 @@
 package io.orcastrike.api.internal.conversation;
 
-import static io.orcastrike.api.Iteration.PART;
-
 import io.orcastrike.api.client.ConnectionRecorder;
 
 /**
@@ -11,6 +9,7 @@ import io.orcastrike.api.client.ConnectionRecorder;
  * <p>Safe for use by many threads.
  */
 public final class Gaps {
+  private final String step;
   private final String firstName;
   private final String gapName;
   private long last;
@@ -18,20 +17,21 @@ public final class Gaps {
   private long count;
 
   /**
-   * Creates the sub-steps {@code first <noun>} and {@code <noun> gap} of a step.
+   * Creates the phases {@code first <noun>} and {@code <noun> gap} of a step.
    *
    * @param begin when the call began
    */
   public Gaps(String step, String noun, long begin) {
-    this.firstName = step + PART + "first " + noun;
-    this.gapName = step + PART + noun + " gap";
+    this.step = step;
+    this.firstName = "first " + noun;
+    this.gapName = noun + " gap";
     this.last = begin;
   }
 
   /** Times and counts a message. */
   public synchronized void arrived(ConnectionRecorder recorder, long nanos) {
     long gap = Math.max(0, nanos - last);
-    recorder.timed(count == 0 ? firstName : gapName, last, last + gap, null);
+    recorder.recordPhase(step, count == 0 ? firstName : gapName, last, last + gap);
     recorder.received();
     longest = count++ == 0 ? 0 : Math.max(longest, gap);
     last += gap;
@@ -48,7 +48,7 @@ public final class Gaps {
    */
   public synchronized void closed(ConnectionRecorder recorder, long nanos) {
     if (nanos - last > longest) {
-      recorder.timed(gapName, last, nanos, null);
+      recorder.recordPhase(step, gapName, last, nanos);
       last = nanos;
     }
   }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ public class MessageWait<M> implements Wait<M> {
     return iteration.step(
         name,
         () -> {
+          client.stepTimeout(timeout);
           long begin = System.nanoTime();
           Message<M> match = match(begin, wanted);
           client.exchange(

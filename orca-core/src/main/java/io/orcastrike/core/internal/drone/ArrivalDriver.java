@@ -268,7 +268,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private void recordWait(IterationRun iteration, long waited) {
     if (waited > 0) {
       run.recorder(run.schedule().scenarioOf(iteration.number()))
-          .waited(iteration.isWarmUp(), run.clock().nanos(), waited);
+          .waited(iteration.due(), run.clock().nanos(), waited);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.AssignmentTable;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * One drone's share of a run's load. Each workload ends by itself after its duration and grace
@@ -29,6 +29,9 @@ public final class DroneLoad {
 
   /** An iteration that holds a connection only begins to close it when the load has ended. */
   private static final long MIN_GRACE_OF_HOLDS = 10_000_000_000L;
+
+  /** How often running iterations are looked at while they finish their journeys. */
+  private static final long CHECK_INTERVAL = 100_000_000L;
 
   private final List<Part> parts = new ArrayList<>();
   private final Partition partition;
@@ -45,6 +48,7 @@ public final class DroneLoad {
     private final WorkloadRun run;
     private final WorkloadDriver driver;
     private long stoppedAt;
+    private long checkedAt;
     private long cutAt;
     private boolean done;
 
@@ -127,9 +131,7 @@ public final class DroneLoad {
     }
   }
 
-  /**
-   * Stops starting iterations. Running ones may finish within the grace period, unless they poll.
-   */
+  /** Stops starting iterations. Running ones get at most 30 s to finish, unless they poll. */
   public void stop() {
     stoppedEarly = true;
     parts.forEach(part -> part.driver.stop());
@@ -179,17 +181,24 @@ public final class DroneLoad {
     }
     if (part.stoppedAt == 0 && part.driver.isStopped()) {
       part.stoppedAt = now;
+      part.run.stopped(now);
       part.run.inFlight().close();
       part.driver.end(); // wakes the users that wait for their next turn, so that they leave
       part.run.loadEnd().end();
     }
+    Grace grace = stoppedEarly ? part.plan.grace().stopped() : part.plan.grace();
     if (aborted) {
       part.run.inFlight().close();
-      cut(part, IterationRun::abort, now);
-    } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace(part)) {
-      cutOff(part, now);
+      part.run.inFlight().running().forEach(IterationRun::abort);
+    } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace.undisturbed()) {
+      endOverdue(part, grace, now);
     } else if (stoppedEarly) {
       part.run.inFlight().running().filter(IterationRun::isPolling).forEach(IterationRun::abort);
+    }
+    if (part.cutAt == 0
+        && (aborted || part.checkedAt == now)
+        && part.run.inFlight().running().allMatch(IterationRun::hasEnded)) {
+      part.cutAt = now;
     }
     boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
     if (endless) {
@@ -198,26 +207,20 @@ public final class DroneLoad {
     part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());
   }
 
-  private static void cutOff(Part part, long now) {
-    InFlight inFlight = part.run.inFlight();
-    Consumer<IterationRun> cutOff = iteration -> iteration.cutOff(part.stoppedAt);
-    if (now - part.stoppedAt < MIN_GRACE_OF_HOLDS
-        && inFlight.running().anyMatch(IterationRun::holds)) {
-      inFlight.running().filter(iteration -> !iteration.holds()).forEach(cutOff);
-    } else {
-      cut(part, cutOff, now);
+  /** Ends the iterations that are stuck, or whose grace period is over. */
+  private void endOverdue(Part part, Grace grace, long now) {
+    long sinceLoad = now - part.stoppedAt;
+    if (sinceLoad < grace.period()
+        && part.checkedAt != 0
+        && now - part.checkedAt < CHECK_INTERVAL) {
+      return;
     }
-  }
-
-  private static void cut(Part part, Consumer<IterationRun> cut, long now) {
-    part.run.inFlight().running().forEach(cut);
-    if (part.cutAt == 0) {
-      part.cutAt = now;
-    }
-  }
-
-  private static long grace(Part part) {
-    return part.run.schedule().profile().bounds().grace().toNanos();
+    part.checkedAt = now;
+    part.run
+        .inFlight()
+        .running()
+        .filter(iteration -> !iteration.holds() || sinceLoad >= MIN_GRACE_OF_HOLDS)
+        .forEach(iteration -> iteration.endIfOverdue(grace, now, sinceLoad, stoppedEarly));
   }
 
   /** Tells whether no more iterations will start. Some may still be running. */

@@ -7,6 +7,7 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkValue;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Iteration.WriteFunction;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.UsageException;
@@ -14,19 +15,26 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -47,7 +55,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   private final Scenario scenario;
   private final ScenarioRecorder recorder;
   private final @Nullable IterationListener listener;
-  private final StepRecorder trail = new StepRecorder();
+  private final StepRecorder trail;
   private final CountedErrors counted = new CountedErrors();
   private final EndActions endActions = new EndActions();
   private final BuiltCalls calls = new BuiltCalls();
@@ -63,8 +71,11 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** Whether a client has asked for the end of the load. */
   private volatile boolean holds;
 
-  /** The poll that the iteration's own thread is in. */
-  private volatile @Nullable Polling polling;
+  /** Whether the iteration's own thread is in a poll. */
+  private volatile boolean polling;
+
+  /** Whether a request has ended. Only the first one includes a late start. */
+  private final AtomicBoolean hasRequest = new AtomicBoolean();
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
@@ -87,6 +98,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     this.start = due;
     this.scenario = workload.schedule().scenario(place);
     this.recorder = workload.recorder(place);
+    this.trail = new StepRecorder(recorder);
     this.timer = new IterationTimer(workload.clock());
     this.inputs = new IterationInputs(workload.schedule(), number, user.number());
     this.listener = listener;
@@ -143,35 +155,74 @@ public final class IterationRun implements Iteration, ClientIteration {
   }
 
   /**
-   * Records a running iteration as unfinished, and interrupts it.
+   * Ends the iteration if it is stuck, or if its grace period is over.
    *
-   * @param graceStart when the grace period began that is now over
+   * @param sinceLoad nanoseconds since the end of the load
+   * @param isStopped whether the run was stopped early
    */
-  void cutOff(long graceStart) {
+  void endIfOverdue(Grace grace, long now, long sinceLoad, boolean isStopped) {
+    Optional<StepRecorder.Mark> step = trail.longestWaiting();
+    OptionalLong since =
+        step.isPresent() ? OptionalLong.of(step.get().waitingSince()) : busyWithoutSteps();
+    Grace.Decision decision =
+        since.isEmpty()
+            ? grace.decide(sinceLoad)
+            : grace.decide(
+                sinceLoad,
+                now - since.getAsLong(),
+                step.map(StepRecorder.Mark::timeout).orElse(0L));
+    if (decision == Grace.Decision.WAIT) {
+      return;
+    }
     if (ended.compareAndSet(false, true)) {
-      Times times = times();
-      Optional<StepRecorder.Mark> stuck =
-          trail.current().filter(step -> step.begin() <= graceStart && !isWaiting());
-      recorder.unfinished(
-          number,
-          user.number(),
-          isWarmUp(),
-          times.response(),
-          times.service(),
-          times.paused(),
-          times.service() + timer.pausedNanos(),
-          stuck.map(StepRecorder.Mark::name).orElse(""),
-          stuck.map(step -> Math.min(times.end() - step.begin(), times.service())).orElse(0L));
-      recordIfSlow(
-          stuck.isPresent() ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED, times);
+      if (decision == Grace.Decision.STUCK) {
+        recordStuck(step.orElse(null), now);
+      } else {
+        record(IterationOutcome.INTERRUPTED, null);
+        if (!holds && !isStopped) {
+          recorder.interrupted();
+        }
+      }
     }
     interrupt();
   }
 
-  /** Tells whether the iteration waits by its own choice, and not for a response. */
-  private boolean isWaiting() {
-    Polling poll = polling;
-    return timer.isPausing() || (poll != null && poll.isWaiting());
+  /** In a scenario without steps, the iteration itself is the request. */
+  private OptionalLong busyWithoutSteps() {
+    return recorder.hasSteps() ? OptionalLong.empty() : timer.busySince(start);
+  }
+
+  private void recordStuck(StepRecorder.@Nullable Mark step, long now) {
+    Throwable failure = new StuckException();
+    long service = times().service();
+    boolean isInnermost = true;
+    for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
+      Call call =
+          new Call(
+              IterationOutcome.FAILED,
+              mark.begin(),
+              now,
+              Math.clamp(now - mark.begin(), 0, Math.max(0, service)));
+      if (isInnermost) {
+        recorder.recordRequest(mark.step(), call, takeDelay());
+        recordError(mark.step(), failure, trail.trace());
+      } else {
+        recorder.recordGroup(mark.step(), call);
+      }
+      isInnermost = false;
+    }
+    record(IterationOutcome.FAILED, failure);
+    recorder.stuck();
+  }
+
+  /** Returns by how much the iteration started late, for its first request only. */
+  private long takeDelay() {
+    boolean isFirst = !hasRequest.get() && hasRequest.compareAndSet(false, true);
+    return isFirst && workload.schedule().hasDueTimes() ? Math.max(0, start - due) : 0;
+  }
+
+  boolean hasEnded() {
+    return ended.get();
   }
 
   boolean holds() {
@@ -179,7 +230,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   }
 
   boolean isPolling() {
-    return polling != null;
+    return polling;
   }
 
   boolean isOwnThread() {
@@ -206,6 +257,10 @@ public final class IterationRun implements Iteration, ClientIteration {
     return workload.isWarmUp(holds ? workload.clock().nanos() : due);
   }
 
+  private boolean isWarmingUp() {
+    return workload.isWarmUp(workload.clock().nanos());
+  }
+
   private Times times() {
     return timer.times(workload.schedule().hasDueTimes() ? due : start, start);
   }
@@ -215,13 +270,17 @@ public final class IterationRun implements Iteration, ClientIteration {
     recorder.ended(
         outcome, isWarmUp(), times.end(), times.response(), times.service(), times.paused());
     recordIfSlow(outcome, times);
-    recordError("", failure, trail.trace());
+    recordError(null, failure, trail.trace());
   }
 
-  private void recordError(String step, @Nullable Throwable failure, String trace) {
-    if (failure != null && counted.isNew(failure)) {
-      recorder.error(step, failure, trace, number, user.number());
+  /** Records an error of a step or else of the iteration, and tells whether it is a new one. */
+  private boolean recordError(
+      ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure, String trace) {
+    if (failure == null || !counted.isNew(failure)) {
+      return false;
     }
+    recorder.error(step, failure, trace, number, user.number());
+    return true;
   }
 
   private void recordIfSlow(IterationOutcome outcome, Times times) {
@@ -264,7 +323,7 @@ public final class IterationRun implements Iteration, ClientIteration {
       UsageException mistake =
           new UsageException(
               "scenario \"%s\" must declare %s with feed(...)".formatted(scenario.name(), feeder));
-      recordError("", mistake, ""); // the body may catch it
+      recordError(null, mistake, ""); // the body may catch it
       throw mistake;
     }
     return inputs.row(feeder);
@@ -272,6 +331,16 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
+    return step(name, null, action);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception {
+    return step(name, SeriesKey.Kind.REQUEST, action);
+  }
+
+  private <T extends @Nullable Object> T step(
+      String name, SeriesKey.@Nullable Kind kind, Callable<T> action) throws Exception {
     checkName("step", name);
     user.requireCurrent(this, name);
     if (ended.get() && !isOwnThread() && workload.inFlight().ownsCurrentThread()) {
@@ -279,42 +348,62 @@ public final class IterationRun implements Iteration, ClientIteration {
     }
     long pausedBefore = timer.pausedNanos();
     long begin = workload.clock().nanos();
-    StepRecorder.Mark mark = trail.begin(name, begin);
+    StepRecorder.Mark mark = trail.begin(name, kind, begin);
     if (listener != null) {
       listener.stepBegan();
     }
     try {
       T result = action.call();
-      recordStep(mark, pausedBefore, null);
+      recordStep(name, mark, pausedBefore, null);
       return result;
     } catch (Throwable e) {
-      String trace = recordStep(mark, pausedBefore, e);
-      if (!ended.get()) {
-        recordError(name, e, trace);
-      }
+      recordStep(name, mark, pausedBefore, e);
       throw e;
     }
   }
 
-  /** Returns the id of the step's trace, or an empty string. */
-  private String recordStep(
-      StepRecorder.Mark mark, long pausedBefore, @Nullable Throwable failure) {
+  private void recordStep(
+      String name, StepRecorder.Mark mark, long pausedBefore, @Nullable Throwable failure) {
     long end = workload.clock().nanos();
     long paused = isOwnThread() ? timer.pausedNanos() - pausedBefore : 0;
     long arrived = failure == null ? mark.endOr(end) : end;
     long took = Math.max(0, arrived - mark.begin() - paused);
     if (listener != null) {
-      listener.stepEnded(mark.name(), Duration.ofNanos(took), failure);
+      listener.stepEnded(name, Duration.ofNanos(took), failure);
     }
     if (ended.get()) {
       if (returned) {
-        workload.unsent().add(mark.name());
+        workload.unsent().add(name);
       }
-      return "";
+      return;
     }
-    IterationOutcome outcome = outcomeOf(failure);
-    recorder.step(mark.name(), outcome, isWarmUp(), end, took);
-    return trail.end(mark, outcome, mark.begin() + took);
+    Call call = new Call(outcomeOf(failure), mark.begin(), end, took);
+    boolean isOwnFailure = recordError(mark.step(), failure, trail.end(mark, call));
+    if (mark.isGroup() && !isOwnFailure) {
+      recorder.recordGroup(mark.step(), call);
+    } else {
+      recorder.recordRequest(mark.step(), call, takeDelay());
+    }
+  }
+
+  @Override
+  public <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action)
+      throws Exception {
+    checkName("step", name);
+    ScenarioRecorder.Step step = trail.detached(name);
+    long begin = workload.clock().nanos();
+    Throwable failure = null;
+    try {
+      return action.call();
+    } catch (Throwable e) {
+      failure = e;
+      throw e;
+    } finally {
+      Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
+      recorder.recordRequest(step, call, 0);
+      recordError(step, failure, "");
+      report(name, call, failure, false);
+    }
   }
 
   @Override
@@ -325,51 +414,87 @@ public final class IterationRun implements Iteration, ClientIteration {
       Callable<T> attempt,
       Predicate<? super T> until)
       throws Exception {
-    Polling poll = new Polling(workload.clock(), name, interval, timeout);
+    Polling poll = new Polling(workload.clock(), trail, name, interval, timeout);
     Callable<T> loop = () -> poll.run(attempt, until, ended::get);
-    if (!isOwnThread()) {
-      return step(name, loop);
+    if (!isOwnThread() || polling) {
+      return step(name, SeriesKey.Kind.GROUP, loop);
     }
-    Polling around = polling;
-    polling = poll;
+    polling = true;
     try {
-      return step(name, loop);
+      return step(name, SeriesKey.Kind.GROUP, loop);
     } finally {
-      polling = around;
+      polling = false;
     }
   }
 
   @Override
-  public void timed(String name, Duration took) {
-    recordTimed(name, 0, took.toNanos(), null);
-    if (listener != null) {
-      listener.happened(
-          new IterationEvent.Step(name, took, Optional.empty(), "", name.contains(PART)));
-    }
+  public void recordRequest(String name, Duration took) {
+    recordRequest(name, endedAgo(0, took.toNanos(), null), null);
   }
 
   @Override
-  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+  public void recordRequest(
+      String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
     user.requireCurrent(this, name);
-    recordTimed(
-        name, Math.max(0, Clock.system().nanos() - endNanos), endNanos - beginNanos, failure);
+    recordRequest(
+        name, endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure), failure);
+  }
+
+  private void recordRequest(String name, Call call, @Nullable Throwable failure) {
+    checkStep(name, call.took());
+    if (!ended.get()) {
+      ScenarioRecorder.Step step = trail.request(name, call, workload.clock().nanos());
+      recorder.recordRequest(step, call, takeDelay());
+      recordError(step, failure, trail.trace());
+    }
+    report(name, call, failure, false);
+  }
+
+  @Override
+  public void recordPhase(String request, String phase, Duration took) {
+    recordPhase(request, phase, endedAgo(0, took.toNanos(), null), null);
+  }
+
+  @Override
+  public void recordPhase(
+      String request, String phase, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    user.requireCurrent(this, request);
+    recordPhase(
+        request,
+        phase,
+        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure),
+        failure);
+  }
+
+  private void recordPhase(String request, String phase, Call call, @Nullable Throwable failure) {
+    Arguments.checkPhase(request, phase, call.took());
+    if (!ended.get()) {
+      ScenarioRecorder.Step step = recorder.phase(request, phase);
+      recorder.recordPhase(step, call);
+      trail.phase(step, call);
+      recordError(step, failure, trail.trace());
+    }
     if (listener != null) {
-      Duration took = Duration.ofNanos(endNanos - beginNanos);
-      listener.happened(
-          new IterationEvent.Step(name, took, Optional.ofNullable(failure), "", false));
+      report(SeriesKey.nameOfPhase(request, phase), call, failure, failure == null);
     }
   }
 
-  private void recordTimed(String name, long ago, long took, @Nullable Throwable failure) {
-    checkStep(name, took);
-    if (ended.get()) {
-      return;
+  private Call endedAgo(long ago, long took, @Nullable Throwable failure) {
+    long end = workload.clock().nanos() - Math.max(0, ago);
+    return new Call(outcomeOf(failure), end - took, end, took);
+  }
+
+  private void report(String name, Call call, @Nullable Throwable failure, boolean isPhase) {
+    if (listener != null) {
+      listener.happened(
+          new IterationEvent.Step(
+              name, Duration.ofNanos(call.took()), Optional.ofNullable(failure), "", isPhase));
     }
-    long end = workload.clock().nanos() - ago;
-    IterationOutcome outcome = outcomeOf(failure);
-    recorder.step(name, outcome, isWarmUp(), end, took);
-    trail.timed(name, outcome, end, took);
-    recordError(name, failure, trail.trace());
+  }
+
+  @Override
+  public void stepTimeout(Duration timeout) {
+    trail.timeout(TimeUnit.NANOSECONDS.convert(timeout));
   }
 
   @Override
@@ -444,7 +569,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   public boolean check(String name, boolean passed) {
     checkName("check", name);
     if (!ended.get()) {
-      recorder.check(name, passed, isWarmUp());
+      recorder.check(name, passed, isWarmingUp());
     }
     if (listener != null) {
       listener.happened(new IterationEvent.Check(name, passed));
@@ -454,17 +579,27 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    timer.pause(listener == null ? duration : listener.pausing(duration));
+    trail.idle();
+    try {
+      timer.pause(listener == null ? duration : listener.pausing(duration));
+    } finally {
+      trail.resume(workload.clock().nanos());
+    }
   }
 
   @Override
   public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
-    return isOwnThread() ? timer.pauseUntil(work) : work.get();
+    trail.idle();
+    try {
+      return isOwnThread() ? timer.pauseUntil(work) : work.get();
+    } finally {
+      trail.resume(workload.clock().nanos());
+    }
   }
 
   @Override
   public ConnectionRecorder opened(String protocol) {
-    return new OpenConnection(workload, protocol, number, user.number(), counted, listener);
+    return new OpenConnection(workload, protocol, number, listener);
   }
 
   @Override
@@ -476,7 +611,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   @Override
   public void count(String counter, long amount) {
     checkName("counter", counter);
-    if (!ended.get() && !isWarmUp()) {
+    if (!ended.get() && !isWarmingUp()) {
       workload.count(counter, amount);
     }
     if (listener != null) {
@@ -487,7 +622,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   @Override
   public void record(String distribution, long value) {
     checkValue(distribution, value);
-    if (!ended.get() && !isWarmUp()) {
+    if (!ended.get() && !isWarmingUp()) {
       workload.value(distribution, value);
     }
     if (listener != null) {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
@@ -18,6 +19,9 @@ final class IterationTimer {
 
   /** When the current pause began. */
   private volatile long pausingSince = NOT_PAUSING;
+
+  /** When the last pause ended. */
+  private volatile long resumedAt = NOT_PAUSING;
 
   /** The times of an iteration that ends at the clock time {@code end}, in nanoseconds. */
   record Times(long end, long response, long service, long paused) {}
@@ -51,12 +55,16 @@ final class IterationTimer {
   }
 
   private synchronized void endPause(long begin) {
+    resumedAt = clock.nanos();
     pausingSince = NOT_PAUSING;
-    pausedNanos += clock.nanos() - begin;
+    pausedNanos += resumedAt - begin;
   }
 
-  boolean isPausing() {
-    return pausingSince != NOT_PAUSING;
+  /** Returns since when an iteration has run without a pause; empty during one. */
+  OptionalLong busySince(long start) {
+    return pausingSince != NOT_PAUSING
+        ? OptionalLong.empty()
+        : OptionalLong.of(resumedAt == NOT_PAUSING ? start : resumedAt);
   }
 
   /** Returns the total of the pauses that have ended. */

@@ -1,14 +1,13 @@
 package io.orcastrike.core.internal.drone;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ConnectionRecorder;
-import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
-import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,30 +25,23 @@ final class OpenConnection implements ConnectionRecorder {
   private final String protocol;
   private final String sent;
   private final String received;
-  private final CountedErrors counted;
-  private final long iteration;
-  private final long user;
+
   private final @Nullable IterationListener listener;
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /** Counts the connection as opened. */
   OpenConnection(
-      WorkloadRun workload,
-      String protocol,
-      long iteration,
-      long user,
-      CountedErrors counted,
-      @Nullable IterationListener listener) {
+      WorkloadRun workload, String protocol, long iteration, @Nullable IterationListener listener) {
+
     Arguments.checkName("protocol", protocol);
     this.workload = workload;
     this.recorder = workload.recorder(workload.schedule().scenarioOf(iteration));
     this.protocol = protocol;
-    this.iteration = iteration;
-    this.user = user;
+
     this.listener = listener;
     this.sent = protocol + " messages sent";
     this.received = protocol + " messages received";
-    this.counted = counted;
+
     if (isWarmUp()) {
       workload.warmConnections().add(this);
     } else {
@@ -90,22 +82,21 @@ final class OpenConnection implements ConnectionRecorder {
   }
 
   @Override
-  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+  public void recordPhase(String request, String phase, long beginNanos, long endNanos) {
     long took = endNanos - beginNanos;
-    Arguments.checkStep(name, took);
+    Arguments.checkPhase(request, phase, took);
     long end = workload.clock().nanos() - Math.max(0, Clock.system().nanos() - endNanos);
-    recorder.step(name, Shortage.outcomeOf(failure), workload.isWarmUp(end), end, took);
-    if (failure != null && counted.isNew(failure)) {
-      recorder.error(name, failure, "", iteration, user);
-    }
+    recorder.recordPhase(
+        recorder.phase(request, phase),
+        new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, end - took, end, took));
     if (listener != null) {
       listener.happened(
           new IterationEvent.Step(
-              name,
+              SeriesKey.nameOfPhase(request, phase),
               Duration.ofNanos(took),
-              Optional.ofNullable(failure),
+              Optional.empty(),
               "",
-              failure == null && name.contains(Iteration.PART)));
+              true));
     }
   }
 

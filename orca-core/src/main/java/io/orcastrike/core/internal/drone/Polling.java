@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -15,26 +16,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * The loop of {@link Iteration#poll}.
  *
- * <p>Runs on one thread; any thread may ask whether it is waiting.
+ * <p>Used by one thread.
  */
 final class Polling {
   private final Clock clock;
   private final long interval;
   private final long timeout;
-  private volatile boolean waiting;
+  private final StepRecorder trail;
 
   /**
    * Creates a loop.
    *
    * @throws IllegalArgumentException if interval or timeout is not positive
    */
-  Polling(Clock clock, String name, Duration interval, Duration timeout) {
+  Polling(Clock clock, StepRecorder trail, String name, Duration interval, Duration timeout) {
     if (!interval.isPositive() || !timeout.isPositive()) {
       throw new IllegalArgumentException(
           "interval and timeout must be positive, were %s and %s (poll \"%s\")"
               .formatted(interval, timeout, name));
     }
     this.clock = clock;
+    this.trail = trail;
     this.interval = TimeUnit.NANOSECONDS.convert(interval); // saturates
     this.timeout = TimeUnit.NANOSECONDS.convert(timeout);
   }
@@ -63,18 +65,13 @@ final class Polling {
             ", only after " + Formats.duration(Duration.ofMillis((now - begin) / 1_000_000));
         throw timedOut(isMet ? late : "", attempts, result);
       }
-      waiting = true;
+      trail.idle();
       try {
         clock.sleepUntil(now + Math.min(interval, left));
       } finally {
-        waiting = false;
+        trail.resume(clock.nanos());
       }
     }
-  }
-
-  /** Tells whether the loop is between two attempts. */
-  boolean isWaiting() {
-    return waiting;
   }
 
   private TimeoutException timedOut(String late, long attempts, @Nullable Object last) {

@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
@@ -25,7 +26,7 @@ public final class WorkloadRun {
   private final Clock clock;
   private final Lease lease;
   private final long t0;
-  private final long warmUp;
+  private final MeasuredPeriod measured;
   private final MetricsRecorder recorder;
   private final WorkloadRecorder counts;
   private final List<ScenarioRecorder> scenarios;
@@ -45,12 +46,16 @@ public final class WorkloadRun {
     this.clock = clock;
     this.lease = lease;
     this.t0 = t0;
-    this.warmUp = schedule.profile().bounds().warmUp().toNanos();
+    this.measured =
+        new MeasuredPeriod(
+            t0 + schedule.profile().bounds().warmUp().toNanos(), t0 + schedule.end());
     this.recorder = recorder;
     this.counts = recorder.workload(schedule.workload().name());
     this.scenarios =
         schedule.workload().scenarios().stream()
-            .map(scenario -> recorder.scenario(schedule.workload().name(), scenario.name()))
+            .map(
+                scenario ->
+                    recorder.scenario(schedule.workload().name(), scenario.name(), measured))
             .toList();
   }
 
@@ -101,8 +106,13 @@ public final class WorkloadRun {
     return scenarios.get(scenario);
   }
 
-  boolean isWarmUp(long due) {
-    return due - t0 < warmUp;
+  boolean isWarmUp(long nanos) {
+    return measured.isWarmUp(nanos);
+  }
+
+  /** Notes that no more iterations start. */
+  void stopped(long now) {
+    measured.endAt(now);
   }
 
   /**

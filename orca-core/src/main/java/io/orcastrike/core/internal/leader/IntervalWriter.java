@@ -46,11 +46,6 @@ final class IntervalWriter {
     drones.finish(drone);
   }
 
-  /** Writes a drone's unfinished iterations as an interval of their own. */
-  void unfinished(MetricsSnapshot decided, int drone) {
-    record(drone, -decided.to(), decided);
-  }
-
   /** Adds a second of all drones together. */
   void swarm(Interval second) {
     swarm.add(second);

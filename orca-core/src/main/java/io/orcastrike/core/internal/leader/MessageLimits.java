@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.result.CheckResult;
@@ -10,7 +11,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.util.Collection;
@@ -89,6 +89,7 @@ final class MessageLimits {
     snapshot.workloads().forEach(this::check);
     snapshot.series().forEach(this::check);
     snapshot.unfinished().forEach(this::check);
+    snapshot.journeys().forEach(this::check);
     for (MetricsSnapshot.LongestSuccess longest : snapshot.longest()) {
       names.requireScenario(longest.workload(), longest.scenario());
       micros("longest successful iteration", longest.micros());
@@ -144,31 +145,37 @@ final class MessageLimits {
   private void check(SeriesStats series) {
     names.requireScenario(series.key().workload(), series.key().scenario());
     text("step name", series.key().step(), MAX_NAME_LENGTH);
+    text("step name", series.key().parent(), MAX_NAME_LENGTH);
     count("series count", series.count(), series.response().count());
+    rule(
+        series.duringLoad() >= 0 && series.duringLoad() <= series.count(),
+        "duringLoad",
+        series.count(),
+        series.duringLoad());
     rule(series.pausedMicros() >= 0, "pausedMicros", Long.MAX_VALUE, series.pausedMicros());
+    if (series.key().hasResponseTimes()) {
+      text("step name", series.key().parent() + series.key().step(), 0);
+    }
     if (series.key().isIteration()) {
       longest("service time", series.service());
       longest("response time", series.response());
-    } else {
+    } else if (!series.key().hasResponseTimes()) {
       rule(series.response().isEmpty(), "step response time count", 0, series.response().count());
     }
   }
 
   private void check(Unfinished unfinished) {
-    SeriesStats iterations = unfinished.iterations();
-    check(iterations);
-    text("step name", unfinished.step(), MAX_NAME_LENGTH);
-    longest("iteration age", unfinished.ages());
-    longest("service time", unfinished.stepTimes());
-    check(unfinished.oldest(), iterations.key().scenario());
-    long count = unfinished.count();
-    if (!iterations.key().isIteration()
-        || iterations.key().outcome() != IterationOutcome.INTERRUPTED
-        || count == 0
-        || iterations.response().count() != count
-        || unfinished.ages().count() != count
-        || unfinished.stepTimes().count() != (unfinished.step().isEmpty() ? 0 : count)) {
-      throw new IllegalArgumentException("inconsistent counts of unfinished iterations");
+    names.requireScenario(unfinished.workload(), unfinished.scenario());
+    count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
+  }
+
+  private void check(MetricsSnapshot.Journey journey) {
+    names.requireScenario(journey.workload(), journey.scenario());
+    int steps = journey.steps().size();
+    rule(steps <= StepOrder.MAX_PLACES, "steps of a journey", StepOrder.MAX_PLACES, steps);
+    for (StepOrder.Place place : journey.steps()) {
+      text("step name", place.parent(), MAX_NAME_LENGTH);
+      text("step name", place.step(), MAX_NAME_LENGTH);
     }
   }
 

@@ -12,29 +12,29 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Sorts results by the order of the scenarios in the plan. */
-record PlanOrder(List<Place> places) {
+record PlanOrder(List<Place> places, Comparator<SeriesKey> withinScenario) {
   record Place(String workload, String scenario) {}
 
-  static PlanOrder of(Plan plan) {
+  static PlanOrder of(Plan plan, Comparator<SeriesKey> withinScenario) {
     List<Place> places = new ArrayList<>();
     for (Workload workload : plan.workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         places.add(new Place(workload.name(), scenario.name()));
       }
     }
-    return new PlanOrder(places);
+    return new PlanOrder(places, withinScenario);
   }
 
-  /** Sorts series, keeping their order within a scenario. */
   List<SeriesStats> series(List<SeriesStats> series) {
-    return series.stream().sorted(Comparator.comparingInt(each -> placeOf(each.key()))).toList();
+    return series.stream().sorted(Comparator.comparing(SeriesStats::key, keys())).toList();
   }
 
-  /** Sorts time series, keeping their order within a scenario. */
   List<TimeSeries> timeSeries(List<TimeSeries> timeSeries) {
-    return timeSeries.stream()
-        .sorted(Comparator.comparingInt(each -> placeOf(each.key())))
-        .toList();
+    return timeSeries.stream().sorted(Comparator.comparing(TimeSeries::key, keys())).toList();
+  }
+
+  private Comparator<SeriesKey> keys() {
+    return Comparator.comparingInt(this::placeOf).thenComparing(withinScenario);
   }
 
   private int placeOf(SeriesKey key) {

@@ -4,10 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
-import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
-import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
@@ -40,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -68,35 +64,18 @@ public final class RunResults {
    * @param plan returns the plan with the steering so far
    * @param names of the drones, in the order of the team
    * @param maxLag delays of the drones up to this are ignored
-   * @param unfinished receives iterations that were cut off, with the index of their drone
    * @param seconds receives each second of all drones together
    */
   public RunResults(
-      Supplier<RunPlan> plan,
-      List<String> names,
-      Duration maxLag,
-      ObjIntConsumer<MetricsSnapshot> unfinished,
-      Consumer<Interval> seconds) {
+      Supplier<RunPlan> plan, List<String> names, Duration maxLag, Consumer<Interval> seconds) {
+
     RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
     TargetHistory target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
     RunAggregator.Listener listener =
-        new RunAggregator.Listener() {
-          @Override
-          public long failed(Unfinished iterations, Second second) {
-            return evaluator.failed(plan.get(), iterations, second);
-          }
-
-          @Override
-          public void decided(int drone, MetricsSnapshot iterations) {
-            unfinished.accept(iterations, drone);
-          }
-
-          @Override
-          public void covered(Second second, Interval interval) {
-            evaluator.add(plan.get(), second);
-            target.add(interval, second.counts().judged(SeriesKey::isIteration));
-            seconds.accept(interval);
-          }
+        (second, interval) -> {
+          evaluator.add(plan.get(), second);
+          target.add(interval, second.counts().judged(SeriesKey::isIteration));
+          seconds.accept(interval);
         };
     this.plan = plan;
     this.names = List.copyOf(names);
@@ -173,7 +152,7 @@ public final class RunResults {
         .rateFactor(rateFactor)
         .totals(run.whole().totals(workload -> true, true))
         .rates(evaluator.rates(run))
-        .series(run.whole().series(key -> !key.warmUp()))
+        .series(order().series(run.whole().series(key -> !key.warmUp())))
         .recent(aggregation.recent())
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
@@ -211,7 +190,7 @@ public final class RunResults {
     costs.end();
     Measurements run = measurements(stoppedMicros);
     Evaluation evaluation = evaluator.evaluate(run, end);
-    PlanOrder order = PlanOrder.of(run.plan().plan());
+    PlanOrder order = order();
     List<SeriesStats> series = order.series(aggregation.series());
     List<Notice> warnings = new ArrayList<>(evaluation.warnings());
     if (aggregation.namesOverflowed()) {
@@ -255,6 +234,10 @@ public final class RunResults {
         .profiles(diagnosis.profiles())
         .warnings(warnings)
         .build();
+  }
+
+  private PlanOrder order() {
+    return PlanOrder.of(plan.get().plan(), aggregation.journeyOrder());
   }
 
   private Measurements measurements(Map<String, Long> stoppedMicros) {

@@ -56,12 +56,7 @@ final class RunningLoad {
     this.steering = new SteeringHandler(test.plan(), machine);
     this.intervals = new IntervalWriter(journal, team);
     this.results =
-        new RunResults(
-            steering::plan,
-            names(),
-            test.settings().maxLag(),
-            intervals::unfinished,
-            intervals::swarm);
+        new RunResults(steering::plan, names(), test.settings().maxLag(), intervals::swarm);
   }
 
   /** Adds a drone's batch. */

@@ -45,6 +45,7 @@ final class ProfileText {
 
   private static String bounds(Bounds bounds) {
     return bounds.maxDuration().map(max -> ", at most " + max).orElse("")
-        + (", grace " + bounds.grace() + ", warm-up " + bounds.warmUp());
+        + bounds.grace().map(grace -> ", grace " + grace).orElse("")
+        + (", warm-up " + bounds.warmUp());
   }
 }

@@ -117,7 +117,7 @@ public final class RunPlan {
 
   /** Returns when the last iteration is cut at the latest. */
   public Duration durationWithGrace() {
-    return latest(schedule -> schedule.duration().plus(schedule.profile().bounds().grace()));
+    return latest(schedule -> schedule.duration().plusNanos(schedule.grace().longest()));
   }
 
   private Duration latest(Function<Schedule, Duration> end) {

@@ -26,6 +26,7 @@ public final class Schedule {
 
   private final Workload workload;
   private final LoadProfile profile;
+  private final Grace grace;
   private final long seed;
   private final double scale;
   private final ScenarioMix mix;
@@ -50,6 +51,7 @@ public final class Schedule {
             .filter(max -> max.compareTo(workload.profile().duration()) < 0)
             .map(max -> workload.profile().maxDuration(max))
             .orElse(workload.profile());
+    this.grace = Grace.of(profile, overrides.maxDuration());
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
     this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
@@ -68,6 +70,7 @@ public final class Schedule {
   private Schedule(Schedule plan, List<LoadChange> changes) {
     this.workload = plan.workload;
     this.profile = plan.profile;
+    this.grace = plan.grace;
     this.seed = plan.seed;
     this.scale = plan.scale;
     this.mix = plan.mix;
@@ -108,6 +111,11 @@ public final class Schedule {
   /** Returns the latest end of the load, from the start of the run. */
   public Duration duration() {
     return profile.duration();
+  }
+
+  /** Returns what iterations may still do after the load. */
+  public Grace grace() {
+    return grace;
   }
 
   /** Returns the duration in nanoseconds. */

@@ -31,10 +31,10 @@ public final class CountAggregator {
 
   private record LoadKey(String workload, boolean warmUp) {}
 
-  /** Adds a snapshot. Unfinished iterations count as interrupted. */
+  /** Adds a snapshot. */
   public void add(MetricsSnapshot snapshot) {
     snapshot.series().forEach(part -> add(count(part)));
-    snapshot.unfinished().forEach(part -> add(count(part.iterations())));
+
     snapshot.workloads().forEach(this::add);
   }
 
@@ -65,10 +65,12 @@ public final class CountAggregator {
 
   private static byte[] line(SeriesCount count) {
     SeriesKey key = count.key();
-    return "%s\0%s\0%s\0%s\0%s\0%s\0%s\0%s\n"
+    return "%s\0%s\0%s\0%s\0%s\0%s\0%s\0%s\0%s\0%s\n"
         .formatted(
             key.workload(),
             key.scenario(),
+            key.kind(),
+            key.parent(),
             key.step(),
             key.outcome(),
             key.warmUp(),
@@ -158,20 +160,25 @@ public final class CountAggregator {
   }
 
   private static SeriesCount count(SeriesStats part) {
-    return new SeriesCount(part.key(), part.count(), part.service().max(), part.pausedMicros());
+    return new SeriesCount(
+        part.key(), part.count(), part.service().max(), part.pausedMicros(), part.duringLoad());
   }
 
   private void add(SeriesCount part) {
-    boolean isKept = series.size() < MAX_SERIES || series.containsKey(part.key());
+    boolean isKept =
+        series.size() < MAX_SERIES
+            || part.key().hasResponseTimes()
+            || series.containsKey(part.key());
     series.merge(
-        isKept ? part.key() : part.key().withStep(SeriesKey.OTHER),
+        isKept ? part.key() : part.key().withStep(part.key().kind(), "", SeriesKey.OTHER),
         part,
         (a, b) ->
             new SeriesCount(
                 a.key(),
                 a.count() + b.count(),
                 Math.max(a.maxMicros(), b.maxMicros()),
-                a.pausedMicros() + b.pausedMicros()));
+                a.pausedMicros() + b.pausedMicros(),
+                a.duringLoad() + b.duringLoad()));
   }
 
   private void add(MetricsSnapshot.WorkloadCounts load) {

@@ -38,10 +38,10 @@ public final class MetricsAggregator {
   private final ConnectionAggregator connections = new ConnectionAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
+  private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
   private long oldestMicros;
   private int to;
-  private boolean hasUnfinished;
 
   private record ScenarioKey(String workload, String scenario) {}
 
@@ -70,20 +70,26 @@ public final class MetricsAggregator {
             each ->
                 longest.merge(
                     new ScenarioKey(each.workload(), each.scenario()), each.micros(), Math::max));
+    snapshot
+        .unfinished()
+        .forEach(
+            each ->
+                unfinished.merge(
+                    new ScenarioKey(each.workload(), each.scenario()), each, Unfinished::plus));
     delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
     oldestMicros = Math.max(oldestMicros, snapshot.drone().oldestMicros());
     to = Math.max(to, snapshot.to());
   }
 
-  /** Adds iterations that were unfinished, once their outcome is decided. */
-  void addUnfinished(MetricsSnapshot decided) {
-    add(decided);
-    hasUnfinished = true;
+  /** Tells whether this includes iterations that were stuck after the load. */
+  public boolean hasStuck() {
+    return unfinished.values().stream().anyMatch(each -> each.stuck() > 0);
   }
 
-  /** Tells whether this includes iterations that were cut off at the end of a grace period. */
-  public boolean hasUnfinished() {
-    return hasUnfinished;
+  /** Returns how many iterations of a scenario were {@linkplain Unfinished#interrupted cut off}. */
+  public long interrupted(String workload, String scenario) {
+    Unfinished found = unfinished.get(new ScenarioKey(workload, scenario));
+    return found == null ? 0 : found.interrupted();
   }
 
   /** Returns the end of the latest snapshot, in seconds of the run. */
@@ -194,6 +200,16 @@ public final class MetricsAggregator {
   /** Returns how many iterations or steps ended in series. */
   public long count(Predicate<SeriesKey> selected) {
     return sums.count(selected);
+  }
+
+  /**
+   * Returns how many of them {@linkplain SeriesStats#duringLoad ended during the measured load}.
+   */
+  public long duringLoad(Predicate<SeriesKey> selected) {
+    return sums.series().stream()
+        .filter(each -> selected.test(each.key()))
+        .mapToLong(SeriesCount::duringLoad)
+        .sum();
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */

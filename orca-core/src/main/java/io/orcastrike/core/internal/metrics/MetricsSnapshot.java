@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param workloads how many iterations of each workload were due, begun and dropped
  * @param series the stats of iterations and steps that ended
  * @param longest the longest successful iteration of each scenario
- * @param unfinished iterations that were cut off at the end of a grace period; not in the series
+ * @param unfinished how many iterations were ended after the load
+ * @param journeys the order of the steps, for each scenario that has new ones
  * @param checks check results, excluding warm-up
  * @param connections sockets and streams, excluding those that ended within the warm-up
  * @param counters custom counters, excluding warm-up
@@ -46,6 +47,7 @@ public record MetricsSnapshot(
     List<SeriesStats> series,
     List<LongestSuccess> longest,
     List<Unfinished> unfinished,
+    List<Journey> journeys,
     List<CheckResult> checks,
     List<Connections> connections,
     List<Counter> counters,
@@ -72,6 +74,7 @@ public record MetricsSnapshot(
     series = List.copyOf(series);
     longest = List.copyOf(longest);
     unfinished = List.copyOf(unfinished);
+    journeys = List.copyOf(journeys);
     checks = List.copyOf(checks);
     connections = List.copyOf(connections);
     counters = List.copyOf(counters);
@@ -87,6 +90,14 @@ public record MetricsSnapshot(
 
   /** The length of a scenario's longest successful iteration, pauses and warm-up included. */
   public record LongestSuccess(String workload, String scenario, long micros) {}
+
+  /** The steps of a scenario, in the order in which it makes them. */
+  public record Journey(String workload, String scenario, List<StepOrder.Place> steps) {
+    /** Copies the steps. */
+    public Journey {
+      steps = List.copyOf(steps);
+    }
+  }
 
   /** How often the same happened to a scenario's sockets or streams. */
   public record Connections(String scenario, IterationEvent.Connection event, long count) {}
@@ -188,14 +199,6 @@ public record MetricsSnapshot(
   public long unpackedBytes() {
     return Stream.of(
             series.stream().flatMap(part -> Stream.of(part.response(), part.service())),
-            unfinished.stream()
-                .flatMap(
-                    part ->
-                        Stream.of(
-                            part.iterations().response(),
-                            part.iterations().service(),
-                            part.ages(),
-                            part.stepTimes())),
             distributions.stream().map(CustomDistribution::distribution),
             Stream.of(drone.lag(), drone.probe()))
         .flatMap(distributions -> distributions)
@@ -211,6 +214,7 @@ public record MetricsSnapshot(
             series,
             longest,
             unfinished,
+            journeys,
             checks,
             connections,
             counters,
@@ -231,6 +235,7 @@ public record MetricsSnapshot(
             .series(first(series))
             .longest(first(longest))
             .unfinished(first(unfinished))
+            .journeys(first(journeys))
             .checks(first(checks))
             .connections(first(connections))
             .counters(first(counters))
@@ -247,6 +252,7 @@ public record MetricsSnapshot(
             .series(second(series))
             .longest(second(longest))
             .unfinished(second(unfinished))
+            .journeys(second(journeys))
             .checks(second(checks))
             .connections(second(connections))
             .counters(second(counters))

@@ -13,11 +13,14 @@ import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Merges the snapshots of a team, exactly and in any order, and passes on each second once all
@@ -35,6 +38,7 @@ public final class RunAggregator {
   private final DelayHistory delays = new DelayHistory();
   private final Timeline timeline = new Timeline();
   private final TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
+  private final Map<List<String>, StepOrder> journeys = new HashMap<>();
   private final TeamNameLimit names;
   private final Listener listener;
   private int covered;
@@ -43,22 +47,15 @@ public final class RunAggregator {
   private int coveredSnapshotsEnd;
 
   /** Receives each second of the run, in order. */
+  @FunctionalInterface
   public interface Listener {
-    /** Returns how many of the unfinished iterations failed. The others were interrupted. */
-    default long failed(Unfinished iterations, Second second) {
-      return 0;
-    }
-
-    /** Receives a drone's unfinished iterations with their outcomes. */
-    default void decided(int drone, MetricsSnapshot iterations) {}
-
-    /** Receives a second, after its unfinished iterations were added to it. */
-    default void covered(Second second, Interval interval) {}
+    /** Receives a second that all drones have reported. */
+    void covered(Second second, Interval interval);
   }
 
   /** Creates an aggregator for a team of the given size. */
   public RunAggregator(int team) {
-    this(team, Set.of(), new Listener() {});
+    this(team, Set.of(), (second, interval) -> {});
   }
 
   /**
@@ -89,10 +86,11 @@ public final class RunAggregator {
     whole.add(added);
     seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
     drones.get(drone).losses().add(second, added);
-    for (Unfinished iterations : received.unfinished()) {
-      // They were cut off at the end of the snapshot.
-      int cut = Math.max(second, added.to() - 1);
-      drones.get(drone).hold(names.limited(drone, iterations), cut);
+    for (MetricsSnapshot.Journey journey : received.journeys()) {
+      journeys
+          .computeIfAbsent(
+              List.of(journey.workload(), journey.scenario()), unused -> new StepOrder())
+          .addAll(journey.steps());
     }
     coverUpTo(reached());
     return added;
@@ -121,46 +119,13 @@ public final class RunAggregator {
           drones.stream().flatMap(drone -> drone.losses().release(covered).stream()).toList();
       Second second =
           new Second(covered, counts, whole, delays, losses, coveredSnapshotsEnd <= covered + 1);
-      for (int drone = 0; drone < drones.size(); drone++) {
-        decide(drone, second);
-      }
+
       Interval interval = interval(second);
       timeline.add(interval);
       timeSeries.add(covered, counts);
       covered++;
       listener.covered(second, interval);
     }
-  }
-
-  /** Adds a drone's unfinished iterations to a second, as failed or interrupted. */
-  private void decide(int drone, Second second) {
-    List<Unfinished> unfinished = drones.get(drone).release(second.number());
-    if (unfinished.isEmpty()) {
-      return;
-    }
-    List<SeriesStats> series = new ArrayList<>();
-    List<MetricsSnapshot.Failures> errors = new ArrayList<>();
-    for (Unfinished iterations : unfinished) {
-      long failed = listener.failed(iterations, second);
-      series.addAll(iterations.series(failed));
-      if (failed > 0) {
-        errors.add(iterations.error(failed));
-      }
-    }
-    MetricsAggregator merged = new MetricsAggregator(); // a series must occur only once
-    merged.add(
-        MetricsSnapshotBuilder.builder()
-            .from(second.number())
-            .to(second.end())
-            .series(series)
-            .errors(errors)
-            .drone(MetricsSnapshot.DroneStats.UNKNOWN)
-            .build());
-    MetricsSnapshot decided = merged.snapshot(second.number(), second.end(), 0);
-    drones.get(drone).sums().add(decided);
-    whole.addUnfinished(decided);
-    second.counts().addUnfinished(decided);
-    listener.decided(drone, decided);
   }
 
   /**
@@ -186,6 +151,24 @@ public final class RunAggregator {
   /** Returns every series, in order. */
   public List<SeriesStats> series() {
     return whole.series(key -> true);
+  }
+
+  /** Orders the series of one scenario: iterations, all requests, then the steps of its journey. */
+  public Comparator<SeriesKey> journeyOrder() {
+    Map<List<String>, Map<StepOrder.Place, Integer>> positions = new HashMap<>();
+    journeys.forEach((scenario, order) -> positions.put(scenario, order.positions()));
+    return Comparator.comparingInt(
+        key ->
+            switch (key.kind()) {
+              case ITERATION -> -3;
+              case ALL_REQUESTS -> -2;
+              case WAITING -> -1;
+              case REQUEST, GROUP, PHASE ->
+                  positions
+                      .getOrDefault(List.of(key.workload(), key.scenario()), Map.of())
+                      .getOrDefault(
+                          new StepOrder.Place(key.parent(), key.step()), Integer.MAX_VALUE);
+            });
   }
 
   /** Returns the check results. */
@@ -246,6 +229,7 @@ public final class RunAggregator {
   private Interval interval(Second second) {
     MetricsAggregator counts = second.counts();
     Totals totals = counts.totals(workload -> true, true);
+    Predicate<SeriesKey> requests = second.requests();
     return IntervalDataBuilder.builder()
         .fromSecond(second.number())
         .toSecond(second.end())
@@ -257,6 +241,8 @@ public final class RunAggregator {
         .inFlight(drones.stream().mapToLong(drone -> drone.last().inFlight()).sum())
         .response(counts.judged(RunAggregator::isSuccess))
         .service(counts.service(RunAggregator::isSuccess))
+        .requests(counts.judged(requests.and(key -> key.outcome() == IterationOutcome.SUCCEEDED)))
+        .failedRequests(counts.count(requests.and(key -> key.outcome() == IterationOutcome.FAILED)))
         .build();
   }
 

@@ -1,7 +1,12 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A second of a run that all drones have reported. Valid only during the call that receives it.
@@ -35,5 +40,20 @@ public record Second(
   /** Estimates the second in which something began that took this long and ended in this one. */
   public int start(long micros) {
     return (int) Math.max(0, number + 0.5 - micros / 1e6);
+  }
+
+  /** Matches the series of all requests, and the iterations of scenarios that have no steps. */
+  public Predicate<SeriesKey> requests() {
+    Set<String> withSteps =
+        whole.counts().stream()
+            .map(SeriesCount::key)
+            .filter(key -> key.kind() == SeriesKey.Kind.ALL_REQUESTS)
+            .map(SeriesKey::scenario)
+            .collect(Collectors.toSet());
+    return key ->
+        key.kind() == SeriesKey.Kind.ALL_REQUESTS
+            || (key.isIteration()
+                && key.outcome() != IterationOutcome.INTERRUPTED
+                && !withSteps.contains(key.scenario()));
   }
 }

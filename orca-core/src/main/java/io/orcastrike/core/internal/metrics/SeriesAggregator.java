@@ -14,6 +14,8 @@ public final class SeriesAggregator {
       Comparator.comparing(SeriesKey::workload)
           .thenComparing(SeriesKey::scenario)
           .thenComparing(SeriesKey::step)
+          .thenComparing(SeriesKey::parent)
+          .thenComparing(SeriesKey::kind)
           .thenComparing(SeriesKey::outcome)
           .thenComparing(SeriesKey::warmUp);
 
@@ -21,6 +23,7 @@ public final class SeriesAggregator {
   private final DistributionBuilder response = new DistributionBuilder();
   private final DistributionBuilder service = new DistributionBuilder();
   private long pausedMicros;
+  private long duringLoad;
 
   public SeriesAggregator(SeriesKey key) {
     this.key = key;
@@ -30,12 +33,14 @@ public final class SeriesAggregator {
     response.add(part.response());
     service.add(part.service());
     pausedMicros += part.pausedMicros();
+    duringLoad += part.duringLoad();
   }
 
   void add(SeriesAggregator other) {
     response.add(other.response);
     service.add(other.service);
     pausedMicros += other.pausedMicros;
+    duringLoad += other.duringLoad;
   }
 
   void add(TimeSeries.Point block) {
@@ -43,11 +48,9 @@ public final class SeriesAggregator {
     service.add(block.service());
   }
 
-  /**
-   * Returns the times for latency thresholds: response time of iterations, service time of steps.
-   */
+  /** Returns the times for latency thresholds, as {@link SeriesStats#judged} does. */
   DistributionBuilder judged() {
-    return key.isIteration() ? response : service;
+    return key.hasResponseTimes() ? response : service;
   }
 
   DistributionBuilder service() {
@@ -59,6 +62,6 @@ public final class SeriesAggregator {
   }
 
   public SeriesStats build() {
-    return new SeriesStatsData(key, response.build(), service.build(), pausedMicros);
+    return new SeriesStatsData(key, response.build(), service.build(), pausedMicros, duringLoad);
   }
 }

@@ -1,20 +1,25 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.api.Iteration;
+import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import io.orcastrike.result.SeriesKey;
 import java.util.Set;
 
 /**
- * Limits the number of distinct step names. Sub-steps are kept or merged with their step. They have
- * a separate, small limit, since a client names them, not the author.
+ * Limits the number of distinct step names. Phases have a separate, small limit, since a client
+ * names them, not the author. So has the number of groups that steps appear in.
  *
  * <p>Safe for use by many threads.
  */
 public final class StepNameLimit {
-  private static final int MAX_PARTS = 16;
+  private static final int MAX_PHASES = 32;
+
+  /** In how many groups a step may appear, on average. */
+  private static final int GROUPS_PER_STEP = 2;
 
   private final Set<String> reserved;
   private final NameLimit steps;
-  private final NameLimit parts;
+  private final NameLimit phases;
+  private final FairQuota<Place> nested;
 
   public StepNameLimit(int max, Set<String> reserved) {
     this(max, 1, reserved);
@@ -24,29 +29,30 @@ public final class StepNameLimit {
   StepNameLimit(int max, int sharers, Set<String> reserved) {
     this.reserved = Set.copyOf(reserved);
     this.steps = new NameLimit(max, sharers, reserved);
-    this.parts = new NameLimit(MAX_PARTS, sharers, Set.of());
+    this.phases = new NameLimit(MAX_PHASES, sharers, Set.of());
+    this.nested = new FairQuota<>((long) GROUPS_PER_STEP * max, sharers);
   }
 
-  /** Returns the name, with "other" for any part over the limit. */
-  public String admit(String given) {
-    return admit(0, given);
+  /** Returns a step with "other" for a name over the limit, and outside of its group if need be. */
+  public Place step(int from, String group, String name) {
+    String admitted = steps.admit(from, name);
+    Place place = new Place(group.isEmpty() ? "" : steps.admit(from, group), admitted);
+    return group.isEmpty() || nested.admits(from, place, 1) ? place : new Place("", admitted);
   }
 
-  /** Admits a name from one of several senders. */
-  String admit(int from, String given) {
-    int end = given.indexOf(Iteration.PART);
-    if (end < 0) {
-      return steps.admit(from, given);
-    }
-    if (reserved.contains(given)) {
-      return given;
-    }
-    String part = given.substring(end + Iteration.PART.length());
-    return steps.admit(from, given.substring(0, end)) + Iteration.PART + parts.admit(from, part);
+  /** Returns a phase with "other" for each name over the limit. */
+  public Place phase(int from, String request, String phase) {
+    String parent = steps.admit(from, request);
+    String given = SeriesKey.nameOfPhase(request, phase);
+    return new Place(
+        parent,
+        reserved.contains(given)
+            ? given
+            : SeriesKey.nameOfPhase(parent, phases.admit(from, phase)));
   }
 
   /** Tells whether any name was put under "other". */
   public boolean overflowed() {
-    return steps.overflowed() || parts.overflowed();
+    return steps.overflowed() || phases.overflowed();
   }
 }

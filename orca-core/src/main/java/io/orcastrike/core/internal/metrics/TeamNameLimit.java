@@ -47,14 +47,7 @@ final class TeamNameLimit {
     distributions = new FairQuota<>(memory / SHARE, team);
   }
 
-  /** Returns unfinished iterations with their step's name within the limit. */
-  Unfinished limited(int drone, Unfinished iterations) {
-    return iterations.step().isEmpty()
-        ? iterations
-        : iterations.withStep(steps.admit(drone, iterations.step()));
-  }
-
-  /** Returns what a drone sent, with names within the limits and without unfinished iterations. */
+  /** Returns what a drone sent, with names within the limits. */
   MetricsSnapshot limited(int drone, MetricsSnapshot snapshot) {
     return MetricsSnapshotBuilder.builder()
         .from(snapshot.from())
@@ -62,6 +55,7 @@ final class TeamNameLimit {
         .workloads(snapshot.workloads())
         .series(snapshot.series().stream().map(part -> limited(drone, part)).toList())
         .longest(snapshot.longest())
+        .unfinished(snapshot.unfinished())
         .checks(
             snapshot.checks().stream()
                 .map(
@@ -94,16 +88,21 @@ final class TeamNameLimit {
 
   private SeriesStats limited(int drone, SeriesStats part) {
     SeriesKey key = part.key();
-    if (key.isIteration()) {
+    if (key.hasResponseTimes()) {
       return part;
     }
-    SeriesKey kept = key.withStep(steps.admit(drone, key.step()));
+    StepOrder.Place place =
+        key.kind() == SeriesKey.Kind.PHASE
+            ? steps.phase(drone, key.parent(), key.label())
+            : steps.step(drone, key.parent(), key.step());
+    SeriesKey kept = key.withStep(key.kind(), place.parent(), place.step());
     if (!isKept(drone, kept, kept.step(), part.service())) {
-      kept = key.withStep(SeriesKey.OTHER);
+      kept = key.withStep(key.kind(), "", SeriesKey.OTHER);
     }
     return kept.equals(key)
         ? part
-        : new SeriesStatsData(kept, part.response(), part.service(), part.pausedMicros());
+        : new SeriesStatsData(
+            kept, part.response(), part.service(), part.pausedMicros(), part.duringLoad());
   }
 
   private MetricsSnapshot.CustomDistribution limited(

@@ -24,6 +24,12 @@ public final class Arguments {
     }
   }
 
+  /** Checks a phase of a request. */
+  public static void checkPhase(String request, String phase, long tookNanos) {
+    checkName("step", request);
+    checkStep(phase, tookNanos);
+  }
+
   /** Checks a value of a custom distribution. */
   public static void checkValue(String distribution, long value) {
     checkName("distribution", distribution);

@@ -139,6 +139,7 @@ public final class ErrorReader {
     boolean isPlain =
         error instanceof RequirementException
             || error instanceof UsageException
+            || error instanceof StuckException
             || error instanceof ResponseDetails;
     return message.isEmpty() || !isPlain
         ? nameOf(error) + (message.isEmpty() ? "" : ": " + message)

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,9 +47,7 @@ public final class MetricsRecorder {
   private final Map<CheckKey, CheckCell> checks = new ConcurrentHashMap<>();
   private final Map<String, LongAdder> counters = new ConcurrentHashMap<>();
   private final Map<String, SeriesRecorder> values = new ConcurrentHashMap<>();
-  private final Map<ScenarioKey, SlowIterationRecorder> slow = new ConcurrentHashMap<>();
-  private final Map<ScenarioKey, LongAccumulator> longest = new ConcurrentHashMap<>();
-  private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
+  private final Map<ScenarioKey, ScenarioRecorder> scenarios = new ConcurrentHashMap<>();
   private final UnsentSteps unsent = new UnsentSteps();
   private final ConnectionLimit connectionNames = new ConnectionLimit(1);
   private final ConnectionAggregator connections = new ConnectionAggregator();
@@ -111,15 +109,11 @@ public final class MetricsRecorder {
     return workloads.computeIfAbsent(name, key -> new WorkloadRecorder(key, t0));
   }
 
-  /** Returns a recorder for a scenario. Callers should cache it. */
-  public ScenarioRecorder scenario(String workload, String scenario) {
-    ScenarioKey key = new ScenarioKey(workload, scenario);
-    return new ScenarioRecorder(
-        this,
-        workload,
-        scenario,
-        slow.computeIfAbsent(key, unused -> new SlowIterationRecorder()),
-        longest.computeIfAbsent(key, unused -> new LongAccumulator(Math::max, -1)));
+  /** Returns the recorder for a scenario. Callers should cache it. */
+  public ScenarioRecorder scenario(String workload, String scenario, MeasuredPeriod period) {
+    return scenarios.computeIfAbsent(
+        new ScenarioKey(workload, scenario),
+        unused -> new ScenarioRecorder(this, workload, scenario, period));
   }
 
   /** Returns the recorder for writes to ledgers. */
@@ -134,12 +128,12 @@ public final class MetricsRecorder {
 
   /** Records the start delay caused by the drone. */
   public void lag(long startNanos, long lagNanos) {
-    lag.record(second(startNanos), 0, lagNanos / 1_000, 0);
+    lag.record(second(startNanos), lagNanos / 1_000);
   }
 
   /** Records by how much the probe woke late, in the second in which it was due. */
   public void probe(long dueNanos, long lateNanos) {
-    probe.record(second(dueNanos), 0, lateNanos / 1_000, 0);
+    probe.record(second(dueNanos), lateNanos / 1_000);
   }
 
   /** Counts iterations that started early because a load change arrived late. */
@@ -169,7 +163,7 @@ public final class MetricsRecorder {
     if (cell == null) {
       cell = values.computeIfAbsent(valueNames.admit(name), MetricsRecorder::ownCell);
     }
-    cell.record(second(nowNanos), 0, value, 0);
+    cell.record(second(nowNanos), value);
   }
 
   /**
@@ -207,14 +201,15 @@ public final class MetricsRecorder {
             .to(to)
             .workloads(loads)
             .series(series)
-            .longest(cutLongest())
-            .unfinished(unfinished.cut())
+            .longest(cut(ScenarioRecorder::cutLongest))
+            .unfinished(cut(ScenarioRecorder::cutUnfinished))
+            .journeys(cut(ScenarioRecorder::cutJourney))
             .checks(cutChecks())
             .connections(connections.cut())
             .counters(cutCounters())
             .distributions(cutValues(second))
             .errors(errors.cut())
-            .slowest(slow.values().stream().flatMap(log -> log.cut().stream()).toList())
+            .slowest(cut(ScenarioRecorder::cutSlowest))
             .writes(writes.cut(all))
             .drone(
                 DroneStatsBuilder.builder()
@@ -232,20 +227,8 @@ public final class MetricsRecorder {
     return snapshot;
   }
 
-  private List<MetricsSnapshot.LongestSuccess> cutLongest() {
-    List<MetricsSnapshot.LongestSuccess> result = new ArrayList<>();
-    longest.forEach(
-        (key, max) -> {
-          long micros = max.getThenReset();
-          if (micros >= 0) {
-            result.add(new MetricsSnapshot.LongestSuccess(key.workload, key.scenario, micros));
-          }
-        });
-    return result;
-  }
-
-  UnfinishedRecorder unfinished() {
-    return unfinished;
+  private <T> List<T> cut(Function<ScenarioRecorder, List<T>> part) {
+    return scenarios.values().stream().flatMap(each -> part.apply(each).stream()).toList();
   }
 
   private Map<Shortage, Long> shortages() {
@@ -284,12 +267,7 @@ public final class MetricsRecorder {
 
   void error(
       String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
-    errors.add(scenario, admitStep(step), error, withoutSecrets(trace), iteration);
-  }
-
-  /** Returns the name under which a step is recorded; empty for the whole iteration. */
-  String admitStep(String step) {
-    return step.isEmpty() ? "" : stepNames.admit(name(step));
+    errors.add(scenario, step, error, withoutSecrets(trace), iteration);
   }
 
   /** Masks a name, unless a threshold has it: there it can match a secret only by chance. */

@@ -1,14 +1,23 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.StepOrder;
+import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
+import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,53 +29,73 @@ import org.slf4j.LoggerFactory;
 public final class ScenarioRecorder {
   private static final Logger EXCHANGES = LoggerFactory.getLogger("io.orcastrike.exchanges");
   private static final int LOGGED_ITERATIONS = 10;
+  private static final int KINDS = Kind.values().length;
+  private static final int OUTCOMES = IterationOutcome.values().length;
 
   private final MetricsRecorder recorder;
   private final String workload;
   private final String scenario;
-  private final SlowIterationRecorder slowest;
-  private final LongAccumulator longestMicros;
-  private final Cells iterations;
-  private final Map<String, Cells> steps = new ConcurrentHashMap<>();
+  private final MeasuredPeriod period;
+  private final SlowIterationRecorder slowest = new SlowIterationRecorder();
+  private final LongAccumulator longestMicros = new LongAccumulator(Math::max, -1);
+  private final LongAdder stuck = new LongAdder();
+  private final LongAdder interrupted = new LongAdder();
+  private final StepOrder order = new StepOrder();
 
-  /** The recorders of one name, by outcome and warm-up, created lazily. */
-  private final class Cells {
-    private final String step;
-    private final SeriesRecorder[] cells = new SeriesRecorder[6];
+  /** Stands for the scenario itself, and is the parent of the steps outside of groups. */
+  private final Step whole = new Step(new Place("", ""));
 
-    Cells(String step) {
-      this.step = step;
+  private final Step waiting = new Step(new Place("", SeriesKey.WAITING));
+
+  /** By the name of a group, the steps inside it. */
+  private final Map<String, Map<String, Step>> steps = new ConcurrentHashMap<>();
+
+  /** By the name of a request, its phases. */
+  private final Map<String, Map<String, Step>> phases = new ConcurrentHashMap<>();
+
+  /** A step or phase within its parent, with the series that it has so far. */
+  public final class Step {
+    private final Place place;
+    private final SeriesRecorder[] cells = new SeriesRecorder[KINDS * OUTCOMES * 2];
+
+    private Step(Place place) {
+      this.place = place;
     }
 
-    SeriesRecorder of(IterationOutcome outcome, boolean warm) {
-      int index =
-          switch (outcome) {
-            case SUCCEEDED -> warm ? 1 : 0;
-            case FAILED -> warm ? 3 : 2;
-            case INTERRUPTED -> warm ? 5 : 4;
-          };
+    /** Returns the name under which it is recorded. */
+    public String name() {
+      return place.step();
+    }
+
+    @SuppressWarnings("EnumOrdinal") // an index that never leaves this object
+    private SeriesRecorder cell(Kind kind, IterationOutcome outcome, boolean warm) {
+      int index = 2 * (kind.ordinal() * OUTCOMES + outcome.ordinal()) + (warm ? 1 : 0);
       SeriesRecorder cell = cells[index];
       if (cell == null) {
         // A benign race: both threads get the same cell from the recorder.
-        cell = recorder.cell(new SeriesKey(workload, scenario, step, outcome, warm));
+        cell =
+            recorder.cell(
+                new SeriesKey(
+                    workload, scenario, kind, place.parent(), place.step(), outcome, warm));
         cells[index] = cell;
       }
       return cell;
     }
   }
 
+  /**
+   * One call of a step or phase.
+   *
+   * @param took without pauses
+   */
+  public record Call(IterationOutcome outcome, long begin, long end, long took) {}
+
   ScenarioRecorder(
-      MetricsRecorder recorder,
-      String workload,
-      String scenario,
-      SlowIterationRecorder slowest,
-      LongAccumulator longestMicros) {
+      MetricsRecorder recorder, String workload, String scenario, MeasuredPeriod period) {
     this.recorder = recorder;
     this.workload = workload;
     this.scenario = scenario;
-    this.slowest = slowest;
-    this.longestMicros = longestMicros;
-    this.iterations = new Cells("");
+    this.period = period;
   }
 
   /** Records an iteration that ended. */
@@ -77,66 +106,142 @@ public final class ScenarioRecorder {
       long responseNanos,
       long serviceNanos,
       long pausedNanos) {
-    iterations
-        .of(outcome, warm)
+    whole
+        .cell(Kind.ITERATION, outcome, warm)
         .record(
             recorder.second(endNanos),
             responseNanos / 1_000,
             serviceNanos / 1_000,
-            pausedNanos / 1_000);
+            pausedNanos / 1_000,
+            period.contains(endNanos));
     if (outcome == IterationOutcome.SUCCEEDED) {
       longestMicros.accumulate((serviceNanos + pausedNanos) / 1_000);
     }
   }
 
-  /**
-   * Records an iteration that was cut off at the end of the grace period.
-   *
-   * @param ageNanos how long it has run, with all pauses but one that is still running
-   * @param step the step that ran for the whole grace period, or an empty string
-   * @param stepNanos how long that step has run
-   */
-  public void unfinished(
-      long number,
-      long user,
-      boolean warm,
-      long responseNanos,
-      long serviceNanos,
-      long pausedNanos,
-      long ageNanos,
-      String step,
-      long stepNanos) {
-    String name = recorder.admitStep(step);
-    recorder
-        .unfinished()
-        .add(
-            new SeriesKey(workload, scenario, name, IterationOutcome.INTERRUPTED, warm),
-            new ErrorGroup.Example(workload, number, user),
-            responseNanos / 1_000,
-            serviceNanos / 1_000,
-            pausedNanos / 1_000,
-            ageNanos / 1_000,
-            stepNanos / 1_000);
+  /** Counts an iteration as {@linkplain Unfinished#stuck stuck}, besides its end. */
+  public void stuck() {
+    stuck.increment();
+  }
+
+  /** Counts an iteration as {@linkplain Unfinished#interrupted cut off}, besides its end. */
+  public void interrupted() {
+    interrupted.increment();
   }
 
   /** Records how long an iteration waited for the in-flight limit. */
-  public void waited(boolean warm, long endNanos, long waitedNanos) {
-    record(SeriesKey.WAITING, IterationOutcome.SUCCEEDED, warm, endNanos, waitedNanos);
+  public void waited(long dueNanos, long endNanos, long waitedNanos) {
+    record(
+        waiting,
+        Kind.WAITING,
+        new Call(IterationOutcome.SUCCEEDED, dueNanos, endNanos, waitedNanos),
+        0);
   }
 
-  /** Records a step that ended. */
-  public void step(
-      String name, IterationOutcome outcome, boolean warm, long endNanos, long serviceNanos) {
-    record(recorder.name(name), outcome, warm, endNanos, serviceNanos);
-  }
-
-  private void record(
-      String name, IterationOutcome outcome, boolean warm, long endNanos, long serviceNanos) {
-    Cells cells = steps.get(name);
-    if (cells == null) {
-      cells = steps.computeIfAbsent(recorder.stepNames().admit(name), Cells::new);
+  /**
+   * Returns the step of a name.
+   *
+   * @param group null outside of any
+   * @param previous the step that the iteration began last, if any
+   */
+  public Step step(@Nullable Step group, String given, @Nullable Step previous) {
+    String parent = group == null ? "" : group.name();
+    String name = recorder.name(given);
+    Step known = steps.getOrDefault(parent, Map.of()).get(name);
+    if (known != null) {
+      return known;
     }
-    cells.of(outcome, warm).record(recorder.second(endNanos), 0, serviceNanos / 1_000, 0);
+    Place place = recorder.stepNames().step(0, parent, name);
+    return children(steps, place)
+        .computeIfAbsent(
+            place.step(),
+            unused -> {
+              order.add(place, previous == null ? null : previous.place);
+              return new Step(place);
+            });
+  }
+
+  /** Returns a phase of the request of that name. */
+  public Step phase(String request, String phase) {
+    String parent = recorder.name(request);
+    String name = recorder.name(phase);
+    Step known = phases.getOrDefault(parent, Map.of()).get(name);
+    if (known != null) {
+      return known;
+    }
+    Place place = recorder.stepNames().phase(0, parent, name);
+    // Only names within the limits are keys, so that the maps stay bounded.
+    boolean isAsGiven = place.equals(new Place(parent, SeriesKey.nameOfPhase(parent, name)));
+    return children(phases, place)
+        .computeIfAbsent(
+            isAsGiven ? name : place.step(),
+            unused -> {
+              order.addLast(place);
+              return new Step(place);
+            });
+  }
+
+  private static Map<String, Step> children(Map<String, Map<String, Step>> all, Place place) {
+    return all.computeIfAbsent(place.parent(), unused -> new ConcurrentHashMap<>());
+  }
+
+  /** Tells whether any iteration has begun a step. */
+  public boolean hasSteps() {
+    return !steps.isEmpty();
+  }
+
+  /**
+   * Records a request, by its name and among all requests.
+   *
+   * @param delayNanos by how much its iteration started late if it is the first request, or else 0
+   */
+  public void recordRequest(Step step, Call call, long delayNanos) {
+    record(step, Kind.REQUEST, call, 0);
+    record(whole, Kind.ALL_REQUESTS, call, delayNanos + call.took);
+  }
+
+  /** Records a step around others. */
+  public void recordGroup(Step step, Call call) {
+    record(step, Kind.GROUP, call, 0);
+  }
+
+  /** Records a phase. */
+  public void recordPhase(Step phase, Call call) {
+    record(phase, Kind.PHASE, call, 0);
+  }
+
+  private void record(Step step, Kind kind, Call call, long responseNanos) {
+    step.cell(kind, call.outcome, period.isWarmUp(call.begin))
+        .record(
+            recorder.second(call.end),
+            responseNanos / 1_000,
+            call.took / 1_000,
+            0,
+            period.contains(call.end));
+  }
+
+  List<MetricsSnapshot.LongestSuccess> cutLongest() {
+    long micros = longestMicros.getThenReset();
+    return micros < 0
+        ? List.of()
+        : List.of(new MetricsSnapshot.LongestSuccess(workload, scenario, micros));
+  }
+
+  List<Unfinished> cutUnfinished() {
+    Unfinished cut =
+        new Unfinished(workload, scenario, stuck.sumThenReset(), interrupted.sumThenReset());
+    return cut.stuck() + cut.interrupted() == 0 ? List.of() : List.of(cut);
+  }
+
+  List<MetricsSnapshot.Journey> cutJourney() {
+    List<Place> places = order.cut();
+    return places.isEmpty()
+        ? List.of()
+        : List.of(new MetricsSnapshot.Journey(workload, scenario, places));
+  }
+
+  List<SlowIteration> cutSlowest() {
+    return slowest.cut();
   }
 
   /** Counts a check, except during warm-up. */
@@ -193,13 +298,18 @@ public final class ScenarioRecorder {
   }
 
   /**
-   * Records an error of a step, or of the iteration if the step name is empty.
+   * Records an error of a step, or of the iteration if the step is null.
    *
    * @param trace the trace id, or an empty string
    * @param number of the iteration
    * @param user that ran it
    */
-  public void error(String step, Throwable error, String trace, long number, long user) {
-    recorder.error(scenario, step, error, trace, new ErrorGroup.Example(workload, number, user));
+  public void error(@Nullable Step step, Throwable error, String trace, long number, long user) {
+    recorder.error(
+        scenario,
+        step == null ? "" : step.name(),
+        error,
+        trace,
+        new ErrorGroup.Example(workload, number, user));
   }
 }

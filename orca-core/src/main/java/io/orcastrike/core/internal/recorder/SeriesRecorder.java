@@ -23,10 +23,16 @@ final class SeriesRecorder {
 
   SeriesRecorder(SeriesKey key) {
     this.key = key;
-    stripes.set(0, new Stripe(key.isIteration()));
+    stripes.set(0, new Stripe(key.hasResponseTimes()));
   }
 
-  void record(int second, long responseMicros, long serviceMicros, long pausedMicros) {
+  /** Records a value that is not a time of the test. */
+  void record(int second, long value) {
+    record(second, 0, value, 0, false);
+  }
+
+  void record(
+      int second, long responseMicros, long serviceMicros, long pausedMicros, boolean duringLoad) {
     int place = (int) Thread.currentThread().threadId() & (STRIPES - 1);
     Stripe first = stripes.get(place);
     Stripe stripe = first == null ? stripe(0) : first;
@@ -36,7 +42,7 @@ final class SeriesRecorder {
       Thread.onSpinWait();
     }
     try {
-      stripe.record(second, responseMicros, serviceMicros, pausedMicros);
+      stripe.record(second, responseMicros, serviceMicros, pausedMicros, duringLoad);
     } finally {
       stripe.unlock();
     }
@@ -47,6 +53,7 @@ final class SeriesRecorder {
     Distribution response = Distribution.EMPTY;
     Distribution service = Distribution.EMPTY;
     long paused = 0;
+    long duringLoad = 0;
     for (int i = 0; i < STRIPES; i++) {
       Stripe stripe = stripes.get(i);
       if (stripe != null) {
@@ -54,15 +61,16 @@ final class SeriesRecorder {
         response = response.plus(part.response());
         service = service.plus(part.service());
         paused += part.pausedMicros();
+        duringLoad += part.duringLoad();
       }
     }
-    return new SeriesStatsData(key, response, service, paused);
+    return new SeriesStatsData(key, response, service, paused, duringLoad);
   }
 
   private Stripe stripe(int index) {
     Stripe stripe = stripes.get(index);
     if (stripe == null) {
-      stripes.compareAndSet(index, null, new Stripe(key.isIteration()));
+      stripes.compareAndSet(index, null, new Stripe(key.hasResponseTimes()));
       stripe = stripes.get(index);
     }
     return stripe;
@@ -88,7 +96,8 @@ final class SeriesRecorder {
       locked.setRelease(false);
     }
 
-    void record(int at, long responseMicros, long serviceMicros, long pausedMicros) {
+    void record(
+        int at, long responseMicros, long serviceMicros, long pausedMicros, boolean duringLoad) {
       if (at > second) {
         close();
         second = at;
@@ -96,6 +105,7 @@ final class SeriesRecorder {
       Values values = at == second ? open : closed;
       values.service.record(serviceMicros);
       values.pausedMicros += pausedMicros;
+      values.duringLoad += duringLoad ? 1 : 0;
       if (withResponse) {
         values.response.record(responseMicros);
       }
@@ -131,24 +141,28 @@ final class SeriesRecorder {
     private final DistributionBuilder response = new DistributionBuilder();
     private final DistributionBuilder service = new DistributionBuilder();
     private long pausedMicros;
+    private long duringLoad;
 
     void add(Values other) {
       response.add(other.response);
       service.add(other.service);
       pausedMicros += other.pausedMicros;
+      duringLoad += other.duringLoad;
     }
 
     void clear() {
       response.clear();
       service.clear();
       pausedMicros = 0;
+      duringLoad = 0;
     }
 
     SeriesStats take(SeriesKey key) {
       if (service.count() == 0) {
         return new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0);
       }
-      SeriesStats taken = new SeriesStatsData(key, response.build(), service.build(), pausedMicros);
+      SeriesStats taken =
+          new SeriesStatsData(key, response.build(), service.build(), pausedMicros, duringLoad);
       clear();
       return taken;
     }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
 import java.lang.invoke.MethodHandles;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records an iteration's steps in case it turns out to be slow. If there are many, it keeps the
- * longest.
+ * Follows an iteration's steps: which are open, and which is inside which. It keeps those that have
+ * ended in case the iteration turns out to be slow, and only the longest if there are many.
  *
  * <p>Written by the iteration's thread without a lock, since nearly all of it is discarded. Steps
  * of other threads are stored separately. A thread that cuts off the iteration reads concurrently,
@@ -43,29 +44,73 @@ public final class StepRecorder {
   private @Nullable Mark open;
 
   private final SlowestSteps own = new SlowestSteps();
+  private final ScenarioRecorder scenario;
+  private ScenarioRecorder.@Nullable Step previous;
   private @Nullable Thread owner;
   private volatile @Nullable ConcurrentSteps others;
   private String trace = "";
 
+  /** Creates a recorder for an iteration of a scenario. */
+  public StepRecorder(ScenarioRecorder scenario) {
+    this.scenario = scenario;
+  }
+
   /** A step that began. */
   public static final class Mark {
-    private final String name;
+    private static final long IDLE = Long.MIN_VALUE;
+
+    private final ScenarioRecorder.Step step;
     private final @Nullable Mark around;
     private final long begin;
+    private @Nullable Mark group;
+    private boolean isCall;
+    private boolean isPhase;
+    private volatile boolean isGroup;
+
+    /** When it last made progress, counted from its beginning. */
+    private volatile long progress;
+
+    private volatile long timeout;
     private long tookNanos;
     private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private String trace = "";
 
-    private Mark(String name, @Nullable Mark around, long begin) {
-      this.name = name;
+    private Mark(ScenarioRecorder.Step step, @Nullable Mark around, long begin) {
+      this.step = step;
       this.around = around;
       this.begin = begin;
     }
 
-    /** Returns the step's name. */
-    public String name() {
-      return name;
+    /** Returns the step that this is a call of. */
+    public ScenarioRecorder.Step step() {
+      return step;
+    }
+
+    /** Returns the group around it, if any. */
+    public @Nullable Mark group() {
+      return group;
+    }
+
+    /** Tells whether it is a poll, or has had a step inside it. */
+    public boolean isGroup() {
+      return isGroup;
+    }
+
+    /** Returns since when it has been waiting for an answer. */
+    public long waitingSince() {
+      return begin + Math.max(0, progress);
+    }
+
+    /** Returns the timeout that its client applies; 0 if there is none. */
+    public long timeout() {
+      return timeout;
+    }
+
+    private void progressed(long nanos) {
+      if (progress != IDLE) {
+        progress = nanos - begin;
+      }
     }
 
     /** Returns when the step began, in nanoseconds of the run's clock. */
@@ -150,11 +195,44 @@ public final class StepRecorder {
     owner = Thread.currentThread();
   }
 
-  /** Notes that a step begins, within the one that the thread has open. */
-  public Mark begin(String name, long nanos) {
-    Mark mark = new Mark(name, open(), nanos);
+  /**
+   * Notes that a step begins on the calling thread.
+   *
+   * @param kind {@code REQUEST} or {@code GROUP} if that is certain; null if it depends on the
+   *     steps inside it
+   */
+  public Mark begin(String name, SeriesKey.@Nullable Kind kind, long nanos) {
+    Mark mark = inGroup(name, open(), nanos);
+    mark.isCall = kind == SeriesKey.Kind.REQUEST;
+    if (kind == SeriesKey.Kind.GROUP) {
+      mark.isGroup = true;
+    }
     open(mark);
     return mark;
+  }
+
+  /**
+   * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
+   */
+  private Mark inGroup(String name, @Nullable Mark around, long nanos) {
+    Mark group = around == null ? (Mark) OPEN.getAcquire(this) : around;
+    if (group != null && group.isCall) {
+      group = group.group;
+    }
+    Mark mark =
+        new Mark(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
+    previous = mark.step;
+    if (group != null) {
+      mark.group = group;
+      group.isGroup = true;
+      group.progressed(nanos);
+    }
+    return mark;
+  }
+
+  /** Returns a step that is inside no other, and that this does not follow. */
+  public ScenarioRecorder.Step detached(String name) {
+    return scenario.step(null, name, previous);
   }
 
   /**
@@ -162,10 +240,13 @@ public final class StepRecorder {
    *
    * @return the id of its trace, or an empty string
    */
-  public String end(Mark mark, IterationOutcome outcome, long nanos) {
-    mark.tookNanos = nanos - mark.begin;
-    mark.outcome = outcome;
+  public String end(Mark mark, ScenarioRecorder.Call call) {
+    mark.tookNanos = call.took();
+    mark.outcome = call.outcome();
     add(mark);
+    if (mark.group != null) {
+      mark.group.progressed(call.end());
+    }
     open(mark.around);
     return mark.trace;
   }
@@ -178,12 +259,49 @@ public final class StepRecorder {
     }
   }
 
-  /** Notes a step that was timed elsewhere. */
-  public void timed(String name, IterationOutcome outcome, long endNanos, long tookNanos) {
-    Mark mark = new Mark(name, null, endNanos - tookNanos);
-    mark.tookNanos = tookNanos;
-    mark.outcome = outcome;
+  /** Notes the timeout of the thread's open step. */
+  public void timeout(long nanos) {
+    Mark mark = open();
+    if (mark != null) {
+      mark.timeout = nanos;
+    }
+  }
+
+  /** Notes that the thread waits by its own choice, and not for an answer. */
+  public void idle() {
+    Mark mark = open();
+    if (mark != null) {
+      mark.progress = Mark.IDLE;
+    }
+  }
+
+  /** Notes that the thread is no longer {@link #idle}. */
+  public void resume(long nanos) {
+    Mark mark = open();
+    if (mark != null) {
+      mark.progress = nanos - mark.begin;
+    }
+  }
+
+  /** Notes a request that was timed elsewhere, and returns its step. */
+  public ScenarioRecorder.Step request(String name, ScenarioRecorder.Call call, long now) {
+    ScenarioRecorder.Step step = inGroup(name, open(), now).step;
+    add(ended(step, call));
+    return step;
+  }
+
+  /** Notes a phase. */
+  public void phase(ScenarioRecorder.Step phase, ScenarioRecorder.Call call) {
+    Mark mark = ended(phase, call);
+    mark.isPhase = true;
     add(mark);
+  }
+
+  private static Mark ended(ScenarioRecorder.Step step, ScenarioRecorder.Call call) {
+    Mark mark = new Mark(step, null, call.begin());
+    mark.tookNanos = call.took();
+    mark.outcome = call.outcome();
+    return mark;
   }
 
   private @Nullable Mark open() {
@@ -236,9 +354,27 @@ public final class StepRecorder {
     return mark == null ? trace : mark.trace;
   }
 
-  /** Returns the innermost open step of the iteration's own thread. */
-  public Optional<Mark> current() {
-    return Optional.ofNullable((Mark) OPEN.getAcquire(this));
+  /**
+   * Returns the step that has been waiting longest for an answer, on any thread. A group does not
+   * wait for one while another thread has a step open inside it.
+   */
+  public Optional<Mark> longestWaiting() {
+    List<Mark> innermost = new ArrayList<>();
+    Optional.ofNullable((Mark) OPEN.getAcquire(this)).ifPresent(innermost::add);
+    ConcurrentSteps beside = others;
+    if (beside != null) {
+      synchronized (beside) {
+        innermost.addAll(beside.open.values());
+        for (Mark last : beside.open.values()) {
+          for (Mark group = last.group; group != null; group = group.group) {
+            innermost.remove(group);
+          }
+        }
+      }
+    }
+    return innermost.stream()
+        .filter(mark -> mark.progress != Mark.IDLE)
+        .min(Comparator.comparingLong(Mark::waitingSince));
   }
 
   /**
@@ -286,7 +422,8 @@ public final class StepRecorder {
   private static SlowIteration.Step step(
       Mark mark, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
-        clipped(mask.apply(mark.name)),
+        clipped(mask.apply(mark.step.name())),
+        mark.isPhase,
         outcome,
         (mark.begin - start) / 1_000,
         Math.max(0, tookNanos / 1_000),

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
  */
 record DefaultThresholds(Plan plan) {
   /**
-   * The share of a scenario's iterations that may fail, of connections that may be lost, or of a
-   * workload's arrivals that may be dropped.
+   * The share of a scenario's iterations or requests that may fail, of connections that may be
+   * lost, or of arrivals that may be dropped or cut off.
    */
   static final double MAX_SHARE = 0.05;
 
@@ -38,6 +38,9 @@ record DefaultThresholds(Plan plan) {
 
   /** The share of the users' time that may go to failures, or of their paced starts to drops. */
   private static final double MAX_LOST_TIME = 0.2;
+
+  /** The share of arrivals that may be cut off where the plan has chosen a grace period. */
+  private static final double MAX_INTERRUPTED_AS_PLANNED = 0.5;
 
   /** A step or check that fails this often practically never succeeds. */
   private static final double NEARLY_ALWAYS = 0.98;
@@ -55,6 +58,7 @@ record DefaultThresholds(Plan plan) {
       failedTime(workload).ifPresent(defaults::add);
       dropped(workload).ifPresent(defaults::add);
     }
+    scenarios().forEach(scenario -> interrupted(scenario).ifPresent(defaults::add));
     defaults.add(Metric.slowdown().below(StepHistory.BEHIND));
     return defaults;
   }
@@ -79,6 +83,42 @@ record DefaultThresholds(Plan plan) {
         .isEmpty();
   }
 
+  /** Tells whether the plan limits the error rate of a step by its name. */
+  boolean hasErrorLimit(String scenario, String step) {
+    return hasErrorLimit(of -> of.covers(scenario) && of.step().equals(Optional.of(step)));
+  }
+
+  /**
+   * Tells whether the plan limits the error rate of a scenario's requests, as a whole or of each.
+   */
+  boolean limitsFailedRequests(String scenario) {
+    return hasErrorLimit(
+        of ->
+            of.covers(scenario) && of.step().isEmpty() && of.scope() != Selector.Scope.ITERATIONS);
+  }
+
+  private boolean hasErrorLimit(Predicate<Selector> selected) {
+    return plan.thresholds().stream()
+        .anyMatch(
+            each -> each.metric() instanceof Metric.ErrorRate rate && selected.test(rate.of()));
+  }
+
+  private Optional<Threshold> interrupted(String scenario) {
+    Metric.Interrupted metric = Metric.interrupted(scenario);
+    List<Workload> arrivals =
+        plan.workloads().stream()
+            .filter(each -> each.profile() instanceof ArrivalRate && metric.of().covers(each))
+            .toList();
+    if (arrivals.isEmpty()
+        || bound(each -> each instanceof Metric.Interrupted own && own.of().covers(scenario))
+            .isPresent()) {
+      return Optional.empty();
+    }
+    boolean isPlanned =
+        arrivals.stream().anyMatch(each -> each.profile().bounds().grace().isPresent());
+    return Optional.of(metric.atMost(isPlanned ? MAX_INTERRUPTED_AS_PLANNED : MAX_SHARE));
+  }
+
   private Optional<Threshold> errorRate(String scenario) {
     Metric.ErrorRate metric = Metric.errorRate(scenario);
     OptionalDouble overall = bound(Metric.errorRate()::equals);
@@ -94,7 +134,11 @@ record DefaultThresholds(Plan plan) {
     if (workload.profile() instanceof ArrivalRate || bound(metric::equals).isPresent()) {
       return Optional.empty();
     }
-    return below(metric, Math.max(MAX_LOST_TIME, allowedErrors(of -> of.covers(workload))));
+    return below(
+        metric,
+        Math.max(
+            MAX_LOST_TIME,
+            allowedErrors(of -> of.scope() == Selector.Scope.ITERATIONS && of.covers(workload))));
   }
 
   private Optional<Threshold> dropped(Workload workload) {
@@ -127,6 +171,7 @@ record DefaultThresholds(Plan plan) {
         return Optional.empty();
       }
       if (threshold.metric() instanceof Metric.Latency latency
+          && isLimited(latency.of(), step)
           && Selection.covers(latency.of(), step)) {
         if (!canMissSlowdown(threshold, latency.of(), step)) {
           return Optional.empty();
@@ -136,6 +181,15 @@ record DefaultThresholds(Plan plan) {
     }
     return Optional.of(
         onTime.stream().min(OnTime.PRECEDENCE).map(OnTime::allowance).orElse(Allowance.NONE));
+  }
+
+  /** A limit on all requests says little about any one step. */
+  private static boolean isLimited(Selector onTime, SeriesKey step) {
+    return switch (onTime.scope()) {
+      case ITERATIONS, STEP -> true;
+      case ALL_REQUESTS -> false;
+      case EACH_REQUEST -> step.kind() == SeriesKey.Kind.REQUEST;
+    };
   }
 
   private record OnTime(Threshold threshold, Selector of) {
@@ -163,14 +217,7 @@ record DefaultThresholds(Plan plan) {
 
   /** Returns the default on a step's error rate. It counts from three failures on. */
   Optional<Threshold> step(String scenario, String step) {
-    boolean isReplaced =
-        bound(
-                metric ->
-                    metric instanceof Metric.ErrorRate rate
-                        && rate.of().covers(scenario)
-                        && rate.of().step().equals(Optional.of(step)))
-            .isPresent();
-    return isReplaced
+    return hasErrorLimit(scenario, step)
         ? Optional.empty()
         : below(
             Metric.errorRate(scenario).step(step),
@@ -187,7 +234,7 @@ record DefaultThresholds(Plan plan) {
         : Optional.of(metric.above(HARDLY_EVER));
   }
 
-  /** Returns the highest error rate that the plan allows the selected iterations. */
+  /** Returns the highest error rate that the plan allows the selected iterations or requests. */
   private double allowedErrors(Predicate<Selector> selected) {
     return bound(
             metric ->

@@ -1,41 +1,61 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Reads the share of iterations or steps that failed. */
-record ErrorRateReader(Selector of) implements MetricReader {
+/**
+ * Reads the share of iterations, steps or requests that failed.
+ *
+ * @param isLeftOut matches the steps that do not count among all requests
+ */
+record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements MetricReader {
   private static final int MAX_MESSAGE_LENGTH = 80;
+
+  ErrorRateReader(Selector of) {
+    this(of, key -> false);
+  }
 
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
-    long failed = counts.count(Selection.series(of, IterationOutcome.FAILED));
-    Sample sample =
-        Sample.of(failed, failed + counts.count(Selection.series(of, IterationOutcome.SUCCEEDED)));
+    long failed = counts.count(key -> key.outcome() == IterationOutcome.FAILED && counts(key));
+    Sample sample = Sample.of(failed, counts.count(this::counts));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
-      sample.excused =
-          Math.min(
-              failed,
-              lag.timeouts(of) + lag.doubtful(Selection.series(of, IterationOutcome.FAILED)));
-
-      // Iterations that never finished are not a passing breach, although they end together.
-      if (breaches.isPresent() && !counts.hasUnfinished()) {
+      sample.excused = Math.min(failed, lag.timeouts(of));
+      // Requests that never got an answer are not a passing breach, although they end together.
+      if (breaches.isPresent() && !counts.hasStuck()) {
         breaches.get().add(second.number(), Sample.of(failed, failed));
       }
     }
     return sample;
+  }
+
+  /** An iteration that lasted until it was interrupted counts, even if it began in the warm-up. */
+  private boolean counts(SeriesKey key) {
+    if (key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
+      return false;
+    }
+    return of.scope() == Selector.Scope.ALL_REQUESTS
+        ? key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key)
+        : Selection.matches(of, key);
   }
 
   @Override
@@ -51,11 +71,60 @@ record ErrorRateReader(Selector of) implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return passed
-        ? ""
-        : mostCommonError(
-            run,
-            key -> of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true));
+    if (passed) {
+      return "";
+    }
+    return switch (of.scope()) {
+      case ITERATIONS ->
+          Stream.of(
+                  count(whole, "iterations"),
+                  mostCommonError(run, key -> of.covers(key.scenario())))
+              .filter(text -> !text.isEmpty())
+              .collect(Collectors.joining(", "));
+      case ALL_REQUESTS -> count(whole, "requests") + worstRequest(run);
+      case STEP, EACH_REQUEST ->
+          mostCommonError(
+              run, key -> of.covers(key.scenario()) && of.step().orElseThrow().equals(key.step()));
+    };
+  }
+
+  private static String count(Sample whole, String what) {
+    return "%s of %s %s failed"
+        .formatted(Formats.count((long) whole.count), Formats.count((long) whole.total), what);
+  }
+
+  /** Names the request that failed most often, and says how to allow that if the test caught it. */
+  private String worstRequest(Measurements run) {
+    Map<Selector, Long> failures = new TreeMap<>(Comparator.comparing(Selector::toString));
+    for (SeriesCount series : run.whole().counts()) {
+      if (series.key().outcome() == IterationOutcome.FAILED && counts(series.key())) {
+        failures.merge(Selection.of(series.key()), series.count(), Long::sum);
+      }
+    }
+    return failures.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(worst -> describe(run, worst.getKey(), worst.getValue()))
+        .orElse("");
+  }
+
+  private static String describe(Measurements run, Selector request, long failed) {
+    String scenario = request.scenario().orElseThrow();
+    String step = request.step().orElseThrow();
+    String error =
+        mostCommonError(run, key -> key.scenario().equals(scenario) && key.step().equals(step));
+    long iterations =
+        run.whole()
+            .count(
+                key ->
+                    key.isIteration()
+                        && key.outcome() == IterationOutcome.FAILED
+                        && key.scenario().equals(scenario));
+    return ", "
+        + (error.isEmpty() ? "most often in " + Selection.name(scenario, step) : error)
+        + (failed > iterations
+            ? "; to allow the test's own retries, give the step a limit: errorRate().step(\"%s\").atMost(...)"
+                .formatted(step)
+            : "");
   }
 
   /** Describes the selected error that explains most failures; empty if there is none. */

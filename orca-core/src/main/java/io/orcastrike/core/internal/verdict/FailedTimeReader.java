@@ -43,7 +43,10 @@ final class FailedTimeReader implements MetricReader {
       double seconds = Math.max(0, measured - afterLoad);
       sample.count += seconds * series.count();
       long delay = lag.delay(Selection.of(series.key()), series.service().max());
-      double doubtful = seconds * lag.doubtful(series.key()::equals);
+      double doubtful =
+          second.counts().hasStuck()
+              ? seconds * Math.min(series.count(), lag.timeouts(Selection.of(series.key())))
+              : 0;
       sample.excused += Math.max(doubtful, Math.min(seconds, delay / 1e6) * series.count());
       failures += series.count();
     }

@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.internal.ThresholdResultData;
@@ -41,7 +42,9 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
         .map(SeriesCount::key)
         .filter(
             key ->
-                Selection.isStep(key) && key.outcome() == IterationOutcome.FAILED && !key.warmUp())
+                key.kind() == SeriesKey.Kind.REQUEST
+                    && key.outcome() == IterationOutcome.FAILED
+                    && !key.warmUp())
         .map(Selection::of)
         .distinct()
         .sorted(Comparator.comparing(Selector::toString))

@@ -15,16 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Bounds how much of a second's measurements the drones' own delays can explain. The bounds are
  * generous, because they only decide between a failed and an undecided threshold.
  *
  * @param maxLag delays up to this are ignored
- * @param doubtful the failures at the end of a grace period that the drones may have caused
  */
-record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtful) {
+record GeneratorLag(Second second, Duration maxLag) {
   /** A failure that is faster than this is not a timeout. */
   private static final long MIN_TIMEOUT_MICROS = 100_000;
 
@@ -70,16 +68,11 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     if (of.step().isPresent()) {
       return wakeUps(during(longestMicros), 1);
     }
+    if (of.scope() == Selector.Scope.ALL_REQUESTS) {
+      return during(longestMicros).start() + wakeUps(during(longestMicros), 1);
+    }
     DelayHistory.Delay delay = during(Math.max(longestMicros, longest(second.counts(), of)));
     return delay.start() + (delay.stalled() == 0 ? 0 : wakeUps(delay, steps(of)));
-  }
-
-  /** Returns how many of the selected iterations or steps that never finished are in doubt. */
-  long doubtful(Predicate<SeriesKey> selected) {
-    return doubtful.entrySet().stream()
-        .filter(each -> selected.test(each.getKey()))
-        .mapToLong(Map.Entry::getValue)
-        .sum();
   }
 
   /** Returns how many of the selected failures may be timeouts that the drones caused. */
@@ -87,7 +80,11 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     Distribution failures =
         second
             .counts()
-            .judged(key -> key.outcome() == IterationOutcome.FAILED && of.covers(key.scenario()));
+            .judged(
+                key ->
+                    key.outcome() == IterationOutcome.FAILED
+                        && key.kind() != SeriesKey.Kind.ALL_REQUESTS
+                        && of.covers(key.scenario()));
     long delay = during(failures.max()).wakeUp();
     return Math.max(0, failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(2 * delay));
   }
@@ -122,7 +119,7 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     Map<String, Long> iterations = new HashMap<>();
     for (SeriesCount series : second.whole().counts()) {
       SeriesKey key = series.key();
-      if (of.covers(key.scenario()) && (key.isIteration() || Selection.isStep(key))) {
+      if (of.covers(key.scenario()) && (key.isIteration() || key.isStep())) {
         (key.isIteration() ? iterations : steps).merge(key.scenario(), series.count(), Long::sum);
       }
     }

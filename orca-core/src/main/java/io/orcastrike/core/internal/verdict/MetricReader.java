@@ -70,6 +70,11 @@ interface MetricReader {
     return true;
   }
 
+  /** Says why the metric has no value. */
+  default String explainAbsence(Measurements run) {
+    return "nothing was measured for this metric";
+  }
+
   /** Returns what a reader of the result should know about the value; may be empty. */
   default String explain(Sample whole, Measurements run, boolean passed) {
     return "";

@@ -6,9 +6,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.SeriesKey;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +28,7 @@ public final class RecordedNames {
   private static final String NO_UNIT = "; for the scenario's time, give the limit in ms or s";
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
+  private final Set<String> phases = new HashSet<>();
   private final Set<String> checks = new HashSet<>();
   private final Set<String> counters = new HashSet<>();
   private final Set<String> distributions = new HashSet<>();
@@ -33,7 +36,10 @@ public final class RecordedNames {
   /** Returns the names of a run. */
   static RecordedNames of(MetricsAggregator run) {
     RecordedNames names = new RecordedNames();
-    run.counts().forEach(each -> names.addStep(each.key().scenario(), each.key().step()));
+    run.counts().stream()
+        .map(SeriesCount::key)
+        .filter(key -> key.isStep() || key.kind() == SeriesKey.Kind.PHASE)
+        .forEach(key -> names.addStep(key.scenario(), key.step(), !key.isStep()));
     run.checks().forEach(check -> names.checks.add(check.name()));
     names.counters.addAll(run.counters().keySet());
     names.distributions.addAll(run.distributionNames());
@@ -44,7 +50,7 @@ public final class RecordedNames {
   public void add(String scenario, List<IterationEvent> events) {
     for (IterationEvent event : events) {
       switch (event) {
-        case IterationEvent.Step step -> addStep(scenario, step.name());
+        case IterationEvent.Step step -> addStep(scenario, step.name(), step.phase());
         case IterationEvent.Check check -> checks.add(check.name());
         case IterationEvent.Count count -> counters.add(count.name());
         case IterationEvent.Value value -> distributions.add(value.name());
@@ -53,9 +59,10 @@ public final class RecordedNames {
     }
   }
 
-  private void addStep(String scenario, String step) {
-    if (!step.isEmpty() && !step.equals(SeriesKey.WAITING)) {
-      stepsByScenario.computeIfAbsent(scenario, first -> new HashSet<>()).add(step);
+  private void addStep(String scenario, String step, boolean isPhase) {
+    stepsByScenario.computeIfAbsent(scenario, first -> new HashSet<>()).add(step);
+    if (isPhase) {
+      phases.add(step);
     }
   }
 
@@ -101,16 +108,17 @@ public final class RecordedNames {
     return of.step().flatMap(step -> missing("step", step, steps));
   }
 
-  private static Optional<String> missing(String kind, String name, Collection<String> recorded) {
+  private Optional<String> missing(String kind, String name, Collection<String> recorded) {
     if (recorded.contains(name)) {
       return Optional.empty();
     }
-    // Phases would crowd out the steps, unless one was asked for.
+    // Phases come last, since they would crowd out the steps.
     List<String> others =
         recorded.stream()
-            .filter(other -> SeriesKey.isPart(name) || !SeriesKey.isPart(other))
             .distinct()
-            .sorted()
+            .sorted(
+                Comparator.comparing((String other) -> phases.contains(other))
+                    .thenComparing(Comparator.naturalOrder()))
             .toList();
     String listed =
         others.stream().limit(MAX_SHOWN).map(other -> '"' + other + '"').collect(joining(", "));

@@ -8,7 +8,6 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
@@ -33,7 +32,7 @@ public final class RunEvaluator {
 
   private final Duration maxLag;
   private final Slowdowns slowdowns = new Slowdowns();
-  private final UnfinishedRule unfinished = new UnfinishedRule();
+
   private final StallDetector stalls = new StallDetector();
   private final List<ThresholdEvaluator> evaluators;
 
@@ -52,19 +51,13 @@ public final class RunEvaluator {
     this.evaluators = new ThresholdEvaluators(plan, slowdowns, stalls).all();
   }
 
-  /** Returns how many of the iterations that were cut off in a second failed. */
-  public long failed(RunPlan plan, Unfinished iterations, Second second) {
-    return unfinished.failed(plan, iterations, new GeneratorLag(second, maxLag, Map.of()));
-  }
-
   /**
    * Adds a second. Call once for each, in order.
    *
    * @param plan the plan with steering applied
    */
   public void add(RunPlan plan, Second second) {
-    GeneratorLag lag = new GeneratorLag(second, maxLag, unfinished.takeDoubtful());
-    unfinished.add(lag);
+    GeneratorLag lag = new GeneratorLag(second, maxLag);
     slowdowns.add(plan, lag);
     stalls.add(lag);
     mostSucceed.add(plan, lag);
@@ -121,7 +114,8 @@ public final class RunEvaluator {
         seconds,
         run.perSecond(all, name -> run.whole().totals(name::equals, false).planned()),
         run.perSecond(all, name -> run.whole().totals(name::equals, false).started()),
-        slowdowns.throughput(run, Selector.ALL));
+        slowdowns.throughput(run, Selector.ALL),
+        slowdowns.throughput(run, Selection.with(Selector.ALL, Selector.Scope.ALL_REQUESTS)));
   }
 
   /** Returns the verdict of a run that has ended. */
@@ -147,16 +141,18 @@ public final class RunEvaluator {
     }
     Totals measured = run.whole().totals(workload -> true, false);
     long ended = measured.succeeded() + measured.failed();
-    double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * ended;
+    double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * measured.ended();
     long started = Math.max(measured.started(), measured.ended()); // holds can begin in the warm-up
     boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > started;
-    VerdictRules rules = new VerdictRules(end, outOfTime, ended, mostFailed, invalid, results);
+    long requests = run.whole().count(key -> key.isStep() && !key.warmUp());
+    VerdictRules rules =
+        new VerdictRules(end, outOfTime, ended + requests, mostFailed, invalid, results);
 
     Optional<Notice> poolWait = Warnings.poolWait(run);
     List<Notice> warnings = new ArrayList<>();
     stalls.warnings(run).forEach(text -> warnings.add(Notice.of(Notice.Kind.TARGET, text)));
     if (end.isRegular() && invalid.isEmpty()) {
-      warnings.addAll(Warnings.interrupted(run, unfinished));
+      warnings.addAll(Warnings.interrupted(run, results));
     }
     if (end.isRegular() && end.complete()) {
       warnings.addAll(Warnings.withoutSteps(run));

@@ -16,12 +16,25 @@ final class Selection {
 
   /** Matches the selected series with an outcome, excluding warm-up. */
   static Predicate<SeriesKey> series(Selector of, IterationOutcome outcome) {
-    String step = of.step().orElse("");
-    return key ->
-        !key.warmUp()
-            && key.outcome() == outcome
-            && of.covers(key.scenario())
-            && key.step().equals(step);
+    return key -> !key.warmUp() && key.outcome() == outcome && matches(of, key);
+  }
+
+  /** Tells whether a series is selected. A step directly inside a group of its name is the same. */
+  static boolean matches(Selector of, SeriesKey key) {
+    boolean isNamed = of.step().map(key.step()::equals).orElse(true);
+    return isNamed
+        && of.covers(key.scenario())
+        && switch (of.scope()) {
+          case ITERATIONS -> key.isIteration();
+          case STEP -> !key.step().equals(key.parent());
+          case ALL_REQUESTS -> key.kind() == SeriesKey.Kind.ALL_REQUESTS;
+          case EACH_REQUEST -> key.kind() == SeriesKey.Kind.REQUEST;
+        };
+  }
+
+  /** Returns a selector for other series of the same scenarios. */
+  static Selector with(Selector of, Selector.Scope scope) {
+    return new Selector(of.scenario(), scope, Optional.empty());
   }
 
   /** Tells whether a step is selected, by its name or as a part of a selected scenario. */
@@ -54,16 +67,11 @@ final class Selection {
     return workload.profile().bounds().warmUp().toNanos() / 1e9;
   }
 
-  /** Returns the selector of exactly one scenario or step. */
+  /** Returns the selector of a scenario's iterations, or of one of its steps. */
   static Selector of(SeriesKey key) {
     return new Selector(
         Optional.of(key.scenario()),
         key.isIteration() ? Optional.empty() : Optional.of(key.step()));
-  }
-
-  /** Tells whether this is a step of the test, and not a sub-step or Orca's own waiting. */
-  static boolean isStep(SeriesKey key) {
-    return !key.isIteration() && !key.isPart() && !key.step().equals(SeriesKey.WAITING);
   }
 
   /** Names a scenario or step in a message. */

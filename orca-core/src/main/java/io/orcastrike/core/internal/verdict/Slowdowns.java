@@ -13,7 +13,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +32,6 @@ import java.util.stream.Collectors;
 final class Slowdowns {
   private final Map<SeriesKey, StepHistory> histories = new LinkedHashMap<>();
 
-  /** The successes that ended during the measured load, whenever they were due. */
-  private final Map<SeriesKey, Long> served = new HashMap<>();
-
   /** The names of the workloads with users. */
   private final Set<String> withUsers = new HashSet<>();
 
@@ -52,12 +48,11 @@ final class Slowdowns {
       if (workload.profile() instanceof Users && withUsers.add(key.workload())) {
         plateaus = Plateau.of(plan);
       }
-      double middle = second.number() + 0.5;
-      if (middle >= Selection.warmUpEnd(workload) && middle <= workload.end() / 1e9) {
-        served.merge(key.with(IterationOutcome.SUCCEEDED, false), series.count(), Long::sum);
-      }
+
       // With pauses of its own, the time of an iteration does not tell when it began.
-      if (!key.isPart() && series.pausedMicros() == 0) {
+      if (key.kind() != SeriesKey.Kind.PHASE
+          && key.kind() != SeriesKey.Kind.ALL_REQUESTS
+          && series.pausedMicros() == 0) {
         Distribution micros = second.counts().judgedOf(key);
         long delay =
             micros.max() > TimeCounts.FLOOR_MICROS ? lag.delay(Selection.of(key), micros.max()) : 0;
@@ -75,7 +70,7 @@ final class Slowdowns {
   Optional<StepHistory.Slowdown> worst(Function<SeriesKey, Optional<Allowance>> allowances) {
     Set<String> withSteps =
         histories.keySet().stream()
-            .filter(Selection::isStep)
+            .filter(SeriesKey::isStep)
             .map(SeriesKey::scenario)
             .collect(Collectors.toSet());
     Predicate<SeriesKey> isWhole = key -> key.isIteration() && withSteps.contains(key.scenario());
@@ -135,7 +130,7 @@ final class Slowdowns {
     return Objects.requireNonNull(histories.get(slowdown.step())).onset(slowdown);
   }
 
-  /** Returns the selected workloads. For a step, those in which it occurred, if there are any. */
+  /** Returns the selected workloads. For steps, those in which they occurred, if there are any. */
   List<Schedule> workloads(Measurements run, Selector of) {
     List<Schedule> selected = Selection.workloads(run.plan(), of);
     List<Schedule> withStep =
@@ -146,7 +141,8 @@ final class Slowdowns {
                             .count(
                                 key ->
                                     key.workload().equals(each.workload().name())
-                                        && of.step().equals(Optional.of(key.step())))
+                                        && of.scope() != Selector.Scope.ITERATIONS
+                                        && Selection.matches(of, key))
                         > 0)
             .toList();
     return withStep.isEmpty() ? selected : withStep;
@@ -154,26 +150,28 @@ final class Slowdowns {
 
   /** Returns the throughput per second, as {@link Metric#throughput()} defines it. */
   double throughput(Measurements run, Selector of) {
-    Predicate<SeriesKey> succeeded = Selection.series(of, IterationOutcome.SUCCEEDED);
     Predicate<SeriesKey> didNotFail =
-        succeeded.or(Selection.series(of, IterationOutcome.INTERRUPTED));
+        Selection.series(of, IterationOutcome.SUCCEEDED)
+            .or(Selection.series(of, IterationOutcome.INTERRUPTED));
     return run.perSecond(
         workloads(run, of),
         workload -> {
-          Predicate<SeriesKey> its = key -> key.workload().equals(workload);
+          Predicate<SeriesKey> its =
+              key -> key.workload().equals(workload) && of.covers(key.scenario());
+          long served =
+              run.whole()
+                  .duringLoad(
+                      its.and(
+                          key ->
+                              key.outcome() == IterationOutcome.SUCCEEDED
+                                  && Selection.matches(of, key)));
+          if (of.scope() != Selector.Scope.ITERATIONS) {
+            return served;
+          }
           long count = run.whole().count(its.and(didNotFail));
           // What was served may include a queue that was left from the warm-up.
-          return fellBehind(its.and(key -> of.covers(key.scenario())))
-              ? Math.min(count, served(its.and(succeeded)))
-              : count;
+          return fellBehind(its) ? Math.min(count, served) : count;
         });
-  }
-
-  private long served(Predicate<SeriesKey> selected) {
-    return served.entrySet().stream()
-        .filter(each -> selected.test(each.getKey()))
-        .mapToLong(Map.Entry::getValue)
-        .sum();
   }
 
   /** Users wait for the target, so only arrivals can leave it behind. */

@@ -6,11 +6,13 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +30,13 @@ final class StallDetector {
   private final Map<String, Integer> lastFinished = new HashMap<>();
   private final Map<String, Stall> longest = new LinkedHashMap<>();
 
-  /** A time in which nothing finished, and a step that ran throughout it. */
-  private record Stall(SeriesKey step, int from, int to) {
+  /** A time in which nothing finished, and a step that ran throughout it, with its time. */
+  private record Stall(SeriesKey step, int from, int to, long micros) {
+    static final Comparator<Stall> LONGEST =
+        Comparator.comparingInt(Stall::seconds)
+            .thenComparing(stall -> stall.step.kind() == SeriesKey.Kind.REQUEST)
+            .thenComparingLong(Stall::micros);
+
     int seconds() {
       return to - from;
     }
@@ -45,16 +52,17 @@ final class StallDetector {
               key,
               Math.max(
                   lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros())),
-              second.number());
+              second.number(),
+              series.maxMicros());
       if (stall.seconds() >= MIN_SECONDS
-          && Selection.isStep(key)
+          && key.isStep()
           && !key.warmUp()
           && lag.stalledDuring(series.maxMicros()) < series.maxMicros() / 2) {
-        longest.merge(key.workload(), stall, (a, b) -> a.seconds() >= b.seconds() ? a : b);
+        longest.merge(key.workload(), stall, BinaryOperator.maxBy(Stall.LONGEST));
       }
     }
     finished.stream()
-        .filter(series -> Selection.isStep(series.key()))
+        .filter(series -> series.key().isStep())
         .forEach(series -> lastFinished.put(series.key().workload(), second.end()));
   }
 

@@ -20,6 +20,10 @@ import java.util.stream.LongStream;
  */
 final class StatisticReader implements MetricReader {
   private final Threshold threshold;
+
+  /** The threshold's own, or that of one request. */
+  private final Metric metric;
+
   private final Statistic statistic;
 
   /** Recorded values per unit of the bound. */
@@ -31,8 +35,17 @@ final class StatisticReader implements MetricReader {
   /** The smallest recorded value that fails a maximum, or passes a minimum. */
   private final long firstUpper;
 
-  StatisticReader(Threshold threshold, Statistic statistic) {
+  StatisticReader(Threshold threshold, Metric.Latency latency) {
+    this(threshold, latency, latency.statistic());
+  }
+
+  StatisticReader(Threshold threshold, Metric.Distribution values) {
+    this(threshold, values, values.statistic());
+  }
+
+  private StatisticReader(Threshold threshold, Metric metric, Statistic statistic) {
     this.threshold = threshold;
+    this.metric = metric;
     this.statistic = statistic;
     this.unit = threshold.metric().kind().unit() == Threshold.Unit.MILLISECONDS ? 1_000 : 1;
     this.limit = (long) Math.ceil(threshold.bound() * unit);
@@ -48,7 +61,7 @@ final class StatisticReader implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    if (threshold.metric() instanceof Metric.Latency latency) {
+    if (metric instanceof Metric.Latency latency) {
       return times(latency, plan, lag, breaches);
     }
     Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
@@ -183,6 +196,10 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
+    if (!passed && isOfJourneys(run)) {
+      return "this is the time of whole iterations, without pauses; allRequests() limits that of"
+          + " requests";
+    }
     long count = whole.size;
     boolean isFew =
         statistic instanceof Statistic.Percentile(double percent)
@@ -193,5 +210,24 @@ final class StatisticReader implements MetricReader {
         ? String.format(
             Locale.ROOT, "with only %,d values, %s equals the maximum", count, statistic)
         : "";
+  }
+
+  @Override
+  public String explainAbsence(Measurements run) {
+    return isOfJourneys(run)
+        ? "no iteration that was due after the warm-up succeeded; allRequests() limits the time of"
+            + " requests"
+        : MetricReader.super.explainAbsence(run);
+  }
+
+  /** Tells whether the metric is the time of iterations that make several requests. */
+  private boolean isOfJourneys(Measurements run) {
+    if (!(metric instanceof Metric.Latency latency)
+        || latency.of().scope() != Selector.Scope.ITERATIONS) {
+      return false;
+    }
+    Selector requests = Selection.with(latency.of(), Selector.Scope.ALL_REQUESTS);
+    return run.whole().count(key -> Selection.matches(requests, key))
+        > run.whole().count(key -> Selection.matches(latency.of(), key));
   }
 }

@@ -6,10 +6,14 @@ import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Chooses how each threshold of a plan is evaluated. */
 record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls) {
@@ -51,22 +55,71 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
         reader -> new ThresholdTracker(threshold, origin, reader);
     return switch (threshold.metric()) {
       case Metric.Latency latency ->
-          bySecond.apply(new StatisticReader(threshold, latency.statistic()));
-      case Metric.Distribution values ->
-          bySecond.apply(new StatisticReader(threshold, values.statistic()));
-      case Metric.ErrorRate errorRate -> bySecond.apply(new ErrorRateReader(errorRate.of()));
+          of(
+              threshold,
+              origin,
+              latency.of(),
+              of ->
+                  new StatisticReader(
+                      threshold,
+                      new Metric.Latency(latency.statistic(), of, latency.failuresToo())));
+      case Metric.Distribution values -> bySecond.apply(new StatisticReader(threshold, values));
+      case Metric.ErrorRate errorRate -> errorRate(threshold, origin, errorRate.of());
+      case Metric.Interrupted interrupted ->
+          new InterruptedEvaluator(threshold, origin, interrupted.of());
       case Metric.LostConnections lost -> bySecond.apply(reader(threshold, lost, origin));
       case Metric.CheckRate checkRate -> bySecond.apply(new CheckRateReader(checkRate.check()));
       case Metric.Dropped dropped -> bySecond.apply(new DroppedReader(dropped.workload()));
       case Metric.FailedTime time -> bySecond.apply(new FailedTimeReader(time.workload(), stalls));
       case Metric.Slowdown slowdown -> bySecond.apply(reader(slowdown, origin));
       case Metric.Throughput rate ->
-          bySecond.apply(new TotalReader(threshold, slowdowns, rate.of()));
+          of(threshold, origin, rate.of(), of -> new TotalReader(threshold, slowdowns, of));
       case Metric.Counter counter ->
           bySecond.apply(new TotalReader(threshold, slowdowns, Selector.ALL));
       case Metric.OfTarget target -> new TargetEvaluator(threshold, origin, target);
       case Metric.PerIteration cost -> new CostEvaluator(threshold, origin, cost);
       case Metric.OfLedger ledger -> new LedgerEvaluator(threshold, origin, ledger);
+    };
+  }
+
+  private static ThresholdEvaluator of(
+      Threshold threshold, Origin origin, Selector of, Function<Selector, MetricReader> reader) {
+    if (of.scope() != Selector.Scope.EACH_REQUEST) {
+      return new ThresholdTracker(threshold, origin, reader.apply(of));
+    }
+    Predicate<SeriesKey> selected = Selection.series(of, IterationOutcome.SUCCEEDED);
+    if (threshold.metric() instanceof Metric.Latency latency && latency.failuresToo()) {
+      selected = selected.or(Selection.series(of, IterationOutcome.FAILED));
+    }
+    return new EachRequestEvaluator(
+        threshold,
+        selected,
+        name -> reader.apply(new Selector(of.scenario(), of.scope(), Optional.of(name))));
+  }
+
+  private ThresholdEvaluator errorRate(Threshold threshold, Origin origin, Selector of) {
+    DefaultThresholds defaults = new DefaultThresholds(plan);
+    Predicate<SeriesKey> isLeftOut =
+        key ->
+            defaults.hasErrorLimit(key.scenario(), key.step())
+                || (origin == Origin.DEFAULT && defaults.limitsFailedRequests(key.scenario()));
+    ThresholdTracker own =
+        new ThresholdTracker(threshold, origin, new ErrorRateReader(of, isLeftOut));
+    return switch (of.scope()) {
+      case STEP, ALL_REQUESTS -> own;
+      case ITERATIONS ->
+          new ErrorRateEvaluator(
+              own,
+              new ThresholdTracker(
+                  threshold,
+                  origin,
+                  new ErrorRateReader(Selection.with(of, Selector.Scope.ALL_REQUESTS), isLeftOut)));
+      // As a step, since a group's own failures are a share of all its calls.
+      case EACH_REQUEST ->
+          new EachRequestEvaluator(
+              threshold,
+              isLeftOut.negate().and(key -> Selection.matches(of, key)),
+              name -> new ErrorRateReader(new Selector(of.scenario(), Optional.of(name))));
     };
   }
 

@@ -104,6 +104,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
             });
   }
 
+  /** Passes over the first seconds of the run, in which the metric had no values. */
+  void skip(int count) {
+    for (int i = 0; i < count && window.isPresent(); i++) {
+      window.get().add(new Sample(), new Sample(), true);
+    }
+  }
+
   private void watchOnset(RunPlan plan, int second, Sample sample) {
     if (reader.isCumulative() && threshold.comparison().isMinimum()) {
       return; // too low a total has no time
@@ -192,7 +199,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
     Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
     Optional<MetricReading> read = reader.read(judged, 0);
     if (read.isEmpty()) {
-      String why = unknownName(run).orElse("nothing was measured for this metric");
+      String why = unknownName(run).orElseGet(() -> reader.explainAbsence(run));
       return result(State.NO_DATA, OptionalDouble.empty(), run, why);
     }
     State state = state(read.get());

@@ -8,8 +8,10 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads a throughput or a counter. If nothing happened, the value is 0 rather than missing.
@@ -36,10 +38,7 @@ final class TotalReader implements MetricReader {
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
-    long count =
-        isCounter()
-            ? counts.counters().getOrDefault(counter(), 0L)
-            : counts.count(Selection.series(of, IterationOutcome.SUCCEEDED));
+    long count = isCounter() ? counts.counters().getOrDefault(counter(), 0L) : successes(counts);
     List<Schedule> workloads = Selection.workloads(plan, of);
     boolean isMeasured =
         workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
@@ -49,6 +48,13 @@ final class TotalReader implements MetricReader {
     sample.delayMicros = lag.stalledDuring(of);
     watchLoad(workloads, second, sample);
     return sample;
+  }
+
+  private long successes(MetricsAggregator counts) {
+    return of.scope() == Selector.Scope.ITERATIONS
+        ? counts.count(Selection.series(of, IterationOutcome.SUCCEEDED))
+        : counts.duringLoad(
+            key -> key.outcome() == IterationOutcome.SUCCEEDED && Selection.matches(of, key));
   }
 
   @Override
@@ -86,7 +92,7 @@ final class TotalReader implements MetricReader {
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample().add(seconds);
     if (!isCounter()) {
-      whole.total = run.seconds(slowdowns.workloads(run, of));
+      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(slowdowns.workloads(run, of));
       whole.count = slowdowns.throughput(run, of) * whole.total;
     }
     return whole;
@@ -117,6 +123,20 @@ final class TotalReader implements MetricReader {
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     return isCounter() && !run.whole().counters().containsKey(counter()) ? "never counted" : "";
+  }
+
+  private boolean isReachedOnlyLater(Measurements run) {
+    Predicate<SeriesKey> selected = key -> Selection.matches(of, key);
+    return of.step().isPresent()
+        && run.whole().duringLoad(selected) == 0
+        && run.whole().count(selected.and(key -> !key.warmUp())) > 0;
+  }
+
+  @Override
+  public String explainAbsence(Measurements run) {
+    return isReachedOnlyLater(run)
+        ? "the step was reached only after the load; hold the load for longer than a journey"
+        : MetricReader.super.explainAbsence(run);
   }
 
   @Override

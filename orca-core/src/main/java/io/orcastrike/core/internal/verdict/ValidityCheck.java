@@ -211,7 +211,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       if (series.key().isIteration()) {
         iterations += series.count();
         micros += series.service().mean() * series.count() + series.pausedMicros();
-      } else if (Selection.isStep(series.key())) {
+      } else if (series.key().isStep()) {
         steps += series.count();
       }
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * Determines the verdict of a run that generated load. The first matching rule wins.
  *
  * @param outOfTime the fixed iterations that were cut off by time
- * @param measured iterations that succeeded or failed after the warm-up
+ * @param measured iterations and steps that succeeded or failed after the warm-up
  * @param mostFailed whether most iterations failed for reasons other than the drones
  * @param invalid why the load differed from the plan
  */
@@ -105,7 +105,8 @@ record VerdictRules(
             .toList();
     if (measured == 0 && reasons.isEmpty() && relevant.stream().noneMatch(VerdictRules::isLoss)) {
       reasons.add(
-          Notice.of(Kind.TEST, "nothing was measured: no iteration ended after the warm-up"));
+          Notice.of(
+              Kind.TEST, "nothing was measured: no request or iteration ended after the warm-up"));
     }
     for (ThresholdResult threshold : relevant) {
       switch (threshold.state()) {

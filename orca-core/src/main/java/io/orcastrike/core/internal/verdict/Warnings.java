@@ -1,6 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
@@ -12,6 +14,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,14 +92,18 @@ final class Warnings {
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
   static Optional<Notice> poolWait(Measurements run) {
-    double waited = micros(run, key -> Phase.of(key.step()).equals(Optional.of(Phase.POOL_WAIT)));
+    double waited =
+        micros(
+            run,
+            key ->
+                key.kind() == SeriesKey.Kind.PHASE && key.label().equals(Phase.POOL_WAIT.label()));
     // A step that was cut off did not report its wait.
-    boolean failuresCount = !run.whole().hasUnfinished();
+    boolean failuresCount = !run.whole().hasStuck();
     double all =
         micros(
             run,
             key ->
-                Selection.isStep(key)
+                key.kind() == SeriesKey.Kind.REQUEST
                     && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
         ? Optional.of(
@@ -113,58 +120,36 @@ final class Warnings {
     return times.mean() * times.count();
   }
 
-  /** Returns a warning for each workload in which most iterations did not finish. */
-  static List<Notice> interrupted(Measurements run, UnfinishedRule unfinished) {
+  /**
+   * Returns a warning for each scenario whose arrivals were cut off, unless a threshold says so,
+   * and for each of which no iteration reached its end.
+   */
+  static List<Notice> interrupted(Measurements run, List<ThresholdResult> thresholds) {
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
-      Totals totals = run.whole().totals(workload.name()::equals, false);
-      List<Notice> advice =
-          workload.scenarios().stream()
-              .flatMap(each -> notHeld(run, unfinished, workload.name(), each.name()).stream())
-              .toList();
-      warnings.addAll(advice);
-      if (advice.isEmpty() && totals.interrupted() * 2 > totals.ended()) {
-        warnings.add(
-            Notice.of(
-                Kind.TEST,
-                String.format(
-                    Locale.ROOT,
-                    "%,d of %,d iterations of workload \"%s\" were interrupted at the end and not"
-                        + " measured; raise grace(...) to let them finish",
-                    totals.interrupted(),
-                    totals.ended(),
-                    workload.name())));
+      for (Scenario scenario : workload.scenarios()) {
+        Selector of = Metric.interrupted(scenario.name()).of();
+        InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
+        if (arrivals.interrupted() > 0) {
+          warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
+        }
+        if (run.whole().interrupted(workload.name(), scenario.name()) > 0
+            && run.whole()
+                    .count(
+                        key ->
+                            Selection.matches(of, key)
+                                && key.outcome() == IterationOutcome.SUCCEEDED)
+                == 0) {
+          warnings.add(
+              Notice.of(
+                  Kind.TEST,
+                  "no iteration of scenario \"%s\" reached its end".formatted(scenario.name())));
+        }
       }
     }
-    return warnings;
-  }
-
-  /** Returns advice if a scenario opens connections, and most of its iterations were cut off. */
-  private static Optional<Notice> notHeld(
-      Measurements run, UnfinishedRule unfinished, String workload, String scenario) {
-    long cut = unfinished.notStuck(workload, scenario);
-    long all =
-        run.whole()
-            .count(
-                key ->
-                    key.isIteration()
-                        && key.workload().equals(workload)
-                        && key.scenario().equals(scenario));
-    if (cut * 2 <= all
-        || run.whole().connections().stream().noneMatch(each -> each.scenario().equals(scenario))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Notice.of(
-            Kind.TEST,
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d iterations of scenario \"%s\" were cut off at the end; call hold() on a"
-                    + " socket or stream to stay connected until the load ends, or raise grace(...)"
-                    + " to let them finish",
-                cut,
-                all,
-                scenario)));
+    warnings.removeIf(
+        warning -> thresholds.stream().anyMatch(each -> each.explanation().equals(warning.text())));
+    return warnings.stream().distinct().toList();
   }
 
   /** Returns a warning for each scenario that did not run after the warm-up. */

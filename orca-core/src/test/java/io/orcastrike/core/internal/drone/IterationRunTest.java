@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.load.Counts;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.io.IOException;
@@ -168,7 +169,8 @@ class IterationRunTest {
 
   @Test
   void recordsExternallyTimedStep() {
-    MetricsSnapshot snapshot = run(it -> it.timed("call > first byte", Duration.ofMillis(70)));
+    MetricsSnapshot snapshot =
+        run(it -> it.recordPhase("call", "first byte", Duration.ofMillis(70)));
 
     assertThat(snapshot.series())
         .filteredOn(series -> series.key().step().equals("call > first byte"))
@@ -176,7 +178,7 @@ class IterationRunTest {
         .satisfies(
             series -> {
               assertThat(series.key().outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
-              assertThat(series.key().isPart()).isTrue();
+              assertThat(series.key().kind()).isEqualTo(SeriesKey.Kind.PHASE);
               assertThat(series.service().count()).isEqualTo(1);
               assertThat(series.service().max()).isBetween(70_000L, 70_100L);
             });
@@ -259,8 +261,8 @@ class IterationRunTest {
                   List.of(
                       () -> it.step("", () -> {}),
                       () -> it.step(" ", () -> {}),
-                      () -> it.timed(" ", Duration.ZERO),
-                      () -> it.timed("step", Duration.ofNanos(-1)),
+                      () -> it.recordRequest(" ", Duration.ZERO),
+                      () -> it.recordRequest("step", Duration.ofNanos(-1)),
                       () -> it.check("", true),
                       () -> it.count("", 1),
                       () -> it.record("", 1),
@@ -287,7 +289,7 @@ class IterationRunTest {
             it -> {
               it.forClient().trace("of all");
               it.step("pay", () -> it.forClient().trace("4bf92f35"));
-              it.timed("pay > first byte", Duration.ofMillis(70));
+              it.recordPhase("pay", "first byte", Duration.ofMillis(70));
             });
 
     assertThat(snapshot.slowest())

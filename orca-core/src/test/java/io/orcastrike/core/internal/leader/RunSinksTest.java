@@ -88,6 +88,7 @@ class RunSinksTest {
             .failed(1)
             .inFlight(2)
             .response(none)
+            .requests(none)
             .service(none)
             .build(),
         3,

@@ -26,6 +26,7 @@ class SwarmIntervalBuilderTest {
               .dropped(random.nextInt(99))
               .inFlight(second)
               .response(Slices.micros(random.nextInt(9_000)))
+              .requests(Slices.micros(random.nextInt(9_000)))
               .service(Slices.micros(random.nextInt(9_000), 3))
               .build());
     }

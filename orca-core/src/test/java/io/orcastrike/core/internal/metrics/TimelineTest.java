@@ -92,6 +92,7 @@ class TimelineTest {
               .succeeded(1)
               .inFlight(second)
               .response(times)
+              .requests(times)
               .service(times)
               .build());
     }

@@ -158,6 +158,7 @@ class CostHistoryTest {
               .succeeded(endedIn.applyAsInt(second) * 4 / 5)
               .failed(endedIn.applyAsInt(second) / 5)
               .response(Distribution.EMPTY)
+              .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
           Distribution.EMPTY);

@@ -117,6 +117,7 @@ final class TargetModel {
                                 && Math.min(r.end, r.start + timeout) >= second + 1)
                     .count())
             .response(Distribution.EMPTY)
+            .requests(Distribution.EMPTY)
             .service(Distribution.EMPTY)
             .build();
     return LoadSlot.of(interval, micros.build());

@@ -253,8 +253,7 @@ final class HostileRun {
                   TEST, new PlanOverrides(0, 1, Optional.empty()), getClass().getClassLoader());
           List<String> names = team.stream().map(TeamMember::name).toList();
           RunResults results =
-              new RunResults(
-                  () -> plan, names, Duration.ZERO, (unfinished, drone) -> {}, second -> settled++);
+              new RunResults(() -> plan, names, Duration.ZERO, second -> settled++);
           aggregation = results.aggregation();
           history = results.writes();
         }

@@ -152,7 +152,8 @@ class MessageLimitsTest {
             new Unfinished(STUCK.iterations(), TWO, "", TWO, OLDEST),
             new Unfinished(new SeriesStatsData(key, one, TWO, 0), TWO, "card", TWO, OLDEST),
             new Unfinished(
-                new SeriesStatsData(key.withStep("card"), Distribution.EMPTY, TWO, 0),
+                new SeriesStatsData(
+                    key.withStep(SeriesKey.Kind.REQUEST, "", "card"), Distribution.EMPTY, TWO, 0),
                 TWO,
                 "card",
                 TWO,

@@ -171,7 +171,8 @@ final class Slices {
   }
 
   private static SlowIteration slow(long number, String text, int steps) {
-    SlowIteration.Step step = new SlowStepData(text, IterationOutcome.FAILED, 5, 7_000, text);
+    SlowIteration.Step step =
+        new SlowStepData(text, false, IterationOutcome.FAILED, 5, 7_000, text);
     return SlowIterationDataBuilder.builder()
         .workload("shoppers")
         .scenario("pay")
@@ -218,6 +219,7 @@ final class Slices {
         .failed(1)
         .inFlight(2)
         .response(micros(5, 900))
+        .requests(micros(5, 900))
         .service(snapshot.series().get(0).service())
         .build();
   }

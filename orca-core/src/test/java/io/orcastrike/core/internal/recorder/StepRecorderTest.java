@@ -28,9 +28,10 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowStepData("outer", IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
-            new SlowStepData("inner", IterationOutcome.FAILED, 7_000, 3_000, ""),
-            new SlowStepData("outer > first byte", IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
+            new SlowStepData("outer", false, IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
+            new SlowStepData("inner", false, IterationOutcome.FAILED, 7_000, 3_000, ""),
+            new SlowStepData(
+                "outer > first byte", true, IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
     assertThat(recorded().more()).isZero();
   }
 
@@ -61,8 +62,8 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowStepData("done", IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
-            new SlowStepData("hangs", IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
+            new SlowStepData("done", false, IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
+            new SlowStepData("hangs", false, IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
   }
 
   @Test

@@ -40,7 +40,7 @@ final class ScriptedRun {
     RunPlan runPlan = Plans.runPlan(plan);
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "d" + i).toList();
     this.plan = plan;
-    this.results = new RunResults(() -> runPlan, names, maxLag, (cut, drone) -> {}, second -> {});
+    this.results = new RunResults(() -> runPlan, names, maxLag, second -> {});
   }
 
   ScriptedRun(Plan plan, int drones) {
@@ -69,7 +69,8 @@ final class ScriptedRun {
       SeriesKey key = series.key();
       // A scenario without steps has a warning. A sub-step in the warm-up changes no figure.
       if (key.isIteration() && key.outcome() == SUCCEEDED && haveStep.add(key.scenario())) {
-        snapshot.series(key.withStep("first > part").with(SUCCEEDED, true), 1, 1);
+        snapshot.series(
+            key.withStep(SeriesKey.Kind.PHASE, "", "first > part").with(SUCCEEDED, true), 1, 1);
       }
     }
     results.aggregation().add(drone, snapshot.build(), true);

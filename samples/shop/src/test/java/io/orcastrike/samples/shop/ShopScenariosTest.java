@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder;
-import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Row;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,13 @@ class ShopScenariosTest {
 
   /** Without their parts. */
   private static List<String> steps(FakeIteration it) {
-    return it.steps().stream().filter(step -> !step.contains(Iteration.PART)).toList();
+    return it.events().stream()
+        .flatMap(
+            event ->
+                event instanceof IterationEvent.Step step && !step.phase()
+                    ? Stream.of(step.name())
+                    : Stream.empty())
+        .toList();
   }
 
   private FakeIteration withAccount(String user, String password) {

@@ -27,6 +27,7 @@ import java.util.Map;
 public record StepSummary(
     String workload,
     String scenario,
+    SeriesKey.Kind kind,
     String step,
     long count,
     long failed,
@@ -47,7 +48,7 @@ public record StepSummary(
   }
 
   public boolean isIteration() {
-    return step.isEmpty();
+    return kind == SeriesKey.Kind.ITERATION;
   }
 
   /** Tells whether this is a step that the test made, and not a part of another step. */
@@ -62,14 +63,14 @@ public record StepSummary(
 
   /** Tells whether this is a sub-step, whose time is included in another step. */
   public boolean isPart() {
-    return SeriesKey.isPart(step);
+    return kind == SeriesKey.Kind.PHASE;
   }
 
   /**
    * Tells whether this is a phase of an HTTP call, rather than a figure such as a stream's gaps.
    */
   public boolean isPhase() {
-    return Phase.of(step).isPresent();
+    return isPart() && Phase.of(step.substring(step.lastIndexOf('>') + 2)).isPresent();
   }
 
   /** Tells whether this is the time spent waiting for the in-flight limit. */
@@ -82,7 +83,7 @@ public record StepSummary(
     Map<Key, Map<Key, List<SeriesStats>>> scenarios = new LinkedHashMap<>();
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
-      if (!key.warmUp()) {
+      if (!key.warmUp() && key.kind() != SeriesKey.Kind.ALL_REQUESTS) {
         scenarios
             .computeIfAbsent(
                 new Key(key.workload(), key.scenario(), ""), any -> new LinkedHashMap<>())
@@ -127,6 +128,7 @@ public record StepSummary(
     return StepSummaryBuilder.builder()
         .workload(key.workload())
         .scenario(key.scenario())
+        .kind(all.getFirst().key().kind())
         .step(key.step())
         .count(count)
         .failed(failed)

@@ -5,7 +5,6 @@ import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIteration.Step;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class SlowIterationTable {
     if (slow.moreSteps() > 0) {
       all.add(Formats.count(slow.moreSteps()) + " more, none longer");
     }
-    long steps = slow.steps().stream().filter(step -> !SeriesKey.isPart(step.name())).count();
+    long steps = slow.steps().stream().filter(step -> !step.phase()).count();
     String summary = (slow.moreSteps() > 0 ? "at least " : "") + Formats.plural(steps, "step");
     return new Cell.Expandable(
         longest(slow).map(SlowIterationTable::brief).orElse(""), "", summary, all);

@@ -75,8 +75,7 @@ final class Replay {
 
   private RunReport report(int drones) {
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
-    RunResults results =
-        new RunResults(() -> plan, names, Duration.ZERO, (unfinished, drone) -> {}, second -> {});
+    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
     List<Drone> team = IntStream.range(0, drones).mapToObj(i -> new Drone(i, drones)).toList();
     PriorityQueue<Sent> inbox = new PriorityQueue<>(Comparator.comparingDouble(Sent::time));
     team.forEach(drone -> inbox.add(drone.next()));

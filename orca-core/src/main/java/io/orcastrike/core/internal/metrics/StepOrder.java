@@ -1,0 +1,66 @@
+package io.orcastrike.core.internal.metrics;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order in which a scenario makes its steps. A new step goes right after the one that preceded
+ * it, so a step that the first visitors skipped still finds its place.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class StepOrder {
+  /** Later places are left out, and come last. */
+  public static final int MAX_PLACES = 1_000;
+
+  private final List<Place> places = new ArrayList<>();
+  private boolean hasChanged;
+
+  /** A step within the group or request of that name; {@link SeriesKey} describes both. */
+  public record Place(String parent, String step) {}
+
+  /**
+   * Adds a step, unless it is known.
+   *
+   * @param previous null if it is the first of its iteration
+   */
+  public synchronized void add(Place place, @Nullable Place previous) {
+    insert(previous == null ? 0 : places.indexOf(previous) + 1, place);
+  }
+
+  /** Adds a step at the end, unless it is known. */
+  public synchronized void addLast(Place place) {
+    insert(places.size(), place);
+  }
+
+  /** Adds the steps that a drone has seen, in its order. */
+  synchronized void addAll(List<Place> others) {
+    for (int i = 0; i < others.size(); i++) {
+      add(others.get(i), i == 0 ? null : others.get(i - 1));
+    }
+  }
+
+  private void insert(int index, Place place) {
+    if (places.size() < MAX_PLACES && !places.contains(place)) {
+      places.add(index, place);
+      hasChanged = true;
+    }
+  }
+
+  /** Returns all places if one was added since the last call, or else none. */
+  public synchronized List<Place> cut() {
+    List<Place> cut = hasChanged ? List.copyOf(places) : List.of();
+    hasChanged = false;
+    return cut;
+  }
+
+  /** Returns the position of each step. */
+  synchronized Map<Place, Integer> positions() {
+    Map<Place, Integer> positions = new HashMap<>();
+    places.forEach(place -> positions.put(place, positions.size()));
+    return positions;
+  }
+}
