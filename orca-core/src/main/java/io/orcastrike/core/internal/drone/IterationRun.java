@@ -74,6 +74,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** Whether the iteration's own thread is in a poll. */
   private volatile boolean polling;
 
+  /** Confined to the thread that cuts, which repeats an interrupt that the body swallows. */
+  private boolean wasStuck;
+
   /** Whether a request has ended. Only the first one includes a late start. */
   private final AtomicBoolean hasRequest = new AtomicBoolean();
 
@@ -171,11 +174,12 @@ public final class IterationRun implements Iteration, ClientIteration {
                 sinceLoad,
                 now - since.getAsLong(),
                 step.map(StepRecorder.Mark::timeout).orElse(0L));
-    if (decision == Grace.Decision.WAIT) {
+    if (decision == Grace.Decision.WAIT && !wasStuck) {
       return;
     }
     if (ended.compareAndSet(false, true)) {
       if (decision == Grace.Decision.STUCK) {
+        wasStuck = true;
         recordStuck(step.orElse(null), now);
       } else {
         record(IterationOutcome.INTERRUPTED, null);

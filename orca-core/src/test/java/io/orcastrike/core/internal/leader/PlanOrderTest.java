@@ -11,6 +11,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.internal.SeriesStatsData;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class PlanOrderTest {
               .scenario("browse", it -> {})
               .load("back office", users(1).hold(ofSeconds(1)))
               .scenario("export", it -> {})
-              .build());
+              .build(),
+          Comparator.comparing(SeriesKey::step));
 
   @Test
   void sortsScenariosByPlanAndKeepsStepOrder() {

@@ -309,7 +309,7 @@ class ArrivalLoadTest {
 
     Counts counts = bench.counts().checkBalance();
     assertThat(counts.succeeded()).isEqualTo(9);
-    assertThat(counts.unfinished()).isEqualTo(1);
+    assertThat(counts.failed()).isEqualTo(1);
   }
 
   private static MetricsSnapshot stopped(Bench bench) {

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Totals;
 
@@ -14,7 +13,6 @@ public record Counts(
     long succeeded,
     long failed,
     long interrupted,
-    long unfinished,
     Totals.Dropped dropped,
     long notReached) {
 
@@ -33,7 +31,6 @@ public record Counts(
         ended(snapshot, IterationOutcome.SUCCEEDED),
         ended(snapshot, IterationOutcome.FAILED),
         ended(snapshot, IterationOutcome.INTERRUPTED),
-        snapshot.unfinished().stream().mapToLong(Unfinished::count).sum(),
         dropped,
         notReached);
   }
@@ -52,13 +49,12 @@ public record Counts(
         succeeded + other.succeeded,
         failed + other.failed,
         interrupted + other.interrupted,
-        unfinished + other.unfinished,
         dropped.plus(other.dropped),
         notReached + other.notReached);
   }
 
   public Counts checkBalance() {
-    assertThat(started).as("%s", this).isEqualTo(succeeded + failed + interrupted + unfinished);
+    assertThat(started).as("%s", this).isEqualTo(succeeded + failed + interrupted);
     assertThat(planned).as("%s", this).isEqualTo(started + dropped.total() + notReached);
     return this;
   }

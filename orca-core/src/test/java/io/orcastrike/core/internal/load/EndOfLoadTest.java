@@ -4,11 +4,13 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +28,7 @@ class EndOfLoadTest {
   private final AtomicInteger begun = new AtomicInteger();
 
   @Test
-  void reportsAStepThatRanForTheWholeGracePeriodAsUnfinished() {
+  void failsARequestThatTakesAllOfAShortGracePeriod() {
     Bench bench = Bench.started(Plans.of(ONE, it -> it.step("pay", () -> hang())));
     bench.at(0).until(() -> begun.get() == 1);
     bench.at(1_000).until(bench.load::isStopped);
@@ -35,13 +37,15 @@ class EndOfLoadTest {
     bench.at(1_500);
     MetricsSnapshot snapshot = bench.ended();
 
-    assertThat(Counts.of(snapshot, 0).checkBalance().unfinished()).isEqualTo(1);
-    Unfinished cut = snapshot.unfinished().getFirst();
-    assertThat(cut.iterations().response().max()).isBetween(1_500_000L, 1_502_000L);
-    assertThat(cut.step()).isEqualTo("pay");
-    assertThat(cut.stepTimes().max()).isBetween(1_500_000L, 1_502_000L);
-    assertThat(snapshot.series()).isEmpty();
-    assertThat(snapshot.errors()).isEmpty();
+    assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
+    assertThat(snapshot.unfinished()).extracting(Unfinished::stuck).containsExactly(1L);
+    assertThat(snapshot.series())
+        .extracting(series -> series.key().kind())
+        .containsExactlyInAnyOrder(
+            SeriesKey.Kind.ITERATION, SeriesKey.Kind.ALL_REQUESTS, SeriesKey.Kind.REQUEST);
+    assertThat(snapshot.series())
+        .allSatisfy(series -> assertThat(series.judged().max()).isBetween(1_500_000L, 1_502_000L));
+    assertThat(snapshot.errors()).extracting(error -> error.key().step()).containsExactly("pay");
     assertThat(bench.load.stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
   }
 
@@ -63,7 +67,9 @@ class EndOfLoadTest {
     resume.countDown();
     bench.until(() -> begun.get() == 2).at(1_500);
 
-    assertThat(bench.ended().unfinished()).extracting(Unfinished::step).containsExactly("");
+    assertThat(bench.ended().unfinished())
+        .extracting(Unfinished::stuck, Unfinished::interrupted)
+        .containsExactly(tuple(0L, 1L));
   }
 
   @Test
@@ -108,9 +114,9 @@ class EndOfLoadTest {
       free.set(true);
     }
     MetricsSnapshot snapshot = bench.until(() -> bench.load.inFlight() == 0).ended();
-    assertThat(Counts.of(snapshot, 0).checkBalance().unfinished()).isEqualTo(1);
+    assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
     assertThat(snapshot.checks()).isEmpty();
-    assertThat(snapshot.series()).isEmpty();
+    assertThat(snapshot.series()).allMatch(series -> series.key().isIteration());
   }
 
   @Test

@@ -42,7 +42,7 @@ class HoldTest {
   private void assertHeldUntil(long millis, Bench bench) {
     bench.at(millis - 100);
     assertThat(ends.values()).noneMatch(CompletableFuture::isDone);
-    assertThat(bench.at(millis + 20).counts().checkBalance().unfinished()).isZero();
+    assertThat(bench.at(millis + 20).counts().checkBalance().interrupted()).isZero();
   }
 
   @Test
@@ -95,7 +95,7 @@ class HoldTest {
                 }));
     bench.at(1_000).until(bench.load::isStopped);
 
-    assertThat(bench.at(11_000).counts().unfinished()).isEqualTo(1);
+    assertThat(bench.at(11_000).counts().failed()).isEqualTo(1);
   }
 
   @Test

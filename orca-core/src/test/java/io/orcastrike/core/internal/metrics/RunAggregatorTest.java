@@ -160,7 +160,7 @@ class RunAggregatorTest {
   void keepsTwoHundredNamesPlusThresholdNames() {
     Plan plan = Slices.plan(Metric.p95("a").step("judged").below(Duration.ofMillis(10)));
     RunAggregator aggregation =
-        new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), new RunAggregator.Listener() {});
+        new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), (second, interval) -> {});
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 500; i++) {
       snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);

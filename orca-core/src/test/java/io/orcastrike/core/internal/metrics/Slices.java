@@ -8,7 +8,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
@@ -117,7 +116,7 @@ public final class Slices {
 
   public Slices series(SeriesKey key, long count, long millis) {
     Distribution service = times(count, millis * 1_000);
-    Distribution response = key.isIteration() ? service : Distribution.EMPTY;
+    Distribution response = key.hasResponseTimes() ? service : Distribution.EMPTY;
     series.add(new SeriesStatsData(key, response, service, 0));
     return this;
   }
@@ -130,6 +129,21 @@ public final class Slices {
     return load(succeeded + failed, succeeded + failed, 0).step("", succeeded, failed, millis);
   }
 
+  /** Adds calls of a request of scenario "a", by name and among all requests. */
+  public Slices requests(String name, long succeeded, long failed, long millis) {
+    Map.of(IterationOutcome.SUCCEEDED, succeeded, IterationOutcome.FAILED, failed)
+        .forEach(
+            (outcome, count) -> {
+              if (count > 0) {
+                series(
+                    key("a", "", outcome).withStep(SeriesKey.Kind.ALL_REQUESTS, "", ""),
+                    count,
+                    millis);
+              }
+            });
+    return step(name, succeeded, failed, millis);
+  }
+
   /** Adds calls of a step of scenario "a". */
   public Slices step(String name, long succeeded, long failed, long millis) {
     if (succeeded > 0) {
@@ -138,19 +152,16 @@ public final class Slices {
     return failed > 0 ? series(key("a", name, IterationOutcome.FAILED), failed, millis) : this;
   }
 
-  /** Adds iterations of scenario "a" that started and were cut off, in a step unless it is "". */
-  public Slices unfinished(String step, long count, long millis) {
-    Distribution ages = times(count, millis * 1_000);
-    SeriesStats cut =
-        new SeriesStatsData(key("a", "", IterationOutcome.INTERRUPTED), ages, ages, 0);
-    unfinished.add(
-        new Unfinished(
-            cut,
-            ages,
-            step,
-            step.isEmpty() ? Distribution.EMPTY : ages,
-            new ErrorGroup.Example(cut.key().workload(), 0, 0)));
-    return load(count, count, 0);
+  /** Adds iterations of scenario "a" that started and were cut off while making progress. */
+  public Slices interrupted(long count, long millis) {
+    unfinished.add(new Unfinished("load", "a", 0, count));
+    return load(count, count, 0).series(key("a", "", IterationOutcome.INTERRUPTED), count, millis);
+  }
+
+  /** Adds iterations of scenario "a" that started and were stuck in a request. */
+  public Slices stuck(String step, long count, long millis) {
+    unfinished.add(new Unfinished("load", "a", count, 0));
+    return iterations(0, count, millis).step(step, 0, count, millis);
   }
 
   /** Makes each of the probe's 100 wake-ups late by this much. */

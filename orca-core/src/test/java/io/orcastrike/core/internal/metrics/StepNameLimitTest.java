@@ -2,42 +2,58 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.metrics.StepOrder.Place;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StepNameLimitTest {
-
   @Test
-  void excludesSubStepsFromStepLimit() {
+  void excludesPhasesFromStepLimit() {
     StepNameLimit names = new StepNameLimit(2, Set.of());
 
-    assertThat(names.admit("a > first byte")).isEqualTo("a > first byte");
-    assertThat(names.admit("a")).isEqualTo("a");
-    assertThat(names.admit("b")).isEqualTo("b");
-    assertThat(names.admit("b > first byte")).isEqualTo("b > first byte");
+    assertThat(names.phase(0, "a", "first byte")).isEqualTo(new Place("a", "a > first byte"));
+    assertThat(names.step(0, "", "a").step()).isEqualTo("a");
+    assertThat(names.step(0, "a", "b")).isEqualTo(new Place("a", "b"));
     assertThat(names.overflowed()).isFalse();
-    assertThat(names.admit("c")).isEqualTo("(other)");
-    assertThat(names.admit("c > first byte")).isEqualTo("(other) > first byte");
+
+    assertThat(names.step(0, "", "c").step()).isEqualTo("(other)");
+    assertThat(names.phase(0, "c", "first byte").step()).isEqualTo("(other) > first byte");
     assertThat(names.overflowed()).isTrue();
   }
 
   @Test
-  void limitsSubSteps() {
+  void limitsPhases() {
     StepNameLimit names = new StepNameLimit(2, Set.of());
-    for (int i = 0; i < 16; i++) {
-      assertThat(names.admit("a > " + i)).isEqualTo("a > " + i);
+    for (int i = 0; i < 32; i++) {
+      assertThat(names.phase(0, "a", "" + i).step()).isEqualTo("a > " + i);
     }
 
-    assertThat(names.admit("a > 16")).isEqualTo("a > (other)");
+    assertThat(names.phase(0, "a", "32").step()).isEqualTo("a > (other)");
     assertThat(names.overflowed()).isTrue();
+  }
+
+  @Test
+  void keepsTheNameOfAStepThatIsInTooManyGroups() {
+    StepNameLimit names = new StepNameLimit(3, Set.of());
+    List<String> all = List.of("a", "b", "c");
+
+    List<Place> places =
+        all.stream()
+            .flatMap(group -> all.stream().map(step -> names.step(0, group, step)))
+            .toList();
+
+    assertThat(places.subList(0, 6)).noneMatch(place -> place.parent().isEmpty());
+    assertThat(places.subList(6, 9))
+        .containsExactly(new Place("", "a"), new Place("", "b"), new Place("", "c"));
   }
 
   @Test
   void alwaysKeepsStepsUsedByThresholds() {
     StepNameLimit names = new StepNameLimit(1, Set.of("pay > first byte"));
-    names.admit("a");
+    names.step(0, "", "a");
 
-    assertThat(names.admit("pay > first byte")).isEqualTo("pay > first byte");
-    assertThat(names.admit("pay > body")).isEqualTo("(other) > body");
+    assertThat(names.phase(0, "pay", "first byte").step()).isEqualTo("pay > first byte");
+    assertThat(names.phase(0, "pay", "body").step()).isEqualTo("(other) > body");
   }
 }

@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.CheckResult;
@@ -132,7 +133,8 @@ final class HostileDrone {
         .series(some(this::series))
         .longest(
             some(() -> new MetricsSnapshot.LongestSuccess(name("shoppers"), name("pay"), any(7))))
-        .unfinished(some(this::unfinished))
+        .unfinished(some(() -> new Unfinished(name("shoppers"), name("pay"), any(1), any(1))))
+        .journeys(some(this::journey))
         .connections(
             some(
                 () ->
@@ -181,23 +183,22 @@ final class HostileDrone {
 
   private SeriesStats series() {
     IterationOutcome outcome = IterationOutcome.values()[random.nextInt(3)];
-    SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), anyName(), outcome, lies());
+    SeriesKey key =
+        new SeriesKey(
+            name("shoppers"),
+            name("pay"),
+            lies() ? SeriesKey.Kind.values()[random.nextInt(6)] : SeriesKey.Kind.REQUEST,
+            name(""),
+            anyName(),
+            outcome,
+            lies());
     Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
     return new SeriesStatsData(key, response, distribution(value()), any(3));
   }
 
-  private Unfinished unfinished() {
-    IterationOutcome outcome = lies() ? IterationOutcome.SUCCEEDED : IterationOutcome.INTERRUPTED;
-    SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), name(""), outcome, lies());
-    Distribution times = distribution(1L << random.nextInt(lies() ? 62 : 12));
-    Supplier<Distribution> same = () -> lies() ? distribution(value()) : times;
-    String step = random.nextBoolean() ? anyName() : "";
-    return new Unfinished(
-        new SeriesStatsData(key, same.get(), same.get(), any(3)),
-        same.get(),
-        step,
-        step.isEmpty() && !lies() ? Distribution.EMPTY : same.get(),
-        example());
+  private MetricsSnapshot.Journey journey() {
+    return new MetricsSnapshot.Journey(
+        name("shoppers"), name("pay"), some(() -> new StepOrder.Place(anyName(), anyName())));
   }
 
   private ErrorGroup.Example example() {

@@ -13,15 +13,18 @@ import io.orcastrike.core.internal.leader.DroneMessageReader;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -39,8 +42,7 @@ class MessageLimitsTest {
           .verify(Ledger.named("refunds"), Duration.ZERO, (run, found) -> {})
           .build();
   private static final Distribution TWO = Slices.micros(5, 7);
-  private static final Unfinished STUCK = Slices.unfinished("card", TWO);
-  private static final ErrorGroup.Example OLDEST = STUCK.oldest();
+  private static final ErrorGroup.Example OLDEST = new ErrorGroup.Example("shoppers", 7, 1);
 
   private static Message read(Message.Batch batch) throws CodecException {
     Codec codec = new Codec();
@@ -62,6 +64,17 @@ class MessageLimitsTest {
 
   private static Message.Batch unfinished(Unfinished iterations) {
     return batch(snapshot -> snapshot.unfinished(List.of(iterations)));
+  }
+
+  private static Message.Batch journey(MetricsSnapshot.Journey journey) {
+    return batch(snapshot -> snapshot.journeys(List.of(journey)));
+  }
+
+  private static Message.Batch series(SeriesKey.Kind kind, String step, long duringLoad) {
+    SeriesKey key =
+        new SeriesKey("shoppers", "pay", kind, "", step, IterationOutcome.SUCCEEDED, false);
+    return batch(
+        snapshot -> snapshot.series(List.of(new SeriesStatsData(key, TWO, TWO, 0, duringLoad))));
   }
 
   private static Message.Batch longest(String scenario, long micros) {
@@ -87,8 +100,8 @@ class MessageLimitsTest {
   void acceptsPlausibleValues() throws CodecException {
     for (Message.Batch batch :
         List.of(
-            unfinished(STUCK),
-            unfinished(Slices.unfinished("", TWO)),
+            unfinished(new Unfinished("shoppers", "pay", 1, 2)),
+            journey(Slices.journey("card")),
             longest("pay", 9_000_000),
             stopped("shoppers", 9_000_000))) {
       assertThat(read(batch)).isEqualTo(batch);
@@ -97,14 +110,7 @@ class MessageLimitsTest {
 
   @Test
   void rejectsTimesLongerThanTheRun() {
-    Distribution tooLong = Slices.micros(5, TOO_LONG);
 
-    assertRejected(
-        unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO, OLDEST)),
-        "iteration age");
-    assertRejected(
-        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong, OLDEST)),
-        "service time");
     assertRejected(longest("pay", TOO_LONG), "longest successful iteration");
     assertRejected(stopped("shoppers", TOO_LONG), "stoppedMicros");
   }
@@ -113,7 +119,7 @@ class MessageLimitsTest {
   void rejectsUnknownOrOverlongNames() {
     assertRejected(longest("steal", 5), "scenario");
     assertRejected(stopped("thieves", 5), "load");
-    assertRejected(unfinished(Slices.unfinished("x".repeat(501), TWO)), "length of step name");
+    assertRejected(journey(Slices.journey("x".repeat(501))), "length of step name");
   }
 
   private static Message.Batch examples(ErrorGroup.Example... examples) {
@@ -132,34 +138,18 @@ class MessageLimitsTest {
             "unknown workload", new ErrorGroup.Example("thieves", 1, 1),
             "iteration number", new ErrorGroup.Example("shoppers", -1, 1),
             "user number", new ErrorGroup.Example("shoppers", 1, -1))
-        .forEach(
-            (why, wrong) -> {
-              assertRejected(examples(wrong), why);
-              assertRejected(
-                  unfinished(new Unfinished(STUCK.iterations(), TWO, "card", TWO, wrong)), why);
-            });
+        .forEach((why, wrong) -> assertRejected(examples(wrong), why));
   }
 
   @Test
-  void rejectsInconsistentUnfinishedIterations() {
-    Distribution one = Slices.micros(5);
-    SeriesKey key = STUCK.iterations().key();
-    for (Unfinished wrong :
-        List.of(
-            Slices.unfinished("", Distribution.EMPTY),
-            new Unfinished(STUCK.iterations(), one, "card", TWO, OLDEST),
-            new Unfinished(STUCK.iterations(), TWO, "card", one, OLDEST),
-            new Unfinished(STUCK.iterations(), TWO, "", TWO, OLDEST),
-            new Unfinished(new SeriesStatsData(key, one, TWO, 0), TWO, "card", TWO, OLDEST),
-            new Unfinished(
-                new SeriesStatsData(
-                    key.withStep(SeriesKey.Kind.REQUEST, "", "card"), Distribution.EMPTY, TWO, 0),
-                TWO,
-                "card",
-                TWO,
-                OLDEST))) {
-      assertRejected(unfinished(wrong), "inconsistent counts of unfinished iterations");
-    }
+  void rejectsImpossibleJourneys() {
+    List<StepOrder.Place> tooMany = Collections.nCopies(1_001, new StepOrder.Place("", "card"));
+    assertRejected(
+        journey(new MetricsSnapshot.Journey("shoppers", "pay", tooMany)), "steps of a journey");
+    assertRejected(unfinished(new Unfinished("shoppers", "pay", -1, 0)), "unfinished iterations");
+    assertRejected(unfinished(new Unfinished("shoppers", "steal", 1, 0)), "unknown scenario");
+    assertRejected(series(SeriesKey.Kind.ALL_REQUESTS, "", 3), "duringLoad");
+    assertRejected(series(SeriesKey.Kind.ALL_REQUESTS, "unlimited name", 2), "length of step name");
   }
 
   /** The leader's history ignores the counters that it has no room for, or no attempt. */

@@ -6,11 +6,11 @@ import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationEvent.Connection;
@@ -70,7 +70,8 @@ final class Slices {
                     key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
                 new SeriesStatsData(key(hostile), Distribution.EMPTY, micros(3), 0)))
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
-        .unfinished(List.of(unfinished(hostile, micros(6, 8)), unfinished("", micros(9))))
+        .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1)))
+        .journeys(List.of(journey(hostile)))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
         .connections(
             List.of(
@@ -100,16 +101,9 @@ final class Slices {
         .build();
   }
 
-  /** Iterations that were cut off after these times, in a step unless its name is empty. */
-  static Unfinished unfinished(String step, Distribution times) {
-    SeriesStats iterations =
-        new SeriesStatsData(key("").with(IterationOutcome.INTERRUPTED, false), times, times, 2);
-    return new Unfinished(
-        iterations,
-        times,
-        step,
-        step.isEmpty() ? Distribution.EMPTY : times,
-        new ErrorGroup.Example("shoppers", 7, 1));
+  static MetricsSnapshot.Journey journey(String step) {
+    return new MetricsSnapshot.Journey(
+        "shoppers", "pay", List.of(new StepOrder.Place("checkout", step)));
   }
 
   /** Writes to the ledger "orders"; each two bounds are a range. */
@@ -143,7 +137,8 @@ final class Slices {
         .workloads(loads)
         .series(series)
         .longest(numbered(names, i -> new MetricsSnapshot.LongestSuccess("shoppers", text + i, i)))
-        .unfinished(numbered(names, i -> unfinished(text + i, micros(i))))
+        .unfinished(numbered(names, i -> new Unfinished("shoppers", text + i, i, 1)))
+        .journeys(numbered(names, i -> journey(text + i)))
         .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1)))
         .counters(numbered(names, i -> new MetricsSnapshot.Counter(text + i, i)))
         .distributions(

@@ -27,7 +27,7 @@ class MetricsRecorderTest {
   private static final long T0 = 5_000_000_000_000L;
 
   private final MetricsRecorder recorder = new MetricsRecorder(T0, Set.of("judged"), text -> text);
-  private final ScenarioRecorder scenario = recorder.scenario("load", "a");
+  private final ScenarioRecorder scenario = scenarioOf(recorder);
   private final WorkloadRecorder load = recorder.workload("load");
 
   @Test
@@ -104,7 +104,9 @@ class MetricsRecorderTest {
     for (IterationOutcome outcome : IterationOutcome.values()) {
       for (boolean warm : new boolean[] {true, false}) {
         scenario.ended(outcome, warm, at(0), 0, 0, 0);
-        scenario.step("step", outcome, warm, at(0), 0);
+        scenario.recordGroup(
+            scenario.step(null, "step", null),
+            new ScenarioRecorder.Call(outcome, at(warm ? -1 : 0), at(0), 0));
       }
     }
 
@@ -132,23 +134,11 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void namesOldestOfUnfinishedIterations() {
-    MetricsRecorder own = new MetricsRecorder(0, Set.of(), text -> text);
-    for (long number : List.of(5L, 9L, 7L)) {
-      own.scenario("load", "a").unfinished(number, 1, false, 0, 0, 0, number * 1_000_000, "", 0);
-    }
-
-    assertThat(own.cutAll(1, DroneHealthData.UNKNOWN).unfinished())
-        .extracting(unfinished -> unfinished.oldest().id())
-        .containsExactly("load:9");
-  }
-
-  @Test
   void countsNamesThatDifferInSecretAsOne() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replaceAll("s3cret.", "***"));
     for (String name : List.of("key s3cret1", "key s3cret2")) {
-      masking.scenario("load", "a").step(name, IterationOutcome.SUCCEEDED, false, T0, 1_000);
+      group(scenarioOf(masking), name);
       masking.count(name, 1);
     }
 
@@ -171,20 +161,12 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void masksNameOfUnfinishedStep() {
-    MetricsRecorder masking =
-        new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
-    masking.scenario("load", "a").unfinished(1, 1, false, 0, 0, 0, 0, "key s3cret", 0);
-
-    assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).unfinished().toString())
-        .contains("key ***");
-  }
-
-  @Test
   void masksErrors() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
-    masking.scenario("load", "a").error("step", new IOException("with s3cret"), "", 0, 0);
+    scenarioOf(masking)
+        .error(
+            scenarioOf(masking).step(null, "step", null), new IOException("with s3cret"), "", 0, 0);
 
     assertThat(masking.cut(1, DroneHealthData.UNKNOWN, 0, 0).errors())
         .singleElement()
@@ -198,14 +180,14 @@ class MetricsRecorderTest {
   @Test
   void boundsMemoryWithMillionDistinctNames() {
     for (int i = 0; i < 1_000_000; i++) {
-      scenario.step("step " + i, IterationOutcome.SUCCEEDED, false, at(0), millis(1));
+      group(scenario, "step " + i);
       if (i % 100 == 0) {
         scenario.check("check " + i, true, false);
         recorder.count("counter " + i, 1);
         recorder.value("value " + i, at(0), 1);
       }
     }
-    scenario.step("judged", IterationOutcome.SUCCEEDED, false, at(0), millis(1));
+    group(scenario, "judged");
     MetricsSnapshot snapshot = cut(1);
 
     assertThat(snapshot.series()).hasSize(MetricLimits.MAX_NAMES + 2);
@@ -237,6 +219,16 @@ class MetricsRecorderTest {
         .withMessageContaining("snapshot seconds must be ascending");
   }
 
+  private static ScenarioRecorder scenarioOf(MetricsRecorder recorder) {
+    return recorder.scenario("load", "a", new MeasuredPeriod(T0, at(60_000)));
+  }
+
+  private static void group(ScenarioRecorder scenario, String name) {
+    scenario.recordGroup(
+        scenario.step(null, name, null),
+        new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, at(0), at(1), millis(1)));
+  }
+
   private MetricsSnapshot cut(int to) {
     return recorder.cut(to, DroneHealthData.UNKNOWN, 0, 0);
   }
@@ -264,9 +256,7 @@ class MetricsRecorderTest {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
     for (int i = 0; i < 1_000; i++) {
-      masking
-          .scenario("load", "a")
-          .connection(new Connection("sse", State.LOST, i + "s3cret".repeat(100)));
+      scenarioOf(masking).connection(new Connection("sse", State.LOST, i + "s3cret".repeat(100)));
     }
 
     List<MetricsSnapshot.Connections> cut =
@@ -292,7 +282,7 @@ class MetricsRecorderTest {
               return text;
             });
 
-    masking.scenario("load", "a").connection(new Connection("sse", State.LOST, "x".repeat(99_000)));
+    scenarioOf(masking).connection(new Connection("sse", State.LOST, "x".repeat(99_000)));
 
     assertThat(scanned).isNotEmpty().allMatch(length -> length <= 16_000);
   }

@@ -24,8 +24,8 @@ class SeriesRecorderTest {
 
   @Test
   void assignsValuesToSliceBySecond() {
-    cell.record(0, 20, 10, 1);
-    cell.record(1, 40, 30, 2);
+    cell.record(0, 20, 10, 1, true);
+    cell.record(1, 40, 30, 2, true);
 
     SeriesStats first = cell.cut(1);
     assertThat(first.response()).isEqualTo(Slices.micros(20));
@@ -37,17 +37,17 @@ class SeriesRecorderTest {
 
   @Test
   void movesLateValuesToNextSlice() {
-    cell.record(3, 0, 30, 0);
-    cell.record(1, 0, 10, 0);
+    cell.record(3, 0, 30, 0, true);
+    cell.record(1, 0, 10, 0, true);
 
     assertThat(cell.cut(3).service()).isEqualTo(Slices.micros(10));
-    cell.record(0, 0, 5, 0);
+    cell.record(0, 0, 5, 0, true);
     assertThat(cell.cut(4).service()).isEqualTo(Slices.micros(5, 30));
   }
 
   @Test
   void holdsBackCurrentSecond() {
-    cell.record(2, 0, 10, 0);
+    cell.record(2, 0, 10, 0, true);
 
     assertThat(cell.cut(2).count()).isZero();
     assertThat(cell.cut(Integer.MAX_VALUE).count()).isEqualTo(1);
@@ -56,7 +56,7 @@ class SeriesRecorderTest {
   @Test
   void recordsNoResponseTimeForSteps() {
     SeriesRecorder step = new SeriesRecorder(Slices.key("a", "step", IterationOutcome.SUCCEEDED));
-    step.record(0, 99, 10, 0);
+    step.record(0, 99, 10, 0, true);
 
     assertThat(step.cut(1).response().isEmpty()).isTrue();
   }
@@ -83,7 +83,7 @@ class SeriesRecorderTest {
                 () -> {
                   for (int j = 0; j < each; j++) {
                     long value = random.nextInt(1_000_000);
-                    cell.record(second.get(), value, value, 1);
+                    cell.record(second.get(), value, value, 1, true);
                     if (j % 1_000 == 0) {
                       second.incrementAndGet();
                     }

@@ -6,13 +6,17 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StepRecorderTest {
   private static final long MILLI = 1_000_000;
 
-  private final StepRecorder trail = new StepRecorder();
+  private final ScenarioRecorder scenario =
+      new MetricsRecorder(0, Set.of(), text -> text)
+          .scenario("load", "a", new MeasuredPeriod(0, Long.MAX_VALUE));
+  private final StepRecorder trail = new StepRecorder(scenario);
 
   StepRecorderTest() {
     trail.own();
@@ -20,11 +24,11 @@ class StepRecorderTest {
 
   @Test
   void listsStepsInStartOrder() {
-    StepRecorder.Mark outer = trail.begin("outer", 10 * MILLI);
-    StepRecorder.Mark inner = trail.begin("inner", 12 * MILLI);
-    trail.end(inner, IterationOutcome.FAILED, 15 * MILLI);
-    trail.timed("outer > first byte", IterationOutcome.SUCCEEDED, 16 * MILLI, MILLI);
-    trail.end(outer, IterationOutcome.SUCCEEDED, 20 * MILLI);
+    StepRecorder.Mark outer = begin("outer", 10 * MILLI);
+    StepRecorder.Mark inner = begin("inner", 12 * MILLI);
+    end(inner, IterationOutcome.FAILED, 15 * MILLI);
+    trail.phase(scenario.phase("outer", "first byte"), call(16 * MILLI, MILLI));
+    end(outer, IterationOutcome.SUCCEEDED, 20 * MILLI);
 
     assertThat(recorded().steps())
         .containsExactly(
@@ -38,15 +42,15 @@ class StepRecorderTest {
   @Test
   void attachesTraceToOpenStep() {
     trail.trace("of all");
-    StepRecorder.Mark outer = trail.begin("outer", 0);
+    StepRecorder.Mark outer = begin("outer", 0);
     trail.trace("taken back");
     trail.trace("of outer");
-    StepRecorder.Mark inner = trail.begin("inner", 1);
+    StepRecorder.Mark inner = begin("inner", 1);
     trail.trace("of inner");
 
     assertThat(trail.trace()).isEqualTo("of inner");
-    assertThat(trail.end(inner, IterationOutcome.FAILED, 2)).isEqualTo("of inner");
-    assertThat(trail.end(outer, IterationOutcome.FAILED, 2)).isEqualTo("of outer");
+    assertThat(end(inner, IterationOutcome.FAILED, 2)).isEqualTo("of inner");
+    assertThat(end(outer, IterationOutcome.FAILED, 2)).isEqualTo("of outer");
     assertThat(trail.trace()).isEqualTo("of all");
     assertThat(recorded().trace()).isEqualTo("of all");
     assertThat(recorded().steps())
@@ -56,8 +60,8 @@ class StepRecorderTest {
 
   @Test
   void reportsInterruptedStep() {
-    trail.end(trail.begin("done", 6 * MILLI), IterationOutcome.SUCCEEDED, 7 * MILLI);
-    trail.begin("hangs", 8 * MILLI);
+    end(begin("done", 6 * MILLI), IterationOutcome.SUCCEEDED, 7 * MILLI);
+    begin("hangs", 8 * MILLI);
     trail.trace("abc");
 
     assertThat(recorded().steps())
@@ -70,10 +74,7 @@ class StepRecorderTest {
   void keepsTheLongestOfManySteps() {
     for (long i = 0; i < 1_000; i++) {
       long took = i * 7_919 % 1_000 * MILLI; // each of 0 to 999 once
-      trail.end(
-          trail.begin("step", i * 1_000 * MILLI),
-          IterationOutcome.SUCCEEDED,
-          i * 1_000 * MILLI + took);
+      end(begin("step", i * 1_000 * MILLI), IterationOutcome.SUCCEEDED, i * 1_000 * MILLI + took);
     }
 
     assertThat(recorded().steps())
@@ -94,7 +95,7 @@ class StepRecorderTest {
                         .start(() -> IntStream.range(0, 100).forEach(j -> beside(100 * i + j))))
             .toList();
     for (long i = 0; i < 200; i++) {
-      trail.timed("own", IterationOutcome.SUCCEEDED, 5 * MILLI, 1_000 * i);
+      trail.request("own", call(5 * MILLI, 1_000 * i), 5 * MILLI);
     }
     for (Thread other : others) {
       other.join();
@@ -107,16 +108,16 @@ class StepRecorderTest {
   }
 
   private void beside(long micros) {
-    StepRecorder.Mark mark = trail.begin("beside", 5 * MILLI);
+    StepRecorder.Mark mark = begin("beside", 5 * MILLI);
     trail.trace("beside");
-    assertThat(trail.end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros))
+    assertThat(end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros))
         .isEqualTo("beside");
   }
 
   @Test
   void truncatesLongTexts() {
     trail.trace("x".repeat(5_000));
-    trail.end(trail.begin("y".repeat(5_000), 0), IterationOutcome.SUCCEEDED, 1);
+    end(begin("y".repeat(5_000), 0), IterationOutcome.SUCCEEDED, 1);
 
     assertThat(List.of(recorded().trace(), recorded().steps().get(0).name()))
         .allSatisfy(text -> assertThat(text).hasSize(SlowIteration.MAX_TEXT_LENGTH).endsWith("…"));
@@ -125,5 +126,18 @@ class StepRecorderTest {
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
   private StepRecorder.RecordedSteps recorded() {
     return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI, text -> text);
+  }
+
+  private StepRecorder.Mark begin(String name, long nanos) {
+    return trail.begin(name, null, nanos);
+  }
+
+  private String end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {
+    return trail.end(
+        mark, new ScenarioRecorder.Call(outcome, mark.begin(), nanos, nanos - mark.begin()));
+  }
+
+  private static ScenarioRecorder.Call call(long end, long took) {
+    return new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, end - took, end, took);
   }
 }

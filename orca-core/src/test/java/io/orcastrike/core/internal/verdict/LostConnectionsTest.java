@@ -131,7 +131,7 @@ class LostConnectionsTest {
         ScriptedRun.of(users(10).hold(ofSeconds(6)).grace(ofSeconds(2)))
             .second(s -> s.opened("a", "sse", 10).lost("a", "sse", 10, "reset"))
             .idle(7)
-            .second(s -> s.unfinished("", 10, 5));
+            .second(s -> s.interrupted(10, 5));
 
     assertThat(run.report().reasons())
         .map(Notice::text)

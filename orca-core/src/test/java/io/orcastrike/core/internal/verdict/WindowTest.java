@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Metric;
-import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +58,7 @@ class WindowTest {
   void passesInTheVerySecondThatASlowCallLeavesAWindowOfADay() {
     int day = 86_400;
     Threshold threshold = Metric.max().below(ofMillis(100));
-    StatisticReader reader = new StatisticReader(threshold, Statistic.Max.MAX);
+    StatisticReader reader = new StatisticReader(threshold, Metric.max());
     Window window = new Window(day);
     window.add(call(500_000, true), new Sample(), true);
     for (int second = 1; second < day; second++) {

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
@@ -224,7 +225,14 @@ final class Replay {
     private void schedule(History.Trip trip) {
       ScenarioRecorder scenario =
           scenarios.computeIfAbsent(
-              trip.visit.name(), name -> recorder.scenario(trip.load.name(), name));
+              trip.visit.name(),
+              name ->
+                  recorder.scenario(
+                      trip.load.name(),
+                      name,
+                      new MeasuredPeriod(
+                          trip.load.profile().bounds().warmUp().toNanos(),
+                          nanos(history.stopped().get(trip.load.name())))));
       events.add(new Event(trip.start, () -> begin(trip)));
       for (History.Call call : trip.calls) {
         if (call.answered()) {
@@ -245,13 +253,15 @@ final class Replay {
     }
 
     private void record(ScenarioRecorder scenario, History.Trip trip, History.Call call) {
-      String step = call.step().name();
-      scenario.step(
+      ScenarioRecorder.Step step = scenario.step(null, call.step().name(), null);
+      scenario.recordRequest(
           step,
-          call.succeeded() ? IterationOutcome.SUCCEEDED : IterationOutcome.FAILED,
-          trip.isWarmUp(),
-          nanos(call.end()),
-          nanos(call.seconds()));
+          new ScenarioRecorder.Call(
+              call.succeeded() ? IterationOutcome.SUCCEEDED : IterationOutcome.FAILED,
+              nanos(call.begin()),
+              nanos(call.end()),
+              nanos(call.seconds())),
+          0);
       if (!call.succeeded()) {
         scenario.error(step, Errors.REFUSED, "", trip.number, trip.owner);
         return;
@@ -284,16 +294,13 @@ final class Replay {
       History.Call last = trip.calls.getLast();
       boolean isStuck =
           !last.answered() && last.begin() <= TargetModel.graceStart(design, generator, index);
-      scenario.unfinished(
-          trip.number,
-          trip.owner,
+      scenario.ended(
+          isStuck ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED,
           trip.isWarmUp(),
+          nanos(trip.end),
           response,
           service,
-          nanos(trip.paused),
-          nanos(last.end() - trip.start),
-          isStuck ? last.step().name() : "",
-          nanos(last.seconds()));
+          nanos(trip.paused));
     }
   }
 
