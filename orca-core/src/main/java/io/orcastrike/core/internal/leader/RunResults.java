@@ -23,7 +23,6 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
@@ -74,7 +73,7 @@ public final class RunResults {
     RunAggregator.Listener listener =
         (second, interval) -> {
           evaluator.add(plan.get(), second);
-          target.add(interval, second.counts().judged(SeriesKey::isIteration));
+          target.add(interval, second.counts().judged(second.requests()));
           seconds.accept(interval);
         };
     this.plan = plan;
@@ -209,6 +208,7 @@ public final class RunResults {
             probed.dumps(),
             evaluation.failedOnSpeed());
     warnings.addAll(diagnosis.warnings());
+    costs.warning().ifPresent(text -> warnings.add(Notice.of(Notice.Kind.TEST, text)));
     return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,12 +21,17 @@ import java.util.TreeMap;
  * <p>That is only an estimate for those that are running when the warm-up ends, since their work
  * may come before or after a pause. The error cancels out if as many are running when counting
  * ends. So a steady load is counted only until its last start, and any other until it has drained.
+ * If too much of the error may remain, as it does when journeys are long compared with the run, the
+ * cost is unknown.
  *
  * <p>Used by one thread at a time.
  */
 public final class CostHistory {
   /** Far more than arrive while the drones' data is on its way. */
   private static final int MAX_WAITING = 100_000;
+
+  /** The share by which partly done iterations may put a cost off at worst. */
+  private static final double MAX_DOUBT = 0.1;
 
   private final TargetHistory load;
   private final int measuredFrom;
@@ -96,9 +102,10 @@ public final class CostHistory {
     Ratio ratio = ratio(increase);
     if (increase.to() > measuredFrom
         && (increase.from() >= measuredFrom || measuredFrom == 0 || increase.amount() == 0)) {
-      ratio.add(
-          increase.amount(),
-          load.iterations(Math.max(measuredFrom, increase.from()), increase.to()));
+      double from = Math.max(measuredFrom, increase.from());
+      ratio.add(increase.amount(), load.iterations(from, increase.to()));
+      ratio.from = Math.min(ratio.from, from);
+      ratio.to = Math.max(ratio.to, increase.to());
     }
   }
 
@@ -116,7 +123,7 @@ public final class CostHistory {
         (name, bySource) -> {
           List<Ratio> ratios = List.copyOf(bySource.values());
           double covered = ratios.stream().mapToDouble(each -> each.iterations).min().orElse(0);
-          if (covered > 0 && !totals.lacksProcess()) {
+          if (covered > 0 && !totals.lacksProcess() && ratios.stream().noneMatch(this::isInDoubt)) {
             results.add(
                 new CostResultData(
                     name,
@@ -131,8 +138,34 @@ public final class CostHistory {
     return results;
   }
 
+  /** Says so if a cost is unknown because too many iterations were only partly done. */
+  public Optional<String> warning() {
+    return costs.values().stream().flatMap(each -> each.values().stream()).anyMatch(this::isInDoubt)
+        ? Optional.of(
+            "a cost per iteration is unknown, because too many iterations were only partly"
+                + " measured; run much longer than an iteration, or leave out the warm-up and let"
+                + " every iteration finish")
+        : Optional.empty();
+  }
+
+  /** An iteration that is running at the first or last reading may be off by half. */
+  private boolean isInDoubt(Ratio ratio) {
+    if (ratio.iterations == 0) {
+      return false;
+    }
+    double first = load.running((int) Math.round(ratio.from));
+    double last = load.running((int) Math.round(ratio.to));
+    // Those at both ends are alike if the load goes on, and had time to reach its mix of ages.
+    double startedBefore = ratio.from * ratio.iterations / (ratio.to - ratio.from);
+    double alike =
+        ratio.to <= load.lastStart() + 1 ? Math.min(Math.min(first, last), startedBefore) : 0;
+    return (Math.max(first, last) - alike) / 2 > MAX_DOUBT * ratio.iterations;
+  }
+
   /** The ratio estimator over periods; see Cochran, Sampling Techniques, 3rd edition, 6.3. */
   private static final class Ratio {
+    double from = Double.POSITIVE_INFINITY;
+    double to;
     long periods;
     double amount;
     double iterations;

@@ -125,13 +125,13 @@ final class Findings {
   }
 
   /**
-   * Far more threads than iterations must be waiting for something else, unless they are new: then
+   * Far more threads than requests must be waiting for something else, unless they are new: then
    * they may be requests that the client has given up.
    */
   private boolean holdsUpRequests(Evidence threads) {
     return threads.rose(MANY_THREADS)
         || (threads.excess() >= NOTABLE * seconds.moreWaiting()
-            && threads.excess() <= 1.5 * seconds.inFlight());
+            && threads.excess() <= 1.5 * seconds.waiting());
   }
 
   /** Takes the last value, since a JVM that is out of memory stops answering. */

@@ -38,10 +38,10 @@ final class Leaks {
   /** Returns a warning for each leak, given the load after warm-up, which is not empty. */
   static List<String> of(List<LoadSlot> load, List<TargetSeries> series) {
     int from = load.getFirst().fromSecond();
-    int to = load.getLast().toSecond();
+    int to = end(load);
     Leaks whole = new Leaks(from, to - from);
     if (whole.length < MIN_SECONDS
-        || whole.started(load, PARTS - 1) > whole.started(load, 1) * (1 + MIN_GROWTH)) {
+        || whole.requests(load, PARTS - 1) > whole.requests(load, 1) * (1 + MIN_GROWTH)) {
       return List.of(); // a rising load needs more of everything
     }
     List<String> warnings = new ArrayList<>();
@@ -55,10 +55,23 @@ final class Leaks {
     return List.copyOf(warnings);
   }
 
-  private long started(List<LoadSlot> load, int part) {
+  /** Returns the second from which the load only dies away, as the last journeys end. */
+  private static int end(List<LoadSlot> load) {
+    int last = load.size() - 1;
+    while (last > 0 && load.get(last).started() == 0) {
+      last--;
+    }
+    long running = load.get(last).inFlight();
+    while (last + 1 < load.size() && load.get(last + 1).inFlight() >= running) {
+      last++; // users can stay in one iteration for the whole load
+    }
+    return load.get(last).toSecond();
+  }
+
+  private long requests(List<LoadSlot> load, int part) {
     return load.stream()
         .filter(slot -> partOf(slot.fromSecond()) == part)
-        .mapToLong(LoadSlot::started)
+        .mapToLong(LoadSlot::requests)
         .sum();
   }
 
@@ -71,7 +84,10 @@ final class Leaks {
     if (kind != Kind.RETAINED_BYTES && kind != Kind.RETAINED_COUNT) {
       return Optional.empty();
     }
-    List<Point> all = series.points().stream().filter(at -> at.fromSecond() >= from).toList();
+    List<Point> all =
+        series.points().stream()
+            .filter(at -> at.fromSecond() >= from && at.fromSecond() < from + length)
+            .toList();
     List<List<Point>> parts =
         IntStream.range(0, PARTS)
             .mapToObj(part -> all.stream().filter(at -> partOf(at.fromSecond()) == part).toList())

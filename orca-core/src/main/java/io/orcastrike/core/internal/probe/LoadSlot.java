@@ -7,30 +7,36 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 /**
  * What findings need to know of the load in one or more seconds.
  *
- * @param inFlight how many iterations were running at its end
- * @param latency the p95 of its slowest second, in seconds, so that merging cannot hide a stall
- * @param waited the total time of the iterations that ended, in seconds
+ * @param started how many iterations
+ * @param ended how many iterations succeeded or failed
+ * @param inFlight how many iterations were running at its end, pausing or not
+ * @param requests how many ended; an iteration without steps counts as one
+ * @param failed how many of them
+ * @param latency their p95 in its slowest second, in seconds, so that merging cannot hide a stall
+ * @param waited their total time, in seconds
  */
 @RecordBuilder
 public record LoadSlot(
     int fromSecond,
     int toSecond,
     long started,
-    long succeeded,
-    long failed,
+    long ended,
     long inFlight,
+    long requests,
+    long failed,
     double latency,
     double waited) {
 
-  /** Takes the times of all iterations that ended, since one that timed out has waited too. */
+  /** Takes the times of all requests that ended, since one that timed out has waited too. */
   static LoadSlot of(Interval second, Distribution micros) {
     return LoadSlotBuilder.builder()
         .fromSecond(second.fromSecond())
         .toSecond(second.toSecond())
         .started(second.started())
-        .succeeded(second.succeeded())
-        .failed(second.failed())
+        .ended(second.succeeded() + second.failed())
         .inFlight(second.inFlight())
+        .requests(micros.count())
+        .failed(second.failedRequests())
         .latency(micros.percentile(95) / 1e6)
         .waited(micros.mean() * micros.count() / 1e6)
         .build();
@@ -40,7 +46,8 @@ public record LoadSlot(
     return LoadSlotBuilder.builder(later)
         .fromSecond(fromSecond)
         .started(started + later.started)
-        .succeeded(succeeded + later.succeeded)
+        .ended(ended + later.ended)
+        .requests(requests + later.requests)
         .failed(failed + later.failed)
         .latency(Math.max(latency, later.latency))
         .waited(waited + later.waited)

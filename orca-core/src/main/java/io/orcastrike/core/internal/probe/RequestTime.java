@@ -120,7 +120,7 @@ final class RequestTime {
             ? "no thread was recognised as handling a request"
             : threadsWere(slow.count()) + " handling requests";
     return Optional.of(
-        "%s, while %s iterations waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
+        "%s, while %s requests waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
   }
 
   /**

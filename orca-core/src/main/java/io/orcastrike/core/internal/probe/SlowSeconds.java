@@ -44,8 +44,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /**
    * One slot of the load.
    *
-   * @param latency the p95 of the iterations that were under way
-   * @param waiting the average number of iterations that waited for the target, by Little's law
+   * @param latency the p95 of the requests that were under way
+   * @param waiting the average number of requests that waited for the target, by Little's law
    */
   record Second(LoadSlot slot, double latency, double waiting) {}
 
@@ -67,7 +67,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
       return new SlowSeconds(atLeast(warm, best), List.of());
     }
     List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
-    return new SlowSeconds(few ? List.of() : worst(slow), keptUp(fast) ? fast : List.of());
+    return new SlowSeconds(few ? List.of() : worst(slow), keptUp(fast, load) ? fast : List.of());
   }
 
   /** Tells whether even the fast seconds may have been slow. */
@@ -77,8 +77,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   /** Returns how a finding begins. */
   String when() {
-    if (sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.succeeded())) {
-      return "while most iterations failed";
+    if (2 * sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.requests())) {
+      return "while most requests failed";
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
@@ -86,7 +86,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
         + Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue()));
   }
 
-  /** Returns how many iterations waited in the slow seconds. */
+  /** Returns how many requests waited in the slow seconds. */
   double waiting() {
     return mean(slow, Second::waiting);
   }
@@ -94,11 +94,6 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /** Returns how many more waited than in the fast seconds: at least half of them, and not 0. */
   double moreWaiting() {
     return Math.max(waiting() - mean(fast, Second::waiting), Math.max(waiting() / 2, 0.01));
-  }
-
-  /** Returns how many iterations were under way in the slow seconds, including paused ones. */
-  double inFlight() {
-    return Math.max(waiting(), mean(slow, second -> second.slot.inFlight()));
   }
 
   IntPredicate isSlow() {
@@ -131,8 +126,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   }
 
   /**
-   * Leaves out idle slots. A latency is recorded when the iteration ends, but was caused earlier,
-   * so it also counts for the slots that the iteration spanned.
+   * Leaves out idle slots. A latency is recorded when the request ends, but was caused earlier, so
+   * it also counts for the slots that the request spanned.
    */
   private static List<Second> underWay(List<Second> measured) {
     List<Second> seconds = new ArrayList<>();
@@ -177,9 +172,23 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   }
 
   /** The first seconds of an overload are the fastest, but the target is already saturated. */
-  private static boolean keptUp(List<Second> fast) {
-    double ended = sum(fast, second -> second.slot.succeeded() + second.slot.failed());
-    return ended >= 0.9 * sum(fast, second -> second.slot.started());
+  private static boolean keptUp(List<Second> fast, List<LoadSlot> load) {
+    IntPredicate isFast = contains(fast);
+    double began = load.stream().mapToDouble(slot -> beganIn(isFast, slot)).sum();
+    return sum(fast, second -> second.slot.requests()) >= 0.9 * began;
+  }
+
+  /** Estimates from their mean time how many of a slot's requests began in the selected seconds. */
+  private static double beganIn(IntPredicate selected, LoadSlot slot) {
+    double from = slot.fromSecond() - slot.waited() / Math.max(1, slot.requests());
+    double to = from + slot.seconds();
+    double overlap = 0;
+    for (int second = (int) Math.floor(from); second < to; second++) {
+      if (selected.test(Math.max(0, second))) {
+        overlap += Math.min(to, second + 1) - Math.max(from, second);
+      }
+    }
+    return slot.requests() * overlap / slot.seconds();
   }
 
   private static List<Second> atLeast(List<Second> seconds, double latency) {

@@ -65,7 +65,7 @@ public final class TargetHistory {
   /**
    * Adds a second of the run. Call once for each, in order.
    *
-   * @param micros the times of the iterations that ended in it, whatever their outcome
+   * @param micros the times of the requests that ended in it, whatever their outcome
    */
   public void add(Interval second, Distribution micros) {
     end = second.toSecond();
@@ -133,7 +133,7 @@ public final class TargetHistory {
   long running(int second) {
     return load.stream()
         .takeWhile(slot -> slot.toSecond() <= second)
-        .mapToLong(slot -> slot.started() - slot.succeeded() - slot.failed())
+        .mapToLong(slot -> slot.started() - slot.ended())
         .sum();
   }
 
@@ -143,11 +143,7 @@ public final class TargetHistory {
     for (int at = (int) (from / grain); at < load.size() && load.get(at).fromSecond() < to; at++) {
       LoadSlot slot = load.get(at);
       double overlap = Math.min(to, slot.toSecond()) - Math.max(from, slot.fromSecond());
-      sum +=
-          (slot.started() + slot.succeeded() + slot.failed())
-              / 2.0
-              * Math.max(0, overlap)
-              / slot.seconds();
+      sum += (slot.started() + slot.ended()) / 2.0 * Math.max(0, overlap) / slot.seconds();
     }
     return sum;
   }

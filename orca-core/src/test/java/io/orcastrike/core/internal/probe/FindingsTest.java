@@ -237,6 +237,35 @@ class FindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .startsWith("while most iterations failed, ");
+        .startsWith("while most requests failed, ");
+  }
+
+  @Test
+  void comparesWithFastSecondsInWhichNoJourneyEnded() {
+    TargetModel target =
+        slowInSecondHalf().inJourneys().series("a", SHARE, "CPU", s -> s < 15 ? 0.3 : 0.95);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::text)
+        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+  }
+
+  @Test
+  void doesNotTakeThinkingVisitorsForWaitingOnes() {
+    TargetModel target =
+        slowThroughout()
+            .inJourneys()
+            .series("a", WAITING, "idle", s -> 900)
+            .waiting("a", "pool", 0.9, 999);
+
+    assertThat(named(target)).containsExactly("pool");
+  }
+
+  @Test
+  void explainsTimeoutsThatJourneysSurvive() {
+    TargetModel target =
+        slowInSecondHalf().inJourneys().failingAfter(2).waiting("a", POOL, 0.9, 200);
+
+    assertThat(target.findings(false).getFirst().text()).startsWith("while most requests failed, ");
   }
 }

@@ -19,6 +19,8 @@ class LeaksTest {
   private int seconds = 1_200;
   private int every = 1;
   private IntUnaryOperator rate = second -> 100;
+  private IntUnaryOperator started = second -> 10;
+  private IntUnaryOperator inFlight = second -> 50;
 
   private List<String> warnings(Kind kind, IntToDoubleFunction value) {
     List<LoadSlot> load =
@@ -28,7 +30,9 @@ class LeaksTest {
                     LoadSlotBuilder.builder()
                         .fromSecond(s)
                         .toSecond(s + 1)
-                        .started(rate.applyAsInt(s))
+                        .started(started.applyAsInt(s))
+                        .inFlight(inFlight.applyAsInt(s))
+                        .requests(rate.applyAsInt(s))
                         .build())
             .toList();
     List<Point> points =
@@ -99,5 +103,20 @@ class LeaksTest {
   void ignoresGrowthUnderRisingLoad() {
     rate = second -> second;
     assertThat(warnings(Kind.RETAINED_COUNT, s -> s)).isEmpty();
+  }
+
+  @Test
+  void findsLeakThatStopsWhileLastJourneysEnd() {
+    started = second -> second < 800 ? 1 : 0;
+    inFlight = second -> Math.min(400, 1_199 - second);
+
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> Math.min(s, 800))).hasSize(1);
+  }
+
+  @Test
+  void findsLeakWhileUsersStayInOneIteration() {
+    started = second -> second == 0 ? 50 : 0;
+
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> s)).hasSize(1);
   }
 }

@@ -30,6 +30,8 @@ final class TargetModel {
   private final List<DumpHistory> dumps = new ArrayList<>();
   private double timeout = Double.MAX_VALUE;
 
+  private boolean hasJourneys;
+
   private record Request(double start, double end) {}
 
   /** Takes the seconds that a request needs, by the time of its arrival. */
@@ -43,6 +45,12 @@ final class TargetModel {
   /** Makes the client give up after this time, while the target goes on. */
   TargetModel failingAfter(double seconds) {
     timeout = seconds;
+    return this;
+  }
+
+  /** Makes the requests those of 1,000 visitors, who mostly think, and outlast the run. */
+  TargetModel inJourneys() {
+    hasJourneys = true;
     return this;
   }
 
@@ -106,16 +114,11 @@ final class TargetModel {
         IntervalDataBuilder.builder()
             .fromSecond(second)
             .toSecond(second + 1)
-            .started(RATE)
-            .succeeded(ended.size() - failed)
-            .failed(failed)
-            .inFlight(
-                requests.stream()
-                    .filter(
-                        r ->
-                            r.start < second + 1
-                                && Math.min(r.end, r.start + timeout) >= second + 1)
-                    .count())
+            .started(hasJourneys ? 10 : RATE)
+            .succeeded(hasJourneys ? 0 : ended.size() - failed)
+            .failed(hasJourneys ? 0 : failed)
+            .failedRequests(failed)
+            .inFlight(hasJourneys ? 1_000 : 0)
             .response(Distribution.EMPTY)
             .requests(Distribution.EMPTY)
             .service(Distribution.EMPTY)
