@@ -237,7 +237,20 @@ public final class Orca {
      * @param hold how long the rate is held
      */
     public Builder steady(Rate rate, Duration settle, Duration hold) {
-      steady = Optional.of(new SteadyLoad(rate.perSecond(), settle, hold));
+      return steady(rate, settle, Duration.ZERO, hold);
+    }
+
+    /**
+     * Like {@link #steady(Rate, Duration, Duration)}, for visitors who stay so long that the load
+     * takes time to build up. The warm-up goes on at the full rate for the length of a journey.
+     * Requests and iterations that end after it are evaluated, whenever they began. At the end of
+     * the load, a visitor waits only for the request that is under way, and is then cut off, which
+     * is no failure.
+     *
+     * @param journey how long a visitor stays, pauses included; zero turns all of this off
+     */
+    public Builder steady(Rate rate, Duration settle, Duration journey, Duration hold) {
+      steady = Optional.of(new SteadyLoad(rate.perSecond(), settle, journey, hold));
       return this;
     }
 

@@ -20,9 +20,11 @@ import java.time.Duration;
  *
  * @param perSecond the total arrival rate
  * @param settle the ramp-up time, which is not evaluated
- * @param hold how long the rate is held
+ * @param journey how long the full rate is held before it is evaluated; zero for a load that is
+ *     judged and ended like any other
+ * @param hold how long the rate is measured
  */
-public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
+public record SteadyLoad(double perSecond, Duration settle, Duration journey, Duration hold) {
   /** Checks the values. */
   public SteadyLoad {
     if (!(perSecond > 0) || Double.isInfinite(perSecond)) {
@@ -36,6 +38,19 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
       throw new IllegalArgumentException(
           "settle and hold must be whole milliseconds, were %s and %s".formatted(settle, hold));
     }
+    if (journey.isNegative() || journey.toNanosPart() % 1_000_000 != 0) {
+      throw new IllegalArgumentException("journey must be whole milliseconds >= 0, was " + journey);
+    }
+  }
+
+  /** Creates a load that is measured as soon as it has reached its rate. */
+  public SteadyLoad(double perSecond, Duration settle, Duration hold) {
+    this(perSecond, settle, Duration.ZERO, hold);
+  }
+
+  /** Returns how long the load lasts. */
+  public Duration duration() {
+    return settle.plus(journey).plus(hold);
   }
 
   /** Returns the sum of the workloads' peak rates; 0 if none has an arrival rate. */
@@ -71,10 +86,16 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
         switch (workload.profile()) {
           case ArrivalRate rate -> arrivals(rate, perSecond * share(workload, plan));
           case Users users ->
-              LoadProfile.users(users.maxUsers()).pacing(users.pacing()).hold(settle.plus(hold));
-          case Iterations iterations -> iterations.maxDuration(settle.plus(hold));
+              LoadProfile.users(users.maxUsers()).pacing(users.pacing()).hold(duration());
+          case Iterations iterations -> iterations.maxDuration(duration());
         };
-    return workload.profile().bounds().grace().map(steady::grace).orElse(steady).warmUp(settle);
+    return workload
+        .profile()
+        .bounds()
+        .grace()
+        .map(steady::grace)
+        .orElse(steady)
+        .warmUp(settle.plus(journey));
   }
 
   private ArrivalRate arrivals(ArrivalRate planned, double rate) {
@@ -83,7 +104,7 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
         settle.isZero()
             ? LoadProfile.arrivalRate(kept)
             : LoadProfile.arrivalRate(Rate.perSecond(0)).rampTo(kept, settle);
-    steady = steady.hold(hold).maxInFlight(planned.maxInFlight(), planned.whenFull());
+    steady = steady.hold(journey.plus(hold)).maxInFlight(planned.maxInFlight(), planned.whenFull());
 
     return switch (planned.spacing()) {
       case EVEN -> steady;

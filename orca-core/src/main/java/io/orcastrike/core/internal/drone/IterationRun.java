@@ -16,6 +16,7 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.load.Grace;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
@@ -183,7 +184,7 @@ public final class IterationRun implements Iteration, ClientIteration {
         recordStuck(step.orElse(null), now);
       } else {
         record(IterationOutcome.INTERRUPTED, null);
-        if (!holds && !isStopped) {
+        if (!holds && !isStopped && !workload.schedule().endsJourneys()) {
           recorder.interrupted();
         }
       }
@@ -261,6 +262,14 @@ public final class IterationRun implements Iteration, ClientIteration {
     return workload.isWarmUp(holds ? workload.clock().nanos() : due);
   }
 
+  private boolean isJudged(IterationOutcome outcome, long end) {
+    Schedule schedule = workload.schedule();
+    if (outcome == IterationOutcome.INTERRUPTED && schedule.ignoresInterrupted()) {
+      return false;
+    }
+    return !(schedule.endsJourneys() ? workload.isWarmUp(end) : isWarmUp());
+  }
+
   private boolean isWarmingUp() {
     return workload.isWarmUp(workload.clock().nanos());
   }
@@ -271,9 +280,9 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   private void record(IterationOutcome outcome, @Nullable Throwable failure) {
     Times times = times();
-    recorder.ended(
-        outcome, isWarmUp(), times.end(), times.response(), times.service(), times.paused());
-    recordIfSlow(outcome, times);
+    boolean warm = !isJudged(outcome, times.end());
+    recorder.ended(outcome, warm, times.end(), times.response(), times.service(), times.paused());
+    recordIfSlow(outcome, warm, times);
     recordError(null, failure, trail.trace());
   }
 
@@ -287,8 +296,8 @@ public final class IterationRun implements Iteration, ClientIteration {
     return true;
   }
 
-  private void recordIfSlow(IterationOutcome outcome, Times times) {
-    if (recorder.isSlow(isWarmUp(), times.response())) {
+  private void recordIfSlow(IterationOutcome outcome, boolean warm, Times times) {
+    if (recorder.isSlow(warm, times.response())) {
       recorder.slow(
           number,
           user.number(),

@@ -48,7 +48,9 @@ public final class WorkloadRun {
     this.t0 = t0;
     this.measured =
         new MeasuredPeriod(
-            t0 + schedule.profile().bounds().warmUp().toNanos(), t0 + schedule.end());
+            t0 + schedule.profile().bounds().warmUp().toNanos(),
+            t0 + schedule.end(),
+            schedule.endsJourneys());
     this.recorder = recorder;
     this.counts = recorder.workload(schedule.workload().name());
     this.scenarios =

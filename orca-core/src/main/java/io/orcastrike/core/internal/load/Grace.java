@@ -56,6 +56,16 @@ public record Grace(long period, long perRequest, boolean isFirm) {
     return new Grace(period, USUAL, bound.isPresent() && spare < JOURNEY);
   }
 
+  /** Returns a grace that shows how long journeys are, however short the plan's own is. */
+  Grace awaitingJourneys() {
+    return new Grace(Math.max(period, JOURNEY), Math.max(perRequest, USUAL), false);
+  }
+
+  /** Returns a grace that waits only for the requests that are under way when the load ends. */
+  Grace endingJourneys() {
+    return new Grace(0, Math.max(perRequest, USUAL), false);
+  }
+
   /** Returns the grace of a run that was stopped, which does not wait for journeys. */
   public Grace stopped() {
     return new Grace(Math.min(period, USUAL), Math.min(perRequest, USUAL), true);
@@ -84,14 +94,15 @@ public record Grace(long period, long perRequest, boolean isFirm) {
    * @param timeout the request's own; 0 if it has none
    */
   public Decision decide(long sinceLoad, long unanswered, long timeout) {
-    if (period == 0) { // no request can take all of it, so its time before the end counts
+    if (period == 0 && isFirm) { // no request can take all of it, so its time before the end counts
       return unanswered >= Math.max(USUAL, timeout) ? Decision.STUCK : Decision.INTERRUPT;
     }
     long waited = Math.min(sinceLoad, unanswered);
     if (waited >= (isFirm ? Math.min(period, allowance(timeout)) : allowance(timeout))) {
       return Decision.STUCK;
     }
-    return !isFirm && waited >= USUAL ? Decision.WAIT : decide(sinceLoad);
+    boolean isAwaited = waited >= (period == 0 ? sinceLoad : USUAL);
+    return !isFirm && isAwaited ? Decision.WAIT : decide(sinceLoad);
   }
 
   private long allowance(long timeout) {

@@ -26,6 +26,7 @@ public final class Schedule {
 
   private final Workload workload;
   private final LoadProfile profile;
+  private final boolean endsJourneys;
   private final Grace grace;
   private final long seed;
   private final double scale;
@@ -51,7 +52,10 @@ public final class Schedule {
             .filter(max -> max.compareTo(workload.profile().duration()) < 0)
             .map(max -> workload.profile().maxDuration(max))
             .orElse(workload.profile());
-    this.grace = Grace.of(profile, overrides.maxDuration());
+    this.endsJourneys =
+        !(profile instanceof Iterations)
+            && overrides.steady().filter(load -> load.journey().isPositive()).isPresent();
+    this.grace = grace(overrides);
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
     this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
@@ -70,6 +74,7 @@ public final class Schedule {
   private Schedule(Schedule plan, List<LoadChange> changes) {
     this.workload = plan.workload;
     this.profile = plan.profile;
+    this.endsJourneys = plan.endsJourneys;
     this.grace = plan.grace;
     this.seed = plan.seed;
     this.scale = plan.scale;
@@ -116,6 +121,33 @@ public final class Schedule {
   /** Returns what iterations may still do after the load. */
   public Grace grace() {
     return grace;
+  }
+
+  private Grace grace(PlanOverrides overrides) {
+    Grace usual = Grace.of(profile, overrides.maxDuration());
+    if (overrides.steady().isEmpty() || overrides.maxDuration().isPresent()) {
+      return usual;
+    }
+    if (endsJourneys) {
+      return usual.endingJourneys();
+    }
+    return profile instanceof ArrivalRate ? usual.awaitingJourneys() : usual;
+  }
+
+  /**
+   * Tells whether the load measures a part of a steady stream of journeys: it judges what ends
+   * after the warm-up, and cuts off the last journeys on purpose.
+   */
+  public boolean endsJourneys() {
+    return endsJourneys;
+  }
+
+  /**
+   * Tells whether interrupted iterations are left out of every figure. Arrivals that are cut off on
+   * purpose can outnumber all that were measured.
+   */
+  public boolean ignoresInterrupted() {
+    return endsJourneys && profile instanceof ArrivalRate;
   }
 
   /** Returns the duration in nanoseconds. */

@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param maxDurationMillis when every load ends at the latest; 0: when the plan says
  * @param steadyRate arrivals per second that are kept instead of the plan's curves; 0: as planned
  * @param settleMillis the time to reach that rate
- * @param holdMillis the time to hold it
+ * @param journeyMillis the time to hold it before it is measured
+ * @param holdMillis the time to measure it
  * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
  */
 public record EncodedOverrides(
@@ -26,6 +27,7 @@ public record EncodedOverrides(
     long maxDurationMillis,
     double steadyRate,
     long settleMillis,
+    long journeyMillis,
     long holdMillis,
     List<String> thresholds) {
   /** Copies the thresholds. */
@@ -42,6 +44,7 @@ public record EncodedOverrides(
         overrides.maxDuration().map(Duration::toMillis).orElse(0L),
         steady.map(SteadyLoad::perSecond).orElse(0.0),
         steady.map(load -> load.settle().toMillis()).orElse(0L),
+        steady.map(load -> load.journey().toMillis()).orElse(0L),
         steady.map(load -> load.hold().toMillis()).orElse(0L),
         overrides.thresholds().stream().map(Threshold::toString).toList());
   }
@@ -62,7 +65,10 @@ public record EncodedOverrides(
             ? Optional.empty()
             : Optional.of(
                 new SteadyLoad(
-                    steadyRate, Duration.ofMillis(settleMillis), Duration.ofMillis(holdMillis))),
+                    steadyRate,
+                    Duration.ofMillis(settleMillis),
+                    Duration.ofMillis(journeyMillis),
+                    Duration.ofMillis(holdMillis))),
         thresholds.stream().map(Threshold::parse).toList());
   }
 }

@@ -8,9 +8,21 @@ package io.orcastrike.core.internal.recorder;
  */
 public final class MeasuredPeriod {
   private final long from;
+  private final boolean judgesByEnd;
   private volatile long to;
 
   public MeasuredPeriod(long from, long to) {
+    this(from, to, false);
+  }
+
+  /**
+   * Creates a period.
+   *
+   * @param judgesByEnd whether it judges the calls that overlap it, rather than those that begin
+   *     after the warm-up
+   */
+  public MeasuredPeriod(long from, long to, boolean judgesByEnd) {
+    this.judgesByEnd = judgesByEnd;
     this.from = from;
     this.to = to;
   }
@@ -23,6 +35,11 @@ public final class MeasuredPeriod {
   /** Tells whether an instant is before the end of the warm-up. */
   public boolean isWarmUp(long nanos) {
     return nanos - from < 0;
+  }
+
+  /** Tells whether a call is evaluated. Others are recorded as warm-up. */
+  boolean judges(long begin, long end) {
+    return judgesByEnd ? !isWarmUp(end) && begin - to <= 0 : !isWarmUp(begin);
   }
 
   boolean contains(long nanos) {

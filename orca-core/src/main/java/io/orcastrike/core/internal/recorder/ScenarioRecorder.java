@@ -211,7 +211,7 @@ public final class ScenarioRecorder {
   }
 
   private void record(Step step, Kind kind, Call call, long responseNanos) {
-    step.cell(kind, call.outcome, period.isWarmUp(call.begin))
+    step.cell(kind, call.outcome, !period.judges(call.begin, call.end))
         .record(
             recorder.second(call.end),
             responseNanos / 1_000,

@@ -36,7 +36,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
     long failed = counts.count(key -> key.outcome() == IterationOutcome.FAILED && counts(key));
-    Sample sample = Sample.of(failed, counts.count(this::counts));
+    Sample sample = Sample.of(failed, counts.count(key -> counts(key) && !isIgnored(key, plan)));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused = Math.min(failed, lag.timeouts(of));
@@ -46,6 +46,11 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
       }
     }
     return sample;
+  }
+
+  private static boolean isIgnored(SeriesKey key, RunPlan plan) {
+    return key.outcome() == IterationOutcome.INTERRUPTED
+        && Selection.workload(plan, key.workload()).ignoresInterrupted();
   }
 
   /** An iteration that lasted until it was interrupted counts, even if it began in the warm-up. */

@@ -20,14 +20,12 @@ public final class Bench {
   private final MetricsRecorder recorder = new MetricsRecorder(t0, Set.of(), text -> text);
 
   Bench(Plan plan, int number, int of) {
+    this(Plans.runPlan(plan), number, of);
+  }
+
+  Bench(RunPlan plan, int number, int of) {
     load =
-        new DroneLoad(
-            Plans.runPlan(plan),
-            new Partition(number, of),
-            clock,
-            Lease.endless(clock),
-            t0,
-            recorder);
+        new DroneLoad(plan, new Partition(number, of), clock, Lease.endless(clock), t0, recorder);
   }
 
   public static Bench started(Plan plan) {

@@ -83,6 +83,7 @@ final class Messages {
                     60_000,
                     1e-300,
                     5_000,
+                    100_000,
                     30_000,
                     List.of("p95(" + HOSTILE + ") < 800 ms")))
             .min(1)
