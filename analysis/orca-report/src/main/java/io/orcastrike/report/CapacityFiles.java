@@ -7,6 +7,7 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,18 @@ final class CapacityFiles {
       new CollapsedStacks(folder).ended(report);
     } catch (IOException e) {
       troubles.add("cannot write %s: %s".formatted(folder, e));
+    }
+  }
+
+  /** Renames the folder of a run that only showed how long a journey is, and is no trial. */
+  void setTrialAside() {
+    Path folder = base;
+    if (folder != null) {
+      try {
+        Files.move(folder.resolve(name(trial)), folder.resolve(name(0)));
+      } catch (IOException e) {
+        troubles.add("cannot rename %s: %s".formatted(folder.resolve(name(trial)), e));
+      }
     }
   }
 

@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CapacityFinder {
   private final String test;
-  private final SearchSettings settings;
+
   private final CapacityFiles files;
   private final TrialRunner trials;
   private final AtomicBoolean used = new AtomicBoolean();
 
   private CapacityFinder(Builder asked, String test, SearchSettings settings) {
     this.test = test;
-    this.settings = settings;
+
     this.files = new CapacityFiles(asked.folder, asked.parent);
     this.trials = new TrialRunner(settings, asked.runs, files);
   }
@@ -58,6 +58,12 @@ public final class CapacityFinder {
 
   /** Observes the trials, on the thread that called {@link #find(Listener)}. */
   public interface Listener {
+    /**
+     * Receives a sentence that says how long a trial takes: before the first one, and again if a
+     * run shows long journeys. That run is no trial, and its rate is tried again.
+     */
+    default void planned(String trialTime) {}
+
     /** Receives a trial's run before it starts, for example to add sinks. */
     default void starting(Orca.Builder run) {}
 
@@ -98,9 +104,12 @@ public final class CapacityFinder {
     }
   }
 
-  /** Returns a warning if the trials may miss an overload. */
+  /**
+   * Returns a warning if the trials may miss an overload. It can change when the search has learned
+   * the length of a journey.
+   */
   public Optional<String> warning() {
-    return settings.warning();
+    return trials.settings().warning();
   }
 
   /** Like {@link #find(Listener)}, without a listener. */
@@ -121,6 +130,7 @@ public final class CapacityFinder {
     }
     files.begin();
     trials.run(listener);
+    SearchSettings settings = trials.settings();
     CapacitySearch search = settings.search();
     List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
     CapacitySearchResult result =

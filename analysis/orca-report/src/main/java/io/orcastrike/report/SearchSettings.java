@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
 
 /** The settings of a capacity search, completed from the plan and checked against it. */
 record SearchSettings(
-    Plan plan, List<Threshold> thresholds, CapacitySearch search, Duration settle, Duration hold) {
+    Plan plan,
+    List<Threshold> thresholds,
+    CapacitySearch search,
+    Duration settle,
+    Duration hold,
+    Journey journey) {
   /** How far below the first rate the search may go. */
   private static final double MAX_DOWN = 64;
 
@@ -27,7 +32,8 @@ record SearchSettings(
     CapacitySearch search = search(asked, thresholds, plan);
     try {
       SteadyLoad first = new SteadyLoad(search.from(), asked.settle, asked.hold);
-      return new SearchSettings(plan, thresholds, search, first.settle(), first.hold());
+      return new SearchSettings(
+          plan, thresholds, search, first.settle(), first.hold(), Journey.BRIEF);
     } catch (IllegalArgumentException e) {
       throw new InvalidSearchException(Subject.DURATIONS, String.valueOf(e.getMessage()));
     }
@@ -71,8 +77,11 @@ record SearchSettings(
                   + " to search for")
               .formatted(plan.name()));
     }
-    double enough = new TrialLength(asked.hold, thresholds).minRate(plan);
-    double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, enough)));
+    double preferred = new TrialLength(asked.hold, thresholds, Journey.BRIEF).minRate(plan);
+    double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, preferred)));
+    // Only a run shows how many requests an iteration makes.
+    Journey endless = new Journey(Duration.ZERO, Double.POSITIVE_INFINITY);
+    double enough = new TrialLength(asked.hold, thresholds, endless).minRate(plan);
     if (begin < enough) {
       throw new InvalidSearchException(
           Subject.SAMPLES,
@@ -83,12 +92,44 @@ record SearchSettings(
                   Formats.number(Math.ceil(enough))));
     }
     try {
-      double min = Math.max(enough, begin / MAX_DOWN);
       return new CapacitySearch(
-          begin, min, asked.to, asked.precision, asked.repeats, asked.maxTrials);
+          begin,
+          lowest(begin, preferred),
+          asked.to,
+          asked.precision,
+          asked.repeats,
+          asked.maxTrials);
     } catch (IllegalArgumentException e) {
       throw new InvalidSearchException(Subject.RANGE, String.valueOf(e.getMessage()));
     }
+  }
+
+  private static double lowest(double from, double enough) {
+    return Math.min(from, Math.max(enough, from / MAX_DOWN));
+  }
+
+  /** Returns the settings for iterations that a run has shown to be like this. */
+  SearchSettings with(Journey seen) {
+    Journey known = new Journey(seen.length(), Math.max(journey.requests(), seen.requests()));
+    double min = lowest(search.from(), new TrialLength(hold, thresholds, known).minRate(plan));
+    CapacitySearch wider =
+        new CapacitySearch(
+            search.from(),
+            min,
+            search.max(),
+            search.precision(),
+            search.repeats(),
+            search.maxTrials());
+    return new SearchSettings(plan, thresholds, wider, settle, hold, known);
+  }
+
+  /** Says how long a trial takes. */
+  String trialTime() {
+    String total = Formats.duration(settle.plus(journey.length()).plus(hold));
+    return journey.length().isZero()
+        ? "a trial takes %s, and waits for its last iterations".formatted(total)
+        : "a journey lasts %s, so a trial takes %s: the rate is held for one journey before it is measured"
+            .formatted(Formats.duration(journey.length()), total);
   }
 
   /** Returns the names of the workloads whose rate is searched. */
@@ -101,7 +142,7 @@ record SearchSettings(
 
   /** Returns a warning if the trials may miss an overload. */
   Optional<String> warning() {
-    double overshoot = new TrialLength(hold, thresholds).overshoot();
+    double overshoot = new TrialLength(hold, thresholds, journey).overshoot();
     if (overshoot <= search.precision()) {
       return Optional.empty();
     }

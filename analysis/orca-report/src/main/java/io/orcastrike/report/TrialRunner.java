@@ -9,6 +9,7 @@ import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the trials of a search in sequence. */
+/**
+ * Runs the trials of a search in sequence.
+ *
+ * <p>At first they are ordinary runs, whose visitors finish their journeys. Long journeys then
+ * never reach their full load, so a failure counts, but a pass only shows how long they are. From
+ * then on, a trial lets the load build up before it measures.
+ */
 final class TrialRunner {
-  private final SearchSettings settings;
+
   private final Supplier<Orca.Builder> runs;
   private final TrialEvaluator reading;
   private final CapacityFiles files;
@@ -29,21 +36,24 @@ final class TrialRunner {
   private Optional<RunReport> best = Optional.empty();
   private double bestKept;
   private Optional<RunReport> failed = Optional.empty();
+  private volatile SearchSettings settings;
   private volatile @Nullable Run current;
   private volatile @Nullable Verdict end;
 
   TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
     this.settings = settings;
     this.runs = runs;
-    this.reading = new TrialEvaluator(settings.arrivals());
+    this.reading = new TrialEvaluator(settings.arrivals(), settings.thresholds());
     this.files = files;
   }
 
   /** Runs trials until the search is complete or stopped. */
   void run(CapacityFinder.Listener listener) throws TestNotFoundException, InterruptedException {
+    listener.planned(settings.trialTime());
     OptionalDouble next = settings.search().next(trials);
     while (next.isPresent() && shouldContinue()) {
-      execute(next.getAsDouble(), listener);
+      RunReport report = execute(next.getAsDouble(), listener);
+      evaluate(next.getAsDouble(), report, listener);
       next = settings.search().next(trials);
     }
   }
@@ -52,15 +62,15 @@ final class TrialRunner {
   private boolean shouldContinue() throws InterruptedException {
     return failed.isEmpty()
         && !stopped.await(
-            trials.isEmpty() ? 0 : settings.settle().toMillis(), TimeUnit.MILLISECONDS);
+            current == null ? 0 : settings.settle().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void execute(double rate, CapacityFinder.Listener listener)
+  private RunReport execute(double rate, CapacityFinder.Listener listener)
       throws TestNotFoundException, InterruptedException {
-    int number = trials.size() + 1;
-    files.begin(number);
+    files.begin(trials.size() + 1);
     Orca.Builder builder = runs.get();
-    builder.steady(Rate.perSecond(rate), settings.settle(), settings.hold());
+    builder.steady(
+        Rate.perSecond(rate), settings.settle(), settings.journey().length(), settings.hold());
     builder.thresholds(settings.thresholds());
     if (files.isEnabled()) {
       builder.folder(files::folder);
@@ -77,14 +87,35 @@ final class TrialRunner {
       report = run.await();
     }
     files.writeTrial(report);
+    return report;
+  }
+
+  private void evaluate(double rate, RunReport report, CapacityFinder.Listener listener) {
     Optional<Trial> trial = reading.of(rate, report);
     if (trial.isEmpty()) {
       failed = Optional.of(report);
-      return;
+    } else if (settings.journey().length().isZero() && learnJourney(report)) {
+      files.setTrialAside();
+      listener.planned(settings.trialTime());
+    } else {
+      trials.add(trial.get());
+      listener.finished(trials.size(), trial.get());
+      keep(trial.get(), report);
     }
-    trials.add(trial.get());
-    listener.finished(number, trial.get());
-    keep(trial.get(), report);
+  }
+
+  /** Tells whether the run showed long journeys. An overloaded target distorts their length. */
+  private boolean learnJourney(RunReport report) {
+    Journey seen = Journey.of(report, settings.arrivals());
+    settings =
+        settings.with(
+            reading.hasCoped(report) ? seen : new Journey(Duration.ZERO, seen.requests()));
+    return settings.journey().length().isPositive();
+  }
+
+  /** The settings, with what the trials so far have shown. */
+  SearchSettings settings() {
+    return settings;
   }
 
   /** Keeps the report of the highest passing rate, or the latest if none has passed. */

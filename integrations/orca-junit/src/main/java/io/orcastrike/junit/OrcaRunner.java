@@ -177,8 +177,15 @@ public final class OrcaRunner {
     CapacityFinder.Result result;
     try {
       CapacityFinder finder = search.folder(folder).build();
-      finder.warning().ifPresent(OrcaRunner::warn);
-      result = finder.find();
+      result =
+          finder.find(
+              new CapacityFinder.Listener() {
+                @Override
+                public void planned(String trialTime) {
+                  System.out.println(trialTime);
+                  finder.warning().ifPresent(OrcaRunner::warn);
+                }
+              });
     } catch (TestNotFoundException e) {
       throw new AssertionError(e.getMessage(), e);
     }

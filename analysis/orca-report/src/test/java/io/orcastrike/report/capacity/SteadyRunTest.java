@@ -47,7 +47,7 @@ class SteadyRunTest {
   private static final Duration HOLD = Duration.ofSeconds(1);
   private static final ArrivalRate PLANNED =
       arrivalRate(perSecond(0)).rampTo(perSecond(7), Duration.ofHours(1));
-  private static final TrialEvaluator READING = new TrialEvaluator(Set.of("load"));
+  private static final TrialEvaluator READING = new TrialEvaluator(Set.of("load"), List.of());
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
@@ -173,7 +173,7 @@ class SteadyRunTest {
                 7,
                 1,
                 Optional.empty(),
-                Optional.of(new SteadyLoad(1 / 3.0, SETTLE, HOLD)),
+                Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(EASY, Metric.p99("a b").step("c").below(SETTLE).over(HOLD).abort())))) {
       Message.Announcement announce =
           AnnouncementBuilder.builder()

@@ -66,7 +66,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Each trial is a separate run at a constant total arrival rate, split among the workloads",
-      "in the same proportions as in the plan. See docs/capacity.md.",
+      "in the same proportions as in the plan. If visitors stay long, the rate is held for one",
+      "journey before it is measured. See docs/capacity.md.",
       "",
       "Exit codes: 0 found, 99 no rate passed, 98 inconclusive (limited by the drones, or out of",
       "trials), otherwise as for orca run and orca lead."
@@ -175,7 +176,7 @@ public final class FindCommand implements Callable<Integer> {
     CapacityFinder.Result result;
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
-      finder.warning().ifPresent(text -> console.screen().line("warning: " + text));
+
       Trials trials = new Trials(finder, inline, guard);
       try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
         result = finder.find(trials);
@@ -219,6 +220,12 @@ public final class FindCommand implements Callable<Integer> {
       this.inline = inline;
       this.guard = guard;
       this.otlp = output.otlp.sink(console, output.sinks);
+    }
+
+    @Override
+    public void planned(String trialTime) {
+      console.screen().line(trialTime);
+      finder.warning().ifPresent(text -> console.screen().line("warning: " + text));
     }
 
     @Override

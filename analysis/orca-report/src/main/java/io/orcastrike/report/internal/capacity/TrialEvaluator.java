@@ -1,19 +1,26 @@
 package io.orcastrike.report.internal.capacity;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a run at a steady rate as a trial.
@@ -21,17 +28,23 @@ import java.util.function.Predicate;
  * <p>Immutable.
  *
  * @param arrivals the names of the workloads whose rate is searched
+ * @param thresholds the thresholds to meet
  */
-public record TrialEvaluator(Set<String> arrivals) {
+public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds) {
   /**
    * A trial fails if a larger share of its arrivals is dropped at the in-flight limit. This is the
    * same share that a drone itself may drop.
    */
   private static final double MAX_AT_LIMIT = 0.001;
 
-  /** Copies the names. */
+  /** The thresholds that long journeys can fail only because a run ended too early. */
+  private static final Set<Threshold.Kind> NEED_TIME =
+      Set.of(Threshold.Kind.THROUGHPUT, Threshold.Kind.COUNTER, Threshold.Kind.INTERRUPTED);
+
+  /** Copies the collections. */
   public TrialEvaluator {
     arrivals = Set.copyOf(arrivals);
+    thresholds = List.copyOf(thresholds);
   }
 
   /**
@@ -40,6 +53,9 @@ public record TrialEvaluator(Set<String> arrivals) {
    * @param rate the requested rate per second
    */
   public Optional<Trial> of(double rate, RunReport report) {
+    if (hasCoped(report) && failures(report).anyMatch(Threshold.Kind.INTERRUPTED::equals)) {
+      return Optional.empty(); // the journeys outlast the grace period, so their length is unknown
+    }
     double atLimit = shareAtLimit(report);
     boolean isFull = atLimit > MAX_AT_LIMIT;
     String full = Formats.percent(atLimit) + " of arrivals hit the in-flight limit";
@@ -56,26 +72,46 @@ public record TrialEvaluator(Set<String> arrivals) {
     };
   }
 
+  /**
+   * Tells whether the target coped with a run. Thresholds may still have failed because too little
+   * had happened when it ended.
+   */
+  public boolean hasCoped(RunReport report) {
+    boolean isUnfinished =
+        report.verdict() == Verdict.FAILED
+            && report.invalid().isEmpty()
+            && failures(report).allMatch(NEED_TIME::contains);
+    return (report.verdict() == Verdict.PASSED || isUnfinished)
+        && shareAtLimit(report) <= MAX_AT_LIMIT;
+  }
+
+  private static Stream<Threshold.Kind> failures(RunReport report) {
+    return report.thresholds().stream()
+        .filter(threshold -> threshold.state() == ThresholdResult.State.FAILED)
+        .map(ThresholdResult::kind);
+  }
+
   private Trial trial(double rate, RunReport report, Outcome outcome, String reason) {
-    Distribution successes =
-        report.series().stream()
-            .filter(judged(key -> key.outcome() == io.orcastrike.result.IterationOutcome.SUCCEEDED))
-            .map(SeriesStats::judged)
-            .reduce(Distribution.EMPTY, Distribution::plus);
-    long failed =
-        count(report, key -> key.outcome() == io.orcastrike.result.IterationOutcome.FAILED);
-    long ended = failed + successes.count();
+    Distribution successes = shownTimes(report);
+    long failed = count(report, SeriesKey.Kind.ITERATION, TrialEvaluator::hasFailed);
     double seconds = report.rates().seconds();
-    long arrived = count(report, key -> arrivals.contains(key.workload()));
+    long arrived =
+        count(report, SeriesKey.Kind.ITERATION, key -> arrivals.contains(key.workload()));
     // A target that fell behind finished some iterations only after the load.
     double served = report.rates().throughput() + failed / seconds;
     return TrialDataBuilder.builder()
         .rate(rate)
-        .achieved(seconds <= 0 ? 0 : Math.min(arrived / seconds, served))
+        .achieved(
+            seconds <= 0
+                ? 0
+                : Math.min(Math.min(arrived / seconds, report.rates().started()), served))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))
-        .errorRate(ended == 0 ? 0 : (double) failed / ended)
+        .errorRate(
+            Math.max(
+                errorRate(report, SeriesKey.Kind.ITERATION),
+                errorRate(report, SeriesKey.Kind.ALL_REQUESTS)))
         .outcome(outcome)
         .reason(reason)
         .diagnosis(diagnosis(report))
@@ -93,13 +129,45 @@ public record TrialEvaluator(Set<String> arrivals) {
         .toList();
   }
 
-  private static long count(RunReport report, Predicate<SeriesKey> which) {
-    return report.series().stream().filter(judged(which)).mapToLong(SeriesStats::count).sum();
+  /** Returns the times of iterations if a threshold limits them, and otherwise of requests. */
+  private Distribution shownTimes(RunReport report) {
+    Distribution iterations = successes(report, SeriesKey.Kind.ITERATION);
+    Distribution requests = successes(report, SeriesKey.Kind.ALL_REQUESTS);
+    boolean limitsIterations =
+        thresholds.stream()
+            .anyMatch(
+                threshold ->
+                    threshold.metric() instanceof Metric.Latency latency
+                        && latency.of().scope() == Selector.Scope.ITERATIONS);
+    return requests.isEmpty() || (limitsIterations && !iterations.isEmpty())
+        ? iterations
+        : requests;
   }
 
-  private static Predicate<SeriesStats> judged(Predicate<SeriesKey> which) {
-    return series ->
-        series.key().isIteration() && !series.key().warmUp() && which.test(series.key());
+  private static Distribution successes(RunReport report, SeriesKey.Kind kind) {
+    return judged(report, kind, key -> key.outcome() == IterationOutcome.SUCCEEDED)
+        .map(SeriesStats::judged)
+        .reduce(Distribution.EMPTY, Distribution::plus);
+  }
+
+  private static double errorRate(RunReport report, SeriesKey.Kind kind) {
+    long ended = count(report, kind, key -> key.outcome() != IterationOutcome.INTERRUPTED);
+    return ended == 0 ? 0 : (double) count(report, kind, TrialEvaluator::hasFailed) / ended;
+  }
+
+  private static boolean hasFailed(SeriesKey key) {
+    return key.outcome() == IterationOutcome.FAILED;
+  }
+
+  private static long count(RunReport report, SeriesKey.Kind kind, Predicate<SeriesKey> which) {
+    return judged(report, kind, which).mapToLong(SeriesStats::count).sum();
+  }
+
+  private static Stream<SeriesStats> judged(
+      RunReport report, SeriesKey.Kind kind, Predicate<SeriesKey> which) {
+    return report.series().stream()
+        .filter(series -> series.key().kind() == kind && !series.key().warmUp())
+        .filter(series -> which.test(series.key()));
   }
 
   private double shareAtLimit(RunReport report) {

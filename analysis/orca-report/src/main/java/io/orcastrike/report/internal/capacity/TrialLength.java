@@ -20,8 +20,9 @@ import java.util.stream.DoubleStream;
  *
  * @param hold how long the rate is held
  * @param thresholds the thresholds to evaluate
+ * @param journey what an iteration is like
  */
-public record TrialLength(Duration hold, List<Threshold> thresholds) {
+public record TrialLength(Duration hold, List<Threshold> thresholds, Journey journey) {
   /** Copies the thresholds. */
   public TrialLength {
     thresholds = List.copyOf(thresholds);
@@ -29,7 +30,8 @@ public record TrialLength(Duration hold, List<Threshold> thresholds) {
 
   /**
    * Returns the lowest total arrival rate that gives each percentile enough samples, or 0 if none
-   * needs any. Percentile q of n samples is just their maximum unless {@code n >= 1 / (1 - q)}.
+   * needs any. Percentile q of n samples is just their maximum unless {@code n >= 1 / (1 - q)}. A
+   * percentile of steps or requests has at most the samples of all requests.
    */
   public double minRate(Plan plan) {
     return thresholds.stream()
@@ -50,7 +52,11 @@ public record TrialLength(Duration hold, List<Threshold> thresholds) {
     double samples = Math.ceil(1 / (1 - percent / 100) - 1e-6);
     return share == 0
         ? DoubleStream.empty()
-        : DoubleStream.of(samples / share / (hold.toNanos() / 1e9));
+        : DoubleStream.of(samples / share / samplesPerIteration(of) / (hold.toNanos() / 1e9));
+  }
+
+  private double samplesPerIteration(Selector of) {
+    return of.scope() == Selector.Scope.ITERATIONS ? 1 : journey.requests();
   }
 
   /** Returns the share of a scenario among the arrivals of a plan. */
@@ -79,13 +85,25 @@ public record TrialLength(Duration hold, List<Threshold> thresholds) {
     return thresholds.stream()
         .filter(threshold -> threshold.metric() instanceof Metric.Latency)
         .mapToDouble(
-            threshold ->
-                threshold.bound()
-                    / 1e3
-                    / (quantile(((Metric.Latency) threshold.metric()).statistic())
-                        * (hold.toNanos() / 1e9)))
+            threshold -> threshold.bound() / 1e3 / delay((Metric.Latency) threshold.metric()))
         .min()
         .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Returns the seconds by which an excess of 1 raises a metric. A visitor who waits sends nothing,
+   * so the requests of a journey share the delay, and a whole journey has its mean over its length.
+   */
+  private double delay(Metric.Latency latency) {
+    double time = quantile(latency.statistic()) * (hold.toNanos() / 1e9);
+    double length = journey.length().toNanos() / 1e9;
+    if (length == 0) {
+      return time;
+    }
+    if (latency.of().scope() != Selector.Scope.ITERATIONS) {
+      return time / journey.requests();
+    }
+    return time < length ? time * time / (2 * length) : time - length / 2;
   }
 
   private static double quantile(Statistic statistic) {

@@ -56,11 +56,31 @@ class TrialLengthTest {
     assertThat(overshoot(ofSeconds(30), Metric.errorRate().below(0.1))).isInfinite();
   }
 
+  @Test
+  void needsFewerVisitorsForPercentileOfTheirRequests() {
+    assertThat(ofJourneys(Metric.p99().allRequests().below(ofSeconds(1))).minRate(PLAN))
+        .isCloseTo(100.0 / 25 / 20, within(1e-6));
+    assertThat(ofJourneys(Metric.p99().below(ofSeconds(1))).minRate(PLAN))
+        .isCloseTo(100.0 / 20, within(1e-6));
+  }
+
+  /** At twice the capacity, a visitor is 20 s behind after 20 s: 0.8 s for each request. */
+  @Test
+  void detectsOverloadLaterWhenRequestsShareTheDelay() {
+    assertThat(ofJourneys(Metric.max().eachRequest().below(ofMillis(800))).overshoot())
+        .isCloseTo(1, within(1e-6));
+    assertThat(ofJourneys(Metric.max().below(ofSeconds(2))).overshoot()).isCloseTo(1, within(1e-6));
+  }
+
+  private static TrialLength ofJourneys(Threshold threshold) {
+    return new TrialLength(ofSeconds(20), List.of(threshold), new Journey(ofSeconds(100), 25));
+  }
+
   private static double minRate(Threshold... thresholds) {
-    return new TrialLength(ofSeconds(10), List.of(thresholds)).minRate(PLAN);
+    return new TrialLength(ofSeconds(10), List.of(thresholds), Journey.BRIEF).minRate(PLAN);
   }
 
   private static double overshoot(Duration hold, Threshold... thresholds) {
-    return new TrialLength(hold, List.of(thresholds)).overshoot();
+    return new TrialLength(hold, List.of(thresholds), Journey.BRIEF).overshoot();
   }
 }
