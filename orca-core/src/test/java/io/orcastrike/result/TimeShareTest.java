@@ -50,13 +50,15 @@ class TimeShareTest {
   }
 
   @Test
-  void countsSubStepTimeOnce() {
+  void countsOnlyTheOutermostSteps() {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
                 series("pay", "", IterationOutcome.SUCCEEDED, 1, 10_000),
-                series("pay", "card", IterationOutcome.SUCCEEDED, 1, 9_000),
-                series("pay", "card > first byte", IterationOutcome.SUCCEEDED, 1, 8_000)));
+                inside(SeriesKey.Kind.ALL_REQUESTS, "", "", 8_000),
+                inside(SeriesKey.Kind.GROUP, "", "card", 9_000),
+                inside(SeriesKey.Kind.REQUEST, "card", "charge", 8_000),
+                inside(SeriesKey.Kind.PHASE, "charge", "charge > first byte", 7_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("card", "");
     assertThat(shares.get(0).share()).isCloseTo(0.9, within(1e-2));
   }
@@ -74,6 +76,13 @@ class TimeShareTest {
         step.isEmpty() ? times : Distribution.EMPTY,
         times,
         0);
+  }
+
+  private static SeriesStats inside(SeriesKey.Kind kind, String parent, String step, long micros) {
+    SeriesKey key =
+        new SeriesKey("load", "pay", kind, parent, step, IterationOutcome.SUCCEEDED, false);
+    return new SeriesStatsData(
+        key, key.hasResponseTimes() ? of(1, micros) : Distribution.EMPTY, of(1, micros), 0);
   }
 
   private static Distribution of(int count, long micros) {

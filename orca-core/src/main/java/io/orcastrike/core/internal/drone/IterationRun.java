@@ -485,7 +485,8 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   private Call endedAgo(long ago, long took, @Nullable Throwable failure) {
     long end = workload.clock().nanos() - Math.max(0, ago);
-    return new Call(outcomeOf(failure), end - took, end, took);
+    // What seems older than its iteration must not fall into the warm-up.
+    return new Call(outcomeOf(failure), Math.max(start, end - took), end, took);
   }
 
   private void report(String name, Call call, @Nullable Throwable failure, boolean isPhase) {

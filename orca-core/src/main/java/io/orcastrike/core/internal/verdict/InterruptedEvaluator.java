@@ -19,6 +19,14 @@ import java.util.OptionalDouble;
 record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
     implements ThresholdEvaluator {
 
+  static final String HOLD =
+      "call hold() on a socket or stream to stay connected until the load ends";
+  private static final String RAISE = "raise grace(...) to let them finish";
+
+  static boolean hasConnections(Measurements run, Selector of) {
+    return run.whole().connections().stream().anyMatch(each -> of.covers(each.scenario()));
+  }
+
   /** How many arrivals were cut off, of all that have ended. Both include the warm-up. */
   record Count(long interrupted, long all) {
 
@@ -43,16 +51,13 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
     }
 
     String text(Measurements run, Selector of) {
-      boolean hasConnections =
-          run.whole().connections().stream().anyMatch(each -> of.covers(each.scenario()));
-      return "%s of %s arrivals%s were cut off, so their later steps were not tested; %sraise grace(...) to let them finish"
+
+      return "%s of %s arrivals%s were cut off, so their later steps were not tested; %s"
           .formatted(
               Formats.count(interrupted),
               Formats.count(all),
               of.scenario().map(name -> " of " + Selection.name(name, "")).orElse(""),
-              hasConnections
-                  ? "call hold() on a socket or stream to stay connected until the load ends, or "
-                  : "");
+              hasConnections(run, of) ? HOLD + ", or " + RAISE : RAISE);
     }
   }
 

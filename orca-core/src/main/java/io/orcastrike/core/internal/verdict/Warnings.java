@@ -143,7 +143,13 @@ final class Warnings {
           warnings.add(
               Notice.of(
                   Kind.TEST,
-                  "no iteration of scenario \"%s\" reached its end".formatted(scenario.name())));
+                  "no iteration of scenario \"%s\" reached its end%s"
+                      .formatted(
+                          scenario.name(),
+                          arrivals.interrupted() == 0
+                                  && InterruptedEvaluator.hasConnections(run, of)
+                              ? "; " + InterruptedEvaluator.HOLD
+                              : "")));
         }
       }
     }

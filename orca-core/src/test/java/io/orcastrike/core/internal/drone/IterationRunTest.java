@@ -103,6 +103,7 @@ class IterationRunTest {
               assertThat(error.count()).isEqualTo(1);
             });
     assertThat(snapshot.series())
+        .filteredOn(series -> series.key().kind() != SeriesKey.Kind.ALL_REQUESTS)
         .extracting(series -> series.key().step() + " " + series.key().outcome())
         .containsExactlyInAnyOrder("outer FAILED", "inner FAILED", " FAILED");
   }
@@ -164,7 +165,7 @@ class IterationRunTest {
 
     assertThat(bench.ended().series())
         .extracting(series -> series.key().step() + " " + series.service().max() / 1_000)
-        .containsExactlyInAnyOrder(" 300", "call 1");
+        .containsExactlyInAnyOrder(" 300", "call 1", " 1");
   }
 
   @Test

@@ -118,19 +118,19 @@ class WaitingTest {
   void excludesPauseFromStepAroundIt() {
     MetricsSnapshot snapshot = run(it -> it.step("visit", () -> it.pause(ofMillis(300))), 300);
 
-    assertThat(snapshot.series()).hasSize(2).allMatch(series -> series.service().max() == 0);
+    assertThat(snapshot.series()).hasSize(3).allMatch(series -> series.service().max() == 0);
   }
 
   @Test
   void excludesWaitForUnmeasuredWork() {
-    CompletableFuture<String> token = new CompletableFuture<>();
+    CompletableFuture<String> held = new CompletableFuture<>();
     Bench bench =
         Bench.started(
-            Plans.of(iterations(1), it -> it.step("call", () -> it.forClient().pauseUntil(token))));
-    bench.at(0).until(() -> token.getNumberOfDependents() > 0).at(300);
-    token.complete("t");
+            Plans.of(iterations(1), it -> it.step("call", () -> it.forClient().pauseUntil(held))));
+    bench.at(0).until(() -> held.getNumberOfDependents() > 0).at(300);
+    held.complete("t");
 
-    assertThat(bench.ended().series()).hasSize(2).allMatch(series -> series.service().max() == 0);
+    assertThat(bench.ended().series()).hasSize(3).allMatch(series -> series.service().max() == 0);
   }
 
   @Test

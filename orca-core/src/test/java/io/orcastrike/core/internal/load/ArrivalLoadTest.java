@@ -9,7 +9,6 @@ import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -247,8 +246,7 @@ class ArrivalLoadTest {
 
   @Test
   void countsWarmUpSeparately() {
-    Bench bench =
-        Bench.started(Plans.of(TEN.warmUp(Duration.ofMillis(300)), it -> it.check("c", true)));
+    Bench bench = Bench.started(Plans.of(TEN.warmUp(Duration.ofMillis(300)), it -> {}));
     bench.at(1_000);
     MetricsSnapshot snapshot = bench.ended();
 
@@ -263,7 +261,7 @@ class ArrivalLoadTest {
         .filteredOn(series -> series.key().warmUp())
         .singleElement()
         .satisfies(series -> assertThat(series.count()).isEqualTo(3));
-    assertThat(snapshot.checks()).singleElement().extracting(CheckResult::passed).isEqualTo(7L);
+
     assertThat(snapshot.drone().lag().count()).isEqualTo(7);
   }
 

@@ -95,7 +95,7 @@ class HoldTest {
                 }));
     bench.at(1_000).until(bench.load::isStopped);
 
-    assertThat(bench.at(11_000).counts().failed()).isEqualTo(1);
+    assertThat(bench.at(11_000).counts().interrupted()).isEqualTo(1);
   }
 
   @Test

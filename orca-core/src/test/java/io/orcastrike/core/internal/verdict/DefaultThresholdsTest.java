@@ -39,14 +39,20 @@ class DefaultThresholdsTest {
             "errorRate(c) < 5%",
             "dropped(load) < 5%",
             "dropped(other) < 5%",
+            "interrupted(a) <= 5%",
+            "interrupted(b) <= 5%",
+            "interrupted(c) <= 5%",
             "slowdown < 2");
     assertThat(
             defaults(
-                Slices.plan(Metric.errorRate("b").below(0.5), Metric.dropped("load").below(0.9))))
+                Slices.plan(
+                    Metric.errorRate("b").below(0.5),
+                    Metric.dropped("load").below(0.9),
+                    Metric.interrupted().atMost(1))))
         .containsExactly(
             "errorRate(a) < 5%", "errorRate(c) < 5%", "dropped(other) < 5%", "slowdown < 2");
     assertThat(defaults(ScriptedRun.plan(ARRIVALS, Metric.dropped().below(0.9))))
-        .containsExactly("errorRate(a) < 5%", "slowdown < 2");
+        .containsExactly("errorRate(a) < 5%", "interrupted(a) <= 5%", "slowdown < 2");
   }
 
   @Test
@@ -102,7 +108,11 @@ class DefaultThresholdsTest {
 
   private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {
     return ScriptedRun.of(USERS, thresholds)
-        .second(s -> s.iterations(1_000, 0, 5).step("pay", succeeded, failed, 1));
+        .second(
+            s ->
+                s.iterations(1_000, 0, 5)
+                    .step("browse", 10_000, 0, 1)
+                    .step("pay", succeeded, failed, 1));
   }
 
   @Test

@@ -80,14 +80,15 @@ class MetricValuesTest {
   }
 
   @Test
-  void readsErrorRatesWithoutInterruptedIterations() {
+  void countsInterruptedIterationsAsNotFailed() {
     content =
         s ->
             s.iterations(90, 10, 10)
                 .series(Slices.key("a", "", IterationOutcome.INTERRUPTED), 100, 10)
+                .step("cart", 96, 0, 10)
                 .step("card", 1, 3, 10);
 
-    assertThat(value(Metric.errorRate().below(0.01))).isEqualTo(0.1);
+    assertThat(value(Metric.errorRate().below(0.01))).isEqualTo(0.05);
     assertThat(value(Metric.errorRate("a").step("card").below(0.01))).isEqualTo(0.75);
   }
 
@@ -144,7 +145,7 @@ class MetricValuesTest {
 
     assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
     assertThat(run.report().rates())
-        .isEqualTo(new RatesData(10, Map.of("load", 10.0), 10, 10, 9.8, 9.8));
+        .isEqualTo(new RatesData(10, Map.of("load", 10.0), 10, 10, 9.8, 0));
   }
 
   @Test

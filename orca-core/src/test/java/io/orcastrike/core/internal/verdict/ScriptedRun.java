@@ -9,6 +9,8 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -18,6 +20,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.HashMap;
@@ -67,14 +70,30 @@ final class ScriptedRun {
   ScriptedRun add(int drone, Slices snapshot) {
     for (SeriesStats series : snapshot.build().series()) {
       SeriesKey key = series.key();
-      // A scenario without steps has a warning. A sub-step in the warm-up changes no figure.
+      // A scenario without steps has a warning. A phase in the warm-up changes no figure.
       if (key.isIteration() && key.outcome() == SUCCEEDED && haveStep.add(key.scenario())) {
         snapshot.series(
             key.withStep(SeriesKey.Kind.PHASE, "", "first > part").with(SUCCEEDED, true), 1, 1);
       }
     }
-    results.aggregation().add(drone, snapshot.build(), true);
+    results.aggregation().add(drone, withLoadEnd(snapshot.build()), true);
     return this;
+  }
+
+  /** What ends in a second after the load has not ended during it. */
+  private MetricsSnapshot withLoadEnd(MetricsSnapshot snapshot) {
+    if (snapshot.from() < plan.duration().toSeconds()) {
+      return snapshot;
+    }
+    return MetricsSnapshotBuilder.builder(snapshot)
+        .series(
+            snapshot.series().stream()
+                .<SeriesStats>map(
+                    each ->
+                        new SeriesStatsData(
+                            each.key(), each.response(), each.service(), each.pausedMicros(), 0))
+                .toList())
+        .build();
   }
 
   /** Adds the next seconds of the first drone. */

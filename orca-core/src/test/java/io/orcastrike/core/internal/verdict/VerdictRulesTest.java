@@ -237,7 +237,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
         .map(Notice::toString)
-        .containsExactly("nothing was measured: no iteration ended after the warm-up");
+        .containsExactly("nothing was measured: no request or iteration ended after the warm-up");
   }
 
   @Test

@@ -24,7 +24,11 @@ class WarningsTest {
             s ->
                 s.iterations(10, 0, 100)
                     .step("get", 10, 0, 100)
-                    .step("get > pool wait", 10, 0, millis))
+                    .series(
+                        Slices.key("a", "", IterationOutcome.SUCCEEDED)
+                            .withStep(SeriesKey.Kind.PHASE, "get", "get > pool wait"),
+                        10,
+                        millis))
         .report();
   }
 

@@ -1,0 +1,270 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a drone records of visitors who make several requests and think between them. */
+@Timeout(10)
+class JourneyTest {
+  private static final ArrivalRate ONE = arrivalRate(perSecond(1)).hold(ofSeconds(1));
+
+  private final AtomicInteger reached = new AtomicInteger();
+
+  @Test
+  void tellsRequestsFromGroupsAndPhases() {
+    List<String> series =
+        once(
+            it -> {
+              it.step(
+                  "log in",
+                  () -> {
+                    it.step("form", () -> 1);
+                    it.recordRequest("credentials", ofMillis(3));
+                  });
+              it.step("Shop > Pay", () -> 1);
+              it.recordPhase("Shop > Pay", "database", ofMillis(1));
+              it.poll("paid", ofMillis(1), ofSeconds(1), () -> 1, result -> true);
+            });
+
+    assertThat(series)
+        .containsExactlyInAnyOrder(
+            "ITERATION / SUCCEEDED 1",
+            "ALL_REQUESTS / SUCCEEDED 3",
+            "GROUP /log in SUCCEEDED 1",
+            "REQUEST log in/form SUCCEEDED 1",
+            "REQUEST log in/credentials SUCCEEDED 1",
+            "REQUEST /Shop > Pay SUCCEEDED 1",
+            "PHASE Shop > Pay/Shop > Pay > database SUCCEEDED 1",
+            "GROUP /paid SUCCEEDED 1");
+  }
+
+  @Test
+  void countsTheFailureOfARequestInAGroupOnce() {
+    assertThat(
+            once(it -> it.step("checkout", () -> it.step("pay", () -> it.require("paid", false)))))
+        .containsExactlyInAnyOrder(
+            "ITERATION / FAILED 1",
+            "ALL_REQUESTS / FAILED 1",
+            "GROUP /checkout FAILED 1",
+            "REQUEST checkout/pay FAILED 1");
+  }
+
+  @Test
+  void countsTheOwnFailureOfAGroupOnce() {
+    assertThat(
+            once(
+                it ->
+                    it.step(
+                        "outer",
+                        () ->
+                            it.step(
+                                "checkout",
+                                () -> it.require("paid", it.step("pay", () -> false))))))
+        .contains("ALL_REQUESTS / SUCCEEDED 1", "ALL_REQUESTS / FAILED 1", "GROUP /outer FAILED 1");
+  }
+
+  @Test
+  void nestsStepsOfOtherThreadsInAGroupButNotInACall() {
+    List<String> series =
+        once(
+            it ->
+                it.step(
+                    "page",
+                    () ->
+                        it.forClient()
+                            .request(
+                                "html",
+                                () -> {
+                                  try (ExecutorService threads =
+                                      Executors.newVirtualThreadPerTaskExecutor()) {
+                                    return threads.submit(() -> it.step("image", () -> 1)).get();
+                                  }
+                                })));
+
+    assertThat(series)
+        .contains(
+            "GROUP /page SUCCEEDED 1",
+            "REQUEST page/html SUCCEEDED 1",
+            "REQUEST page/image SUCCEEDED 1");
+  }
+
+  @Test
+  void addsALateStartToTheFirstRequestOnly() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                ONE,
+                it -> {
+                  it.step("home", () -> 1);
+                  it.step("item", () -> 1);
+                  reached.set(1);
+                }));
+    bench.at(400).until(() -> reached.get() == 1).at(1_000);
+
+    SeriesStats all = of(bench.ended(), SeriesKey.Kind.ALL_REQUESTS).getFirst();
+
+    assertThat(all.response().min()).isZero();
+    assertThat(all.response().max()).isBetween(400_000L, 401_000L);
+    assertThat(all.service().max()).isZero();
+  }
+
+  @Test
+  void goesByTheClockForWarmUpAndThroughput() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                users(1).hold(ofSeconds(25)).warmUp(ofSeconds(5)),
+                it -> {
+                  for (int page = 0; page < 4; page++) {
+                    it.step("page", () -> it.check("right", true));
+                    it.count("pages", 1);
+                    it.pause(ofSeconds(10));
+                  }
+                }));
+    for (long millis = 0; millis <= 30_000; millis += 10_000) {
+      awaitPause(bench.at(millis), millis + 10_000);
+    }
+
+    MetricsSnapshot snapshot = bench.at(40_000).ended();
+
+    assertThat(of(snapshot, SeriesKey.Kind.REQUEST))
+        .extracting(series -> series.key().warmUp(), SeriesStats::count, SeriesStats::duringLoad)
+        .containsExactlyInAnyOrder(tuple(true, 1L, 0L), tuple(false, 3L, 2L));
+    assertThat(snapshot.checks()).extracting(CheckResult::passed).containsExactly(3L);
+    assertThat(snapshot.counters()).containsExactly(new MetricsSnapshot.Counter("pages", 3));
+  }
+
+  @Test
+  void letsAVisitorThinkForMinutesAfterTheLoad() {
+    Bench bench = thinking(ONE, ofMinutes(9));
+
+    bench.at(539_000);
+    assertThat(bench.load.isDone()).isFalse();
+
+    assertThat(bench.at(540_000).counts().succeeded()).isEqualTo(1);
+  }
+
+  @Test
+  void interruptsAVisitorAfterTenMinutes() {
+    MetricsSnapshot snapshot = thinking(ONE, ofMinutes(11)).at(601_000).ended();
+
+    assertThat(snapshot.unfinished())
+        .extracting(Unfinished::stuck, Unfinished::interrupted)
+        .containsExactly(tuple(0L, 1L));
+  }
+
+  @Test
+  void doesNotWaitForJourneysOnceStopped() {
+    MetricsSnapshot snapshot = thinking(ONE, ofMinutes(9)).at(60_000).stop().ended();
+
+    assertThat(Counts.of(snapshot, 0).interrupted()).isEqualTo(1);
+    assertThat(snapshot.unfinished()).isEmpty();
+  }
+
+  @Test
+  void failsARequestThatAnotherThreadWaitsForUntilItsTimeoutHasPassed() {
+    CountDownLatch answer = new CountDownLatch(1);
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                ONE,
+                it ->
+                    it.step(
+                        "checkout",
+                        () -> {
+                          try (ExecutorService threads =
+                              Executors.newVirtualThreadPerTaskExecutor()) {
+                            return threads.submit(
+                                () ->
+                                    it.forClient()
+                                        .request(
+                                            "pay",
+                                            () -> {
+                                              it.forClient().stepTimeout(ofSeconds(60));
+                                              reached.set(1);
+                                              answer.await();
+                                              return 1;
+                                            }));
+                          }
+                        })));
+    bench.at(0).until(() -> reached.get() == 1).at(1_000).until(bench.load::isStopped).at(61_000);
+    assertThat(bench.load.inFlight()).isEqualTo(1);
+
+    assertThat(texts(bench.at(62_000).ended()))
+        .containsExactlyInAnyOrder(
+            "ITERATION / FAILED 1",
+            "ALL_REQUESTS / FAILED 1",
+            "GROUP /checkout FAILED 1",
+            "REQUEST checkout/pay FAILED 1");
+  }
+
+  /** Returns a load that has just ended, whose visitor is thinking within a group. */
+  private static Bench thinking(ArrivalRate load, Duration time) {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                load,
+                it ->
+                    it.step(
+                        "read",
+                        () -> {
+                          it.step("home", () -> 1);
+                          it.pause(time);
+                        })));
+    awaitPause(bench.at(0), time.toMillis());
+    return bench.at(1_000).until(bench.load::isStopped);
+  }
+
+  private static void awaitPause(Bench bench, long untilMillis) {
+    long end = bench.t0 + untilMillis * Bench.MILLI;
+    bench.until(
+        () ->
+            bench.clock.isAwaitedBeyond(end - 1, "orca-user-")
+                || bench.clock.isAwaitedBeyond(end - 1, "orca-iteration-"));
+  }
+
+  private static List<String> once(Scenario.Body body) {
+    return texts(Bench.started(Plans.of(iterations(1), body)).at(0).ended());
+  }
+
+  private static List<String> texts(MetricsSnapshot snapshot) {
+    return snapshot.series().stream()
+        .map(
+            series ->
+                "%s %s/%s %s %s"
+                    .formatted(
+                        series.key().kind(),
+                        series.key().parent(),
+                        series.key().step(),
+                        series.key().outcome(),
+                        series.count()))
+        .toList();
+  }
+
+  private static List<SeriesStats> of(MetricsSnapshot snapshot, SeriesKey.Kind kind) {
+    return snapshot.series().stream().filter(series -> series.key().kind() == kind).toList();
+  }
+}

@@ -1,0 +1,141 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import org.junit.jupiter.api.Test;
+
+/** Thresholds on the requests of ten visitors a second, for ten seconds. */
+class RequestThresholdsTest {
+  private static final LoadProfile LOAD = arrivalRate(perSecond(10)).hold(ofSeconds(10));
+
+  /** Each visitor makes nine requests of 100 ms, and one of 900 ms. */
+  private static ScriptedRun shop(Threshold... thresholds) {
+    return ScriptedRun.of(LOAD, thresholds)
+        .seconds(
+            10,
+            s ->
+                s.iterations(10, 0, 1_800)
+                    .requests("page", 90, 0, 100)
+                    .requests("pay", 10, 0, 900));
+  }
+
+  /** The test catches the failures of a quarter of its requests. */
+  private static ScriptedRun carryingOn(Threshold... thresholds) {
+    return ScriptedRun.of(LOAD, thresholds)
+        .seconds(
+            10,
+            s -> s.iterations(10, 0, 10).requests("offers", 5, 5, 5).requests("home", 10, 0, 5));
+  }
+
+  @Test
+  void limitsAllRequestsTogether() {
+    assertThat(shop(Metric.p90().allRequests().below(ofMillis(300))).state())
+        .isEqualTo(State.PASSED);
+    assertThat(shop(Metric.p95("a").allRequests().below(ofMillis(300))).state())
+        .isEqualTo(State.FAILED);
+    assertThat(shop(Metric.throughput().allRequests().above(perSecond(1))).result().observed())
+        .hasValue(100);
+  }
+
+  @Test
+  void saysThatALimitIsOnWholeIterations() {
+    assertThat(shop(Metric.p90().below(ofMillis(300))).result().explanation())
+        .contains("whole iterations", "allRequests()");
+  }
+
+  @Test
+  void namesTheWorstOfEachRequest() {
+    assertThat(shop(Metric.p50().eachRequest().below(ofMillis(950))).state())
+        .isEqualTo(State.PASSED);
+    assertThat(shop(Metric.p50().eachRequest().below(ofMillis(50))).result())
+        .returns(State.FAILED, ThresholdResult::state)
+        .returns("worst: \"pay\"; also failed: \"page\"", ThresholdResult::explanation);
+  }
+
+  @Test
+  void checksWindowsOfARequestThatAppearsLate() {
+    ScriptedRun run =
+        ScriptedRun.of(
+                LOAD, Metric.p50().eachRequest().below(ofMillis(300)).over(ofSeconds(2)).abort())
+            .seconds(5, s -> s.iterations(10, 0, 10).requests("home", 10, 0, 10))
+            .second(s -> s.requests("pay", 10, 0, 900));
+
+    assertThat(run.aborts()).isTrue();
+    assertThat(run.result().firstBreach()).hasValue(6);
+  }
+
+  @Test
+  void countsDroppedArrivalsAsSlowRequests() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.p95().allRequests().below(ofMillis(300)))
+            .seconds(10, s -> s.iterations(9, 0, 10).load(1, 0, 1).requests("page", 90, 0, 1));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void failsRequestsThatTheTestCatches() {
+    assertThat(carryingOn().verdict()).isEqualTo(Verdict.FAILED);
+    ThresholdResult result = carryingOn(Metric.errorRate().below(0.01)).result();
+    assertThat(result.observed()).hasValue(0.25);
+    assertThat(result.explanation())
+        .startsWith("50 of 200 requests failed")
+        .contains("errorRate().step(\"offers\")");
+  }
+
+  @Test
+  void leavesOutStepsWithALimitOfTheirOwn() {
+    Threshold own = Metric.errorRate().step("offers").atMost(0.6);
+
+    assertThat(carryingOn(own).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(
+            carryingOn(
+                    own,
+                    Metric.errorRate().below(0.01),
+                    Metric.errorRate().eachRequest().below(0.01))
+                .verdict())
+        .isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void replacesTheDefaultByALimitOnRequests() {
+    assertThat(carryingOn(Metric.errorRate().allRequests().below(0.3)).verdict())
+        .isEqualTo(Verdict.PASSED);
+    assertThat(carryingOn(Metric.errorRate().eachRequest().below(0.3)).verdict())
+        .isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void keepsTheDefaultOnSlowdownBesideALimitOnAllRequests() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.p50().allRequests().below(ofSeconds(9)))
+            .seconds(5, s -> s.iterations(10, 0, 10).requests("pay", 10, 0, 10))
+            .idle(3)
+            .seconds(5, s -> s.iterations(10, 0, 3_000).requests("pay", 10, 0, 3_000));
+
+    assertThat(run.result("slowdown").state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void givesNoRateToAStepThatIsReachedAfterTheLoad() {
+    ScriptedRun run =
+        shop(Metric.throughput().step("leave").above(perSecond(1)))
+            .second(s -> s.requests("leave", 100, 0, 5));
+
+    assertThat(run.result())
+        .returns(State.NO_DATA, ThresholdResult::state)
+        .extracting(ThresholdResult::explanation)
+        .asString()
+        .contains("only after the load");
+  }
+}
