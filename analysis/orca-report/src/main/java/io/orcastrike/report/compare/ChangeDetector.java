@@ -63,9 +63,13 @@ final class ChangeDetector {
    * Returns the changes scenario by scenario, each followed by its steps.
    *
    * @param otherLoad the scenarios whose load differs, so that their throughput says nothing
+   * @param otherSteps the scenarios whose mix of steps differs, so that all requests say nothing
    */
-  List<Change> of(Set<SeriesKey> scenarios, Predicate<SeriesKey> otherLoad) {
-    int figures = scenarios.size() * (OF_SCENARIO.size() + 1);
+  List<Change> of(
+      Set<SeriesKey> scenarios, Predicate<SeriesKey> otherLoad, Predicate<SeriesKey> otherSteps) {
+    int figures =
+        scenarios.stream().mapToInt(each -> wholes(each, otherSteps).size()).sum()
+            * (OF_SCENARIO.size() + 1);
     double deviations = deviations(figures);
     for (SeriesKey scenario : scenarios) {
       figures += steps(scenario).size() * OF_STEP.size();
@@ -74,13 +78,22 @@ final class ChangeDetector {
     List<List<Figure>> byScenario = new ArrayList<>();
     for (SeriesKey scenario : scenarios) {
       found.clear();
-      addErrors(scenario);
-      addChecks(scenario);
-      if (!otherLoad.test(scenario)) {
-        addThroughput(scenario, deviations);
+      boolean isSameLoad =
+          !otherLoad.test(scenario)
+              && before.hasLoadOf(after, scenario)
+              && before.hasCourseOf(after, scenario);
+      boolean isShort = before.hasShortIterations(scenario) && after.hasShortIterations(scenario);
+      for (SeriesKey whole : wholes(scenario, otherSteps)) {
+        addErrors(whole);
+        if (whole.isIteration()) {
+          addChecks(scenario);
+        }
+        if (isSameLoad && (whole.isIteration() || !isShort)) {
+          addThroughput(whole, deviations);
+        }
+        addLatencies(whole, OF_SCENARIO, deviations);
+        addGrowth(whole, deviations);
       }
-      addLatencies(scenario, OF_SCENARIO, deviations);
-      addGrowth(scenario, deviations);
       for (SeriesKey step : steps(scenario)) {
         addErrors(step);
         addLatencies(step, OF_STEP, deviationsOfSteps);
@@ -160,6 +173,17 @@ final class ChangeDetector {
     return Math.sqrt(2 * Math.log(figures / (3 * FALSE_ALARMS)));
   }
 
+  /**
+   * Returns the keys of a scenario's iterations and, if they are comparable, of all its requests.
+   */
+  private List<SeriesKey> wholes(SeriesKey scenario, Predicate<SeriesKey> otherSteps) {
+    return steps(scenario).isEmpty()
+            || otherSteps.test(scenario)
+            || !before.hasCourseOf(after, scenario)
+        ? List.of(scenario)
+        : List.of(scenario, RunSamples.requests(scenario));
+  }
+
   private List<SeriesKey> steps(SeriesKey scenario) {
     List<SeriesKey> steps = new ArrayList<>(after.steps(scenario));
     steps.retainAll(before.steps(scenario));
@@ -199,10 +223,10 @@ final class ChangeDetector {
     return errors.value() - than.value() >= min && errors.isAbove(than, DEVIATIONS_OF_ERRORS);
   }
 
-  private void addThroughput(SeriesKey scenario, double deviations) {
-    EventRate was = before.throughput(scenario);
-    EventRate is = after.throughput(scenario);
-    if (was.events() + is.events() > 0 && before.hasLoadOf(after, scenario)) {
+  private void addThroughput(SeriesKey key, double deviations) {
+    EventRate was = before.throughput(key);
+    EventRate is = after.throughput(key);
+    if (was.events() + is.events() > 0) {
       double smallest =
           smallest(
               settings.minChange(),
@@ -212,14 +236,8 @@ final class ChangeDetector {
       found.add(
           new Figure(
               new ChangeData(
-                  scenario,
-                  Kind.THROUGHPUT,
-                  "throughput",
-                  was.value(),
-                  is.value(),
-                  smallest,
-                  outcome),
-              run -> run.throughput(scenario).value()));
+                  key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome),
+              run -> run.throughput(key).value()));
     }
   }
 
@@ -264,11 +282,11 @@ final class ChangeDetector {
   }
 
   /** Detects latency that grows during the run, as with a leaking or overloaded target. */
-  private void addGrowth(SeriesKey scenario, double deviations) {
-    LatencySample first = after.atFirst(scenario);
-    LatencySample last = after.atLast(scenario);
-    double was = before.growth(scenario);
-    double is = after.growth(scenario);
+  private void addGrowth(SeriesKey key, double deviations) {
+    LatencySample first = after.atFirst(key);
+    LatencySample last = after.atLast(key);
+    double was = before.growth(key);
+    double is = after.growth(key);
     if (was > 0 && is > 0) {
       LatencySample expected = first.times(Math.max(1, was));
       double min =
@@ -276,8 +294,8 @@ final class ChangeDetector {
       Outcome outcome = outcome(last.areLonger(expected, 50, min, deviations), false);
       found.add(
           new Figure(
-              new ChangeData(scenario, Kind.GROWTH, "growth", was, is, Double.NaN, outcome),
-              run -> Math.log(run.growth(scenario))));
+              new ChangeData(key, Kind.GROWTH, "growth", was, is, Double.NaN, outcome),
+              run -> Math.log(run.growth(key))));
     }
   }
 

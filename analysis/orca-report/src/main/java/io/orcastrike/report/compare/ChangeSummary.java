@@ -9,7 +9,7 @@ import static java.util.stream.Collectors.mapping;
 
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,11 +21,15 @@ import java.util.Map;
 final class ChangeSummary {
   private static final int MAX_SENTENCES = 10;
 
-  /** Worse before better, failures before times, scenarios before steps, and the largest first. */
+  /**
+   * Worse before better, failures before times, scenarios before steps before all requests, and the
+   * largest first.
+   */
   private static final Comparator<Change> ORDER =
       Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
           .thenComparing(ChangeSummary::isTime)
           .thenComparing(change -> !change.key().isIteration())
+          .thenComparing(change -> !change.key().isStep())
           .thenComparingDouble(change -> isTime(change) ? -factor(change) : 0);
 
   private ChangeSummary() {}
@@ -60,12 +64,17 @@ final class ChangeSummary {
 
   private static String subject(Change change) {
     boolean worse = change.outcome() == Outcome.WORSE;
-    String name = name(change.key());
+    String name = ComparisonTables.name(change.key());
     String fails = worse ? " fails more often" : " fails less often";
     return switch (change.kind()) {
       case ERRORS -> name + fails;
       case CHECK -> change.figure() + " of " + name + fails;
-      case THROUGHPUT -> (worse ? "fewer" : "more") + " iterations of " + name + " succeed";
+      case THROUGHPUT ->
+          "%s %s of %s succeed"
+              .formatted(
+                  worse ? "fewer" : "more",
+                  change.key().isIteration() ? "iterations" : "requests",
+                  change.key().scenario());
       case LATENCY -> name + (worse ? " is slower" : " is faster");
       case GROWTH -> name + " keeps getting slower";
     };
@@ -98,7 +107,7 @@ final class ChangeSummary {
   static String smallest(List<Change> changes) {
     Map<String, Double> smallest = new LinkedHashMap<>();
     for (Change change : changes) {
-      if (change.key().isIteration() && !Double.isNaN(change.smallest())) {
+      if (change.key().hasResponseTimes() && !Double.isNaN(change.smallest())) {
         smallest.merge(change.figure(), change.smallest(), Math::max);
       }
     }
@@ -109,11 +118,6 @@ final class ChangeSummary {
                     + " "
                     + (each.getValue().isInfinite() ? "not detectable" : percent(each.getValue())))
         .collect(joining(", "));
-  }
-
-  /** Returns the display name of a scenario or step. */
-  static String name(SeriesKey key) {
-    return key.isIteration() ? key.scenario() : key.scenario() + " / " + key.step();
   }
 
   private static String time(double millis) {

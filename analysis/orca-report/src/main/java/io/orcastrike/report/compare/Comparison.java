@@ -98,12 +98,15 @@ public interface Comparison {
 
   /** How a figure of a series changed. */
   interface Change {
-    /** Returns which series changed. */
+    /**
+     * Returns which series changed. All steps of one name have the key of a request outside any
+     * group.
+     */
     SeriesKey key();
 
     /**
      * Returns what was compared, which determines the unit: a share from 0 to 1 for errors and
-     * checks, iterations per second for throughput, milliseconds for latency, a factor for growth.
+     * checks, successes per second for throughput, milliseconds for latency, a factor for growth.
      */
     Kind kind();
 
@@ -127,11 +130,11 @@ public interface Comparison {
 
     /** What a change compares. Later versions may add kinds. */
     enum Kind {
-      /** The share of iterations or steps that failed. */
+      /** The share of iterations, requests or steps that failed. */
       ERRORS,
       /** The share of a check's evaluations that failed. */
       CHECK,
-      /** The iterations per second that succeeded. */
+      /** The iterations or requests per second that succeeded during the measured load. */
       THROUGHPUT,
       /** A percentile of the response time or service time. */
       LATENCY,

@@ -2,10 +2,12 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -70,7 +72,8 @@ public final class RunComparer {
   }
 
   /**
-   * Returns the run with the median p95, which stands for its side in tables and charts.
+   * Returns the run with the median p95, which stands for its side in tables and charts. That is
+   * the p95 of iterations or, if a run finished none, of requests.
    *
    * @throws IllegalArgumentException if there are no runs
    */
@@ -78,21 +81,23 @@ public final class RunComparer {
     if (runs.isEmpty()) {
       throw new IllegalArgumentException("runs must not be empty");
     }
+    boolean haveIterations = runs.stream().allMatch(run -> times(run, Kind.ITERATION).count() > 0);
+    Kind kind = haveIterations ? Kind.ITERATION : Kind.ALL_REQUESTS;
     return runs.stream()
-        .sorted(Comparator.comparingLong(RunComparer::p95))
+        .sorted(Comparator.comparingLong(run -> times(run, kind).percentile(95)))
         .toList()
         .get((runs.size() - 1) / 2);
   }
 
-  private static long p95(RunReport report) {
+  private static Distribution times(RunReport report, Kind kind) {
     DistributionBuilder all = new DistributionBuilder();
     for (SeriesStats series : report.series()) {
       SeriesKey key = series.key();
-      if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
+      if (key.kind() == kind && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
         all.add(series.response());
       }
     }
-    return all.build().percentile(95);
+    return all.build();
   }
 
   private static Comparison compare(
@@ -125,7 +130,10 @@ public final class RunComparer {
     Shortfalls more = new Shortfalls(after, before, settings);
     Predicate<SeriesKey> otherLoad =
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
-    List<Change> changes = new ChangeDetector(earlier, later, settings).of(scenarios, otherLoad);
+    Predicate<SeriesKey> otherSteps =
+        scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
+    List<Change> changes =
+        new ChangeDetector(earlier, later, settings).of(scenarios, otherLoad, otherSteps);
     boolean isSameLoad =
         scenarios.stream().noneMatch(otherLoad)
             && before.workloads().keySet().equals(after.workloads().keySet());

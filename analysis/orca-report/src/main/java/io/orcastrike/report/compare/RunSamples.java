@@ -7,17 +7,21 @@ import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.SeriesStatsData;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The measurements of a run, excluding warm-up. */
 final class RunSamples {
@@ -29,46 +33,124 @@ final class RunSamples {
   /** The significance threshold, in standard deviations. */
   static final double SURE = 3;
 
+  /** The share of the load's duration from which on an iteration's pauses make it a journey. */
+  private static final double JOURNEY = 0.02;
+
   private final RunReport report;
   private final GeneratorDelay delay;
-  private final Map<SeriesKey, SeriesStats> series = new HashMap<>();
-  private final Map<SeriesKey, TimeSeries> timeSeries = new HashMap<>();
+  private final Map<SeriesKey, SeriesStats> series = new LinkedHashMap<>();
+  private final Map<SeriesKey, List<TimeSeries.Point>> points = new HashMap<>();
   private final Map<SeriesKey, List<Distribution>> piecesByKey = new HashMap<>();
 
   RunSamples(RunReport report) {
     this.report = report;
     this.delay = GeneratorDelay.of(report.drones());
-    report.series().forEach(each -> series.put(each.key(), each));
-    report.timeSeries().forEach(each -> timeSeries.put(each.key(), each));
+    for (SeriesStats each : report.series()) {
+      SeriesKey key = byName(each.key());
+      series.put(key, sum(series(key), each));
+    }
+    for (TimeSeries each : report.timeSeries()) {
+      points.computeIfAbsent(byName(each.key()), key -> new ArrayList<>()).addAll(each.points());
+    }
+    points.values().forEach(its -> its.sort(Comparator.comparingInt(TimeSeries.Point::fromSecond)));
   }
 
-  /** Returns a key for the iterations of each scenario, in the order of the report. */
+  /**
+   * Returns the key under which a series is compared. A step is known by its name alone, as in
+   * thresholds, so that it is still compared after a group was put around it.
+   */
+  static SeriesKey byName(SeriesKey key) {
+    return key.isStep() ? key.withStep(Kind.REQUEST, "", key.step()) : key;
+  }
+
+  private static SeriesStats sum(SeriesStats first, SeriesStats second) {
+    return new SeriesStatsData(
+        first.key(),
+        first.response().plus(second.response()),
+        first.service().plus(second.service()),
+        first.pausedMicros() + second.pausedMicros(),
+        first.duringLoad() + second.duringLoad());
+  }
+
+  /**
+   * Returns a key for the iterations of each scenario that measured iterations or requests, in the
+   * order of the report.
+   */
   static Set<SeriesKey> scenarios(RunReport report) {
     Set<SeriesKey> scenarios = new LinkedHashSet<>();
     for (SeriesStats each : report.series()) {
       SeriesKey key = each.key();
-      if (key.isIteration() && !key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
-        scenarios.add(key.with(IterationOutcome.SUCCEEDED, false));
+      if (key.hasResponseTimes()
+          && !key.warmUp()
+          && key.outcome() != IterationOutcome.INTERRUPTED) {
+        scenarios.add(scenario(key));
       }
     }
     return scenarios;
   }
 
-  /** Returns the steps of a scenario, without sub-steps: those never affect the outcome. */
+  /** Returns the key for the iterations of a series' scenario. */
+  static SeriesKey scenario(SeriesKey key) {
+    return key.withStep(Kind.ITERATION, "", "").with(IterationOutcome.SUCCEEDED, false);
+  }
+
+  /** Returns the key for all requests of a scenario. */
+  static SeriesKey requests(SeriesKey scenario) {
+    return scenario.withStep(Kind.ALL_REQUESTS, "", "");
+  }
+
+  /** Returns a key for each name of a scenario's steps. Phases never affect the outcome. */
   Set<SeriesKey> steps(SeriesKey scenario) {
     Set<SeriesKey> steps = new LinkedHashSet<>();
-    for (SeriesStats each : report.series()) {
-      SeriesKey key = each.key().with(IterationOutcome.SUCCEEDED, false);
-      if (key.workload().equals(scenario.workload())
-          && key.scenario().equals(scenario.scenario())
-          && !key.isIteration()
-          && (key.isIteration() || key.isStep())
-          && !key.step().equals(SeriesKey.OTHER)
-          && !key.step().equals(SeriesKey.WAITING)) {
-        steps.add(key);
+    for (SeriesKey key : series.keySet()) {
+      if (key.isStep() && scenario(key).equals(scenario) && !key.step().equals(SeriesKey.OTHER)) {
+        steps.add(key.with(IterationOutcome.SUCCEEDED, false));
       }
     }
     return steps;
+  }
+
+  /** Returns how many ended in one of the given ways, including warm-up. */
+  double total(SeriesKey key, IterationOutcome... outcomes) {
+    return withWarmUp(key, outcomes).mapToLong(SeriesStats::count).sum();
+  }
+
+  /** Returns how many ended in any way, including warm-up. */
+  double total(SeriesKey key) {
+    return total(key, IterationOutcome.values());
+  }
+
+  private Stream<SeriesStats> withWarmUp(SeriesKey key, IterationOutcome... outcomes) {
+    return Stream.of(outcomes)
+        .flatMap(outcome -> Stream.of(key.with(outcome, false), key.with(outcome, true)))
+        .map(this::series);
+  }
+
+  /** Tells whether iterations pause for so long that the start and end of the load matter. */
+  boolean isJourney(SeriesKey scenario) {
+    double paused =
+        withWarmUp(scenario, IterationOutcome.values()).mapToLong(SeriesStats::pausedMicros).sum();
+    return paused / 1e6 > JOURNEY * seconds(scenario.workload()) * total(scenario);
+  }
+
+  /** Tells whether more iterations were cut off than succeeded, as in an endless loop. */
+  boolean isCutOff(SeriesKey scenario) {
+    return total(scenario, IterationOutcome.INTERRUPTED)
+        > total(scenario, IterationOutcome.SUCCEEDED);
+  }
+
+  /**
+   * Tells whether another run covers the same parts of a scenario's iterations. If not, rates and
+   * the mix of requests differ whatever the target does.
+   */
+  boolean hasCourseOf(RunSamples other, SeriesKey scenario) {
+    return report.info().planned().equals(other.report.info().planned())
+        || (hasShortIterations(scenario) && other.hasShortIterations(scenario));
+  }
+
+  /** Tells whether the rate of a scenario's iterations shows how much of it the target served. */
+  boolean hasShortIterations(SeriesKey scenario) {
+    return !isJourney(scenario) && !isCutOff(scenario);
   }
 
   private SeriesStats series(SeriesKey key) {
@@ -151,11 +233,10 @@ final class RunSamples {
   }
 
   private List<Distribution> cut(SeriesKey key) {
-    TimeSeries overTime = timeSeries.get(key);
-    if (overTime == null || overTime.points().isEmpty()) {
+    List<TimeSeries.Point> blocks = points.getOrDefault(key, List.of());
+    if (blocks.isEmpty()) {
       return List.of();
     }
-    List<TimeSeries.Point> blocks = overTime.points();
     int from = blocks.getFirst().fromSecond();
     int length = blocks.getLast().toSecond() - from;
     int grain = blocks.getFirst().toSecond() - from;
@@ -165,35 +246,33 @@ final class RunSamples {
       pieces
           .computeIfAbsent(
               (block.fromSecond() - from) * max / length, piece -> new DistributionBuilder())
-          .add(overTime.judged(block));
+          .add(key.hasResponseTimes() ? block.response() : block.service());
     }
     return pieces.values().stream().map(DistributionBuilder::build).toList();
   }
 
-  /**
-   * Returns the rate of successful iterations within the planned duration, or until the run ended
-   * if that was earlier. Later responses do not count; warm-up does.
-   */
-  EventRate throughput(SeriesKey scenario) {
-    Duration planned = report.info().planned();
-    Duration time = report.elapsed().compareTo(planned) < 0 ? report.elapsed() : planned;
-    double seconds = time.toNanos() / SECOND;
-    SeriesKey warmUp = scenario.with(IterationOutcome.SUCCEEDED, true);
-    return new EventRate(endedBy(seconds, scenario) + endedBy(seconds, warmUp), seconds);
+  /** Returns the rate of the successes that ended during the measured load. */
+  EventRate throughput(SeriesKey key) {
+    return new EventRate(
+        withWarmUp(key, IterationOutcome.SUCCEEDED).mapToDouble(SeriesStats::duringLoad).sum(),
+        seconds(key.workload()));
   }
 
-  private double endedBy(double second, SeriesKey key) {
-    double count = 0;
-    for (TimeSeries.Point block : blocks(key)) {
-      double length = block.toSecond() - block.fromSecond();
-      count += block.count() * Math.clamp((second - block.fromSecond()) / length, 0.0, 1.0);
-    }
-    return count;
+  /** Returns the rate of a workload's requests during the measured load, whatever their outcome. */
+  EventRate requestRate(String workload) {
+    double ended =
+        series.values().stream()
+            .filter(
+                each ->
+                    each.key().kind() == Kind.ALL_REQUESTS
+                        && each.key().workload().equals(workload))
+            .mapToDouble(SeriesStats::duringLoad)
+            .sum();
+    return new EventRate(ended, seconds(workload));
   }
 
-  private List<TimeSeries.Point> blocks(SeriesKey key) {
-    TimeSeries overTime = timeSeries.get(key);
-    return overTime == null ? List.of() : overTime.points();
+  private double seconds(String workload) {
+    return report.rates().workloadSeconds().getOrDefault(workload, 0.0);
   }
 
   /**

@@ -2,11 +2,13 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import java.util.ArrayList;
@@ -116,7 +118,8 @@ final class SetupDifferences {
     return report.series().stream()
         .map(SeriesStats::key)
         .filter(key -> key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp())
-        .map(ChangeSummary::name)
+        .filter(key -> key.kind() != SeriesKey.Kind.ALL_REQUESTS)
+        .map(ComparisonTables::name)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 

@@ -1,12 +1,15 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.api.internal.Formats.threeDigits;
+import static io.orcastrike.result.IterationOutcome.FAILED;
+import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
 import io.orcastrike.report.compare.OfferedLoad.Range;
+import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import java.util.ArrayList;
@@ -28,6 +31,8 @@ final class Shortfalls {
   private static final double FALSE_ALARMS = 0.01;
 
   private static final int MAX_REASONS = 10;
+  private static final String ITERATIONS = "iterations";
+  private static final String REQUESTS = "requests";
 
   private final RunReport before;
   private final RunReport after;
@@ -35,6 +40,7 @@ final class Shortfalls {
   private final RunSamples is;
   private final List<String> reasons = new ArrayList<>();
   private final Set<SeriesKey> lessLoaded = new HashSet<>();
+  private final Set<SeriesKey> withRarerSteps = new HashSet<>();
   private final double significance;
 
   Shortfalls(RunReport before, RunReport after, CompareSettings settings) {
@@ -71,6 +77,11 @@ final class Shortfalls {
     return lessLoaded.contains(scenario);
   }
 
+  /** Tells whether the later run reached a step of a scenario less often. */
+  boolean hasRarerSteps(SeriesKey scenario) {
+    return withRarerSteps.contains(scenario);
+  }
+
   private boolean addLoad(String workload, CompareSettings settings) {
     if (!after.workloads().containsKey(workload)) {
       return reasons.add("workload %s is missing".formatted(workload));
@@ -84,14 +95,22 @@ final class Shortfalls {
       return true;
     }
     // The same users may pause for longer. With the same orders, throughput is compared instead.
-    EventRate started = first.started();
+    boolean isCutOff =
+        RunSamples.scenarios(before).stream()
+            .filter(key -> key.workload().equals(workload))
+            .anyMatch(this::isCutOff);
+    EventRate earlier = isCutOff ? was.requestRate(workload) : first.started();
+    EventRate now = isCutOff ? is.requestRate(workload) : second.started();
     if (!SetupDifferences.sameOrders(before, after)
-        && second.started().value() <= (1 - settings.minChange()) * started.value()
-        && started.isAbove(second.started(), RunSamples.SURE)) {
+        && now.value() <= (1 - settings.minChange()) * earlier.value()
+        && earlier.isAbove(now, RunSamples.SURE)) {
       return reasons.add(
-          "workload %s started fewer iterations, with different settings: from %s to %s per second"
+          "workload %s started fewer %s, with different settings: from %s to %s per second"
               .formatted(
-                  workload, threeDigits(started.value()), threeDigits(second.started().value())));
+                  workload,
+                  isCutOff ? REQUESTS : ITERATIONS,
+                  threeDigits(earlier.value()),
+                  threeDigits(now.value())));
     }
     return false;
   }
@@ -106,46 +125,59 @@ final class Shortfalls {
 
   private void addScenario(SeriesKey scenario) {
     Predicate<SeriesKey> workload = key -> key.workload().equals(scenario.workload());
-    EventShare first = new EventShare(was.errors(scenario).all(), iterations(before, workload));
-    EventShare second = new EventShare(is.errors(scenario).all(), iterations(after, workload));
-    if (addIfRarer("scenario " + scenario.scenario(), first, second, 1)) {
+    EventShare first = new EventShare(was.total(scenario), count(before, Kind.ITERATION, workload));
+    EventShare second = new EventShare(is.total(scenario), count(after, Kind.ITERATION, workload));
+    if (addIfRarer("scenario " + scenario.scenario(), first, second, ITERATIONS, 1)) {
       lessLoaded.add(scenario);
     }
   }
 
+  /** Counts the warm-up too, since it may end in the middle of an iteration. */
   private void addStep(SeriesKey step) {
-    SeriesKey scenario = step.withStep(SeriesKey.Kind.ITERATION, "", "");
-    EventShare calls = was.errors(step);
-    double now = is.errors(step).all();
+    SeriesKey scenario = RunSamples.scenario(step);
+    boolean isCutOff = isCutOff(scenario);
+    SeriesKey per = isCutOff ? RunSamples.requests(scenario) : scenario;
+    double now = is.total(step, SUCCEEDED, FAILED);
     // Failed calls may have been retried, so fewer of them are no shortfall.
-    double earlier = now == 0 ? calls.all() : calls.all() - calls.of();
-    addIfRarer(
-        "step " + ChangeSummary.name(step),
-        new EventShare(earlier, iterations(before, isOf(scenario))),
-        new EventShare(now, iterations(after, scenario::equals)),
-        burst(step::equals));
+    double earlier = now == 0 ? was.total(step, SUCCEEDED, FAILED) : was.total(step, SUCCEEDED);
+    boolean isRarer =
+        addIfRarer(
+            "step " + ComparisonTables.name(step),
+            new EventShare(earlier, was.total(per)),
+            new EventShare(now, is.total(per, SUCCEEDED)),
+            isCutOff ? REQUESTS : ITERATIONS,
+            burst(key -> RunSamples.byName(key).equals(step)));
+    if (isRarer) {
+      withRarerSteps.add(scenario);
+    }
+  }
+
+  /** Tells whether a scenario's iterations are no measure of its work, so that requests must be. */
+  private boolean isCutOff(SeriesKey scenario) {
+    return was.isCutOff(scenario) || is.isCutOff(scenario);
   }
 
   private void addCheck(CheckResult check) {
-    Predicate<SeriesKey> scenario = key -> key.scenario().equals(check.scenario());
-    Predicate<SeriesKey> succeeded =
-        scenario.and(key -> key.outcome() == IterationOutcome.SUCCEEDED);
+    Predicate<SeriesKey> its = key -> key.scenario().equals(check.scenario());
+    List<SeriesKey> scenarios = RunSamples.scenarios(before).stream().filter(its).toList();
+    boolean isCutOff = scenarios.stream().anyMatch(this::isCutOff);
+    Kind per = isCutOff ? Kind.ALL_REQUESTS : Kind.ITERATION;
+    // A journey that began during the warm-up may evaluate the check after it.
+    boolean withWarmUp = !isCutOff && scenarios.stream().anyMatch(was::isJourney);
+    Predicate<SeriesKey> succeeded = its.and(key -> key.outcome() == SUCCEEDED && !key.warmUp());
     double now = is.failed(check).all();
     double earlier = check.passed() + (now == 0 ? check.failed() : 0);
     addIfRarer(
         "check \"%s\" of %s".formatted(check.name(), check.scenario()),
-        new EventShare(earlier, iterations(before, scenario)),
-        new EventShare(now, iterations(after, succeeded)),
-        burst(succeeded.and(key -> !key.isIteration())));
+        new EventShare(earlier, count(before, per, its.and(key -> withWarmUp || !key.warmUp()))),
+        new EventShare(now, count(after, per, succeeded)),
+        isCutOff ? REQUESTS : ITERATIONS,
+        burst(succeeded.and(SeriesKey::isStep)));
   }
 
-  private static Predicate<SeriesKey> isOf(SeriesKey scenario) {
-    return key -> key.with(IterationOutcome.SUCCEEDED, false).equals(scenario);
-  }
-
-  private static double iterations(RunReport run, Predicate<SeriesKey> which) {
+  private static double count(RunReport run, Kind kind, Predicate<SeriesKey> which) {
     return run.series().stream()
-        .filter(each -> each.key().isIteration() && !each.key().warmUp() && which.test(each.key()))
+        .filter(each -> each.key().kind() == kind && which.test(each.key()))
         .mapToLong(SeriesStats::count)
         .sum();
   }
@@ -169,8 +201,9 @@ final class Shortfalls {
     return burst;
   }
 
-  /** Adds a reason if the calls per iteration fell by more than chance explains. */
-  private boolean addIfRarer(String what, EventShare first, EventShare second, double burst) {
+  /** Adds a reason if the calls per iteration or request fell by more than chance explains. */
+  private boolean addIfRarer(
+      String what, EventShare first, EventShare second, String per, double burst) {
     if (!(first.of() > 0 && first.all() > 0 && second.value() <= MAX_REACH * first.value())) {
       return false;
     }
@@ -183,12 +216,13 @@ final class Shortfalls {
       return false;
     }
     return reasons.add(
-        "%s is %s: from %s to %s times per 100 iterations"
+        "%s is %s: from %s to %s times per 100 %s"
             .formatted(
                 what,
                 second.of() == 0 ? "no longer reached" : "reached less often",
                 threeDigits(100 * first.value()),
-                threeDigits(100 * second.value())));
+                threeDigits(100 * second.value()),
+                per));
   }
 
   /**

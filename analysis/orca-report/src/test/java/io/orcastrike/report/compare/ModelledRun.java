@@ -46,6 +46,8 @@ final class ModelledRun {
   private double planned;
   private double elapsed;
   private long checks;
+  private double loadEnd;
+  private final Map<SeriesKey, Long> duringLoad = new HashMap<>();
 
   double stepSeconds = 0.1;
   double pauseSeconds;
@@ -54,6 +56,8 @@ final class ModelledRun {
   double checking = 1;
   double searching;
   double scale = 1;
+  int warmUp;
+  String group = "";
   Map<String, String> parameters = Map.of();
 
   ModelledRun(long seed) {
@@ -66,6 +70,7 @@ final class ModelledRun {
   }
 
   ModelledRun arrivals(String workload, double rate, int seconds) {
+    loadEnd = seconds;
     for (int i = 0; i < rate * seconds; i++) {
       iterate(workload, i / rate, 0.001);
     }
@@ -73,6 +78,7 @@ final class ModelledRun {
   }
 
   ModelledRun poisson(String workload, double rate, int seconds) {
+    loadEnd = seconds;
     for (double at = 0; at < seconds; at += random.nextExponential() / rate) {
       iterate(workload, at, 0.001);
     }
@@ -80,6 +86,7 @@ final class ModelledRun {
   }
 
   ModelledRun users(String workload, int users, int seconds) {
+    loadEnd = seconds;
     for (int user = 0; user < users; user++) {
       for (double at = 0; at < seconds; ) {
         at = iterate(workload, at, 0);
@@ -89,12 +96,27 @@ final class ModelledRun {
   }
 
   ModelledRun iterations(String workload, int total, int users) {
+    loadEnd = 600;
     double[] free = new double[users];
     for (int i = 0; i < total; i++) {
       Arrays.sort(free);
       free[0] = iterate(workload, free[0], 0);
     }
     return lasting(600);
+  }
+
+  /** Adds users whose only iteration loops until it is cut off at the end of the load. */
+  ModelledRun endless(String workload, int users, int seconds) {
+    loadEnd = seconds;
+    SeriesKey key = new SeriesKey(workload, "visit", "", IterationOutcome.INTERRUPTED, warmUp > 0);
+    for (int user = 0; user < users; user++) {
+      double paused = 0;
+      for (double at = 0; at < seconds; at = steps(key, at, false)) {
+        paused += pauseSeconds;
+      }
+      ended(key, 0, seconds, Math.min(paused, seconds), 0);
+    }
+    return lasting(seconds);
   }
 
   private ModelledRun lasting(int seconds) {
@@ -105,26 +127,48 @@ final class ModelledRun {
   private double iterate(String workload, double start, double lag) {
     boolean search = random.nextDouble() < searching;
     SeriesKey key =
-        new SeriesKey(workload, search ? "search" : "visit", "", IterationOutcome.SUCCEEDED, false);
-    double end = step(key.withStep(SeriesKey.Kind.REQUEST, "", "list"), start + lag) + pauseSeconds;
-    if (!search && random.nextDouble() < buying) {
-      for (int i = 0; i < purchases; i++) {
-        end = step(key.withStep(SeriesKey.Kind.REQUEST, "", "buy"), end);
-        checks += random.nextDouble() < checking ? 1 : 0;
-      }
-    }
-    record(key, end, end - start - lag - pauseSeconds, lag);
-    paused.merge(key, Math.round(1e6 * pauseSeconds), Long::sum);
-    due.merge((int) start, 1L, Long::sum);
-    Totals one = TotalsBuilder.builder(Totals.ZERO).planned(1).started(1).succeeded(1).build();
-    workloads.merge(workload, one, Totals::plus);
-    elapsed = Math.max(elapsed, end);
+        new SeriesKey(
+            workload, search ? "search" : "visit", "", IterationOutcome.SUCCEEDED, start < warmUp);
+    double end = steps(key, start + lag, search);
+    ended(key, start, end, pauseSeconds, lag);
     return end;
   }
 
-  private double step(SeriesKey key, double start) {
+  private double steps(SeriesKey iteration, double start, boolean search) {
+    double end = step(iteration, "", "list", start) + pauseSeconds;
+    if (!search && random.nextDouble() < buying) {
+      for (int i = 0; i < purchases; i++) {
+        end = step(iteration, i == 0 ? group : "", "buy", end);
+        checks += random.nextDouble() < checking && end >= warmUp ? 1 : 0;
+      }
+    }
+    return end;
+  }
+
+  private void ended(SeriesKey key, double start, double end, double pauses, double lag) {
+    record(key, end, end - start - lag - pauses, lag);
+    paused.merge(key, Math.round(1e6 * pauses), Long::sum);
+    due.merge((int) start, 1L, Long::sum);
+    int succeeded = key.outcome() == IterationOutcome.SUCCEEDED ? 1 : 0;
+    Totals one =
+        TotalsBuilder.builder(Totals.ZERO)
+            .planned(1)
+            .started(1)
+            .succeeded(succeeded)
+            .interrupted(1 - succeeded)
+            .build();
+    workloads.merge(key.workload(), one, Totals::plus);
+    elapsed = Math.max(elapsed, end);
+  }
+
+  private double step(SeriesKey iteration, String parent, String name, double start) {
     double seconds = stepSeconds * Math.exp(0.3 * random.nextGaussian());
-    record(key, start + seconds, seconds, 0);
+    SeriesKey key = iteration.with(IterationOutcome.SUCCEEDED, start < warmUp);
+    record(key.withStep(SeriesKey.Kind.REQUEST, parent, name), start + seconds, seconds, 0);
+    record(key.withStep(SeriesKey.Kind.ALL_REQUESTS, "", ""), start + seconds, seconds, 0);
+    if (!parent.isEmpty()) {
+      record(key.withStep(SeriesKey.Kind.GROUP, "", parent), start + seconds, seconds, 0);
+    }
     return start + seconds;
   }
 
@@ -135,13 +179,14 @@ final class ModelledRun {
             .computeIfAbsent(
                 (int) end, any -> new Times(new DistributionBuilder(), new DistributionBuilder()));
     second.service.record(Math.round(1e6 * seconds));
-    if (key.isIteration()) {
+    duringLoad.merge(key, end >= warmUp && end <= loadEnd ? 1L : 0L, Long::sum);
+    if (key.hasResponseTimes()) {
       second.response.record(Math.round(1e6 * (seconds + lag)));
     }
   }
 
   private Rates rates() {
-    double seconds = Math.min(planned, elapsed);
+    double seconds = Math.min(planned, elapsed) - warmUp;
     Map<String, Double> each = new HashMap<>();
     workloads.keySet().forEach(workload -> each.put(workload, seconds));
     double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
@@ -166,7 +211,11 @@ final class ModelledRun {
           timeSeries.add(new TimeSeries(key, points));
           series.add(
               new SeriesStatsData(
-                  key, all.response.build(), all.service.build(), paused.getOrDefault(key, 0L)));
+                  key,
+                  all.response.build(),
+                  all.service.build(),
+                  paused.getOrDefault(key, 0L),
+                  duringLoad.getOrDefault(key, 0L)));
         });
     List<Interval> timeline = new ArrayList<>();
     for (int at = 0; at < elapsed; at++) {

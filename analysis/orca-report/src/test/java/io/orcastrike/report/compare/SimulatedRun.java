@@ -290,7 +290,14 @@ public final class SimulatedRun {
           Distribution service = sum.build();
           series.add(
               new SeriesStatsData(
-                  key, key.isIteration() ? service : Distribution.EMPTY, service, 0));
+                  key,
+                  key.isIteration() ? service : Distribution.EMPTY,
+                  service,
+                  0,
+                  its.stream()
+                      .filter(point -> !key.warmUp() && point.toSecond() <= seconds)
+                      .mapToLong(TimeSeries.Point::count)
+                      .sum()));
         });
     return RunReportData.builder(info(), verdict)
         .reasons(

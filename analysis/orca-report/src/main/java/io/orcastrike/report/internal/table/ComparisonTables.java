@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 public final class ComparisonTables {
   private ComparisonTables() {}
 
-  /** Returns the latencies of each scenario that either run has. */
+  /** Returns the latencies of each scenario that either run has, and of all its requests. */
   public static Table<SeriesKey> latencies(RunReport before, RunReport after, int max) {
     List<SeriesKey> scenarios =
         Stream.concat(before.series().stream(), after.series().stream())
             .map(SeriesStats::key)
-            .filter(key -> key.isIteration() && !key.warmUp())
+            .filter(key -> key.hasResponseTimes() && !key.warmUp())
             .map(key -> key.with(IterationOutcome.SUCCEEDED, false))
             .distinct()
             .limit(max)
             .toList();
-    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", SeriesKey::scenario);
+    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", ComparisonTables::name);
     for (double percent : List.of(50.0, 95.0)) {
       table
           .number(
@@ -43,7 +43,7 @@ public final class ComparisonTables {
   public static Table<Change> changes(List<Change> changes) {
     return Table.of(changes)
         .name("scenario", change -> change.key().scenario())
-        .name("step", change -> change.key().step())
+        .name("step", change -> step(change.key()))
         .text("figure", Change::figure)
         .column("before", Kind.NUMBER, change -> figure(change.before(), change.kind()))
         .column("after", Kind.NUMBER, change -> figure(change.after(), change.kind()))
@@ -53,6 +53,15 @@ public final class ComparisonTables {
             share ->
                 (share > 0 && Double.isFinite(share) ? "+" : "") + Formats.percentNumber(share))
         .text("is", change -> words(change.outcome()));
+  }
+
+  /** Returns the display name of a scenario, of all its requests or of a step. */
+  public static String name(SeriesKey key) {
+    return key.isIteration() ? key.scenario() : key.scenario() + " / " + step(key);
+  }
+
+  private static String step(SeriesKey key) {
+    return key.kind() == SeriesKey.Kind.ALL_REQUESTS ? "all requests" : key.step();
   }
 
   /** Returns what differs in the setup of the runs. */

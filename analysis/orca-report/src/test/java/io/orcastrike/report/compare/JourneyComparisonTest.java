@@ -1,0 +1,137 @@
+package io.orcastrike.report.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+class JourneyComparisonTest {
+  @Test
+  void comparesRequestsIfNoIterationFinished() {
+    Comparison same = compare(looping(1).endless("a", 20, 60), looping(2).endless("a", 20, 60));
+    assertThat(same.outcome()).isEqualTo(Outcome.NOISE);
+
+    Comparison slower =
+        compare(
+            looping(1).endless("a", 20, 60),
+            looping(2).with(run -> run.stepSeconds = 1).endless("a", 20, 60));
+    assertThat(slower.outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(slower.reasons())
+        .anyMatch(reason -> reason.startsWith("fewer requests of visit succeed"))
+        .anyMatch(reason -> reason.startsWith("visit / all requests is slower"))
+        .anyMatch(reason -> reason.startsWith("visit / buy is slower"))
+        .noneMatch(reason -> reason.contains("reached"));
+  }
+
+  @Test
+  void reportsStepAndCheckThatAnEndlessLoopNoLongerReaches() {
+    Comparison comparison =
+        compare(
+            looping(1).endless("a", 20, 60),
+            looping(2).with(run -> run.buying = 0).endless("a", 20, 60));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(comparison.reasons())
+        .contains("step visit / buy is no longer reached: from 50.0 to 0 times per 100 requests")
+        .anyMatch(reason -> reason.startsWith("check \"paid\" of visit is no longer reached"));
+  }
+
+  @Test
+  void comparesEndlessLoopsOfDifferentLength() {
+    assertAlike(looping(1).endless("a", 20, 120), looping(2).endless("a", 20, 30));
+  }
+
+  @Test
+  void reportsLongerThinkTimeInAnEndlessLoop() {
+    Comparison comparison =
+        compare(
+            looping(1).endless("a", 20, 60),
+            looping(2)
+                .with(run -> run.pauseSeconds = 2)
+                .with(run -> run.parameters = Map.of("think", "2s"))
+                .endless("a", 20, 60));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(comparison.reasons())
+        .anyMatch(reason -> reason.startsWith("workload a started fewer requests"));
+  }
+
+  @Test
+  void comparesJourneysOfDifferentLengthThatOutlastTheWarmUp() {
+    assertAlike(journey(1).arrivals("a", 10, 300), journey(2).arrivals("a", 10, 70));
+  }
+
+  @Test
+  void countsRequestsAfterTheLoadForLatencyButNotForThroughput() {
+    Comparison comparison =
+        compare(
+            journey(1).with(run -> run.warmUp = 0).arrivals("a", 10, 20),
+            journey(2)
+                .with(run -> run.warmUp = 0)
+                .with(run -> run.stepSeconds = 0.2)
+                .arrivals("a", 10, 20));
+
+    assertThat(comparison.reasons()).anyMatch(reason -> reason.startsWith("visit / buy is slower"));
+    assertThat(comparison.changes())
+        .filteredOn(change -> change.kind() == Change.Kind.THROUGHPUT)
+        .singleElement()
+        .satisfies(
+            change -> {
+              assertThat(change.key().kind()).isEqualTo(Kind.ALL_REQUESTS);
+              assertThat(change.before()).isBetween(9.8, 10.0);
+              assertThat(change.outcome()).isEqualTo(Outcome.NOISE);
+            });
+  }
+
+  @Test
+  void comparesStepsByNameWhateverGroupTheyAreIn() {
+    Comparison comparison =
+        compare(
+            new ModelledRun(1).with(run -> run.purchases = 2).arrivals("a", 20, 20),
+            new ModelledRun(2)
+                .with(run -> run.purchases = 2)
+                .with(run -> run.group = "checkout")
+                .arrivals("a", 20, 20));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(comparison.changes())
+        .filteredOn(change -> change.key().step().equals("buy"))
+        .extracting(Change::figure)
+        .containsExactly("errors", "p50", "p95");
+  }
+
+  @Test
+  void picksMedianRunByRequestsIfNoIterationFinished() {
+    List<RunReport> runs =
+        DoubleStream.of(0.2, 0.4, 0.1)
+            .mapToObj(
+                time -> looping(1).with(run -> run.stepSeconds = time).endless("a", 5, 30).report())
+            .toList();
+
+    assertThat(RunComparer.median(runs)).isSameAs(runs.getFirst());
+  }
+
+  private static ModelledRun looping(long seed) {
+    return new ModelledRun(seed).with(run -> run.pauseSeconds = 1).with(run -> run.warmUp = 5);
+  }
+
+  private static ModelledRun journey(long seed) {
+    return new ModelledRun(seed).with(run -> run.pauseSeconds = 60).with(run -> run.warmUp = 50);
+  }
+
+  private static void assertAlike(ModelledRun one, ModelledRun other) {
+    for (Comparison comparison : List.of(compare(one, other), compare(other, one))) {
+      assertThat(comparison.outcome()).as("%s", comparison.reasons()).isEqualTo(Outcome.NOISE);
+    }
+  }
+
+  private static Comparison compare(ModelledRun before, ModelledRun after) {
+    return RunComparer.runs(before.report(), after.report(), CompareSettings.DEFAULT);
+  }
+}
