@@ -9,6 +9,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.report.InvalidSearchException.Subject;
 import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialLength;
 import java.time.Duration;
 import java.util.List;

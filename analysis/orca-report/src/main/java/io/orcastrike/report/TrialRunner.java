@@ -5,6 +5,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
