@@ -78,7 +78,7 @@ public class Planted implements LoadTest {
                 .require(HttpCheck.json("/key", secret("expected")))
                 .post("/orders"));
     AccessToken token = http.oauth(parameters.text("url") + "/token", "ann", secret("oauth")).token();
-    ignoreFailure(() -> it.step("log in", () -> user.request().bearer(token)));
+    ignoreFailure(() -> user.step("log in").bearer(token).get("/denied"));
     ignoreFailure(
         () ->
             Stomp.connect(

@@ -1,7 +1,11 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.OAuth.Grant;
+import io.orcastrike.http.internal.wire.HttpTimeoutException;
+import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -10,13 +14,18 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An access token that renews itself while it is used: in the background, after 70 to 80% of its
- * life, so that users do not all ask at once. A wait for a token counts as a pause, not as response
- * time.
+ * life, so that users do not all ask at once. Fetching it is a request of its own, named like
+ * {@code POST https://login.example/token}.
+ *
+ * <p>A call that has no valid token waits for one within its step, for at most its {@linkplain
+ * HttpBuilder#callTimeout call timeout}, or else the longest of the client's timeouts.
  *
  * <p>If the target answers 401, the token is renewed, once for all users who share it, and the call
  * is sent once more. A streamed body or a write that was already redirected is not sent again.
@@ -48,14 +57,16 @@ public final class AccessToken {
   }
 
   /**
-   * Returns the token, for an iteration.
+   * Returns the token. If that starts a token request, it is recorded in the iteration's scenario.
    *
-   * @throws IOException if the endpoint gives none, and the last one has expired
+   * @param callBegin when the call that needs it began, by {@link System#nanoTime()}
+   * @throws IOException if the endpoint gives none in time, and the last one has expired
    */
-  Grant current(Iteration iteration) throws IOException, InterruptedException {
+  Grant current(Iteration iteration, Timeouts timeouts, long callBegin)
+      throws IOException, InterruptedException {
     FutureTask<Grant> request;
     synchronized (this) {
-      renew();
+      renew(iteration);
       if (grant != null && !hasExpired()) {
         return grant;
       }
@@ -65,9 +76,13 @@ public final class AccessToken {
       request = pendingRequest;
     }
     try {
-      return iteration.forClient().pauseUntil(request);
+      return request.get(timeouts.nanosLeft(callBegin), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw failed(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (TimeoutException e) {
+      throw new HttpTimeoutException(
+          "wait for token endpoint %s timed out after %s"
+              .formatted(endpoint.shown(), Formats.duration(timeouts.longest())));
     }
   }
 
@@ -115,17 +130,18 @@ public final class AccessToken {
   }
 
   /** Starts a token request when one is due. */
-  private void renew() {
+  private void renew(Iteration iteration) {
     collect();
     boolean isFirst = grant == null && failure == null;
     if (pendingRequest == null && (isFirst || nanos.getAsLong() - renewAt >= 0)) {
       Grant last = grant;
+      ClientIteration client = iteration.forClient();
       failure = null;
       pendingRequest =
           new FutureTask<>(
               () -> {
                 try {
-                  return requestToken(last);
+                  return client.sharedRequest("POST " + endpoint.shown(), () -> requestToken(last));
                 } finally {
                   answeredAt = nanos.getAsLong();
                 }
@@ -148,6 +164,9 @@ public final class AccessToken {
         return endpoint.requestToken(
             Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()));
       } catch (IOException e) {
+        if (e.getCause() instanceof HttpTimeoutException) {
+          throw e;
+        }
         // It may be expired or already used: fall back to credentials.
       }
     }

@@ -28,6 +28,7 @@ final class EventCall {
   private final EventReader.Listener listener;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CALLING);
   private String lastId;
+  private boolean hasAttemptsLeft;
   private volatile @Nullable Response response;
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
@@ -104,13 +105,29 @@ final class EventCall {
     }
   }
 
-  /** Sends the call again, for the events after the given id. */
-  void resume(String id) throws IOException, InterruptedException {
+  /**
+   * Sends the call again, for the events after the given id.
+   *
+   * @param isLast whether a failure ends the stream, even if it is no {@linkplain #isRejection
+   *     rejection}
+   */
+  void resume(String id, boolean isLast) throws IOException, InterruptedException {
+    hasAttemptsLeft = !isLast;
     lastId = id;
     reader = null;
     phase.set(Phase.CALLING);
     call.resume(call.user().http().user(state.iteration()), id); // a kept stream has moved on
     send();
+  }
+
+  /** Tells whether the call is a reconnect that may be followed by another. */
+  boolean hasAttemptsLeft() {
+    return hasAttemptsLeft;
+  }
+
+  /** Tells whether the server has answered with a failure, after which a browser gives up, too. */
+  static boolean isRejection(IOException failure) {
+    return failure instanceof ResponseDetails;
   }
 
   /** Takes over an accepted response if it is an event stream, or else returns its body. */

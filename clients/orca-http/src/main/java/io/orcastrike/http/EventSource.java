@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
-import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
@@ -194,6 +193,8 @@ final class EventSource implements EventReader.Listener {
     long from = state.isKept() ? System.nanoTime() : begin;
     long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
     while (!state.isClosing()) {
+      // A step around the reading is waiting for this stream.
+      state.iteration().forClient().stepTimeout((hasDefault ? DEFAULT : limit).time());
       Message<Event> next = state.buffer().oldest(until, removes);
       if (next != null) {
         return next.content();
@@ -355,10 +356,9 @@ final class EventSource implements EventReader.Listener {
     end = null;
     finished = true; // if the call is interrupted
     try {
-      connection.resume(last.parser().lastId());
+      connection.resume(last.parser().lastId(), reconnects == 0);
     } catch (IOException e) {
-      boolean isRejected = e instanceof ResponseDetails; // a browser then gives up, too
-      if (isRejected || reconnects == 0) {
+      if (EventCall.isRejection(e) || reconnects == 0) {
         recordSilence(earlier(System.nanoTime(), deadline()));
         finish(System.nanoTime(), e);
       }

@@ -119,17 +119,13 @@ public final class HttpCall {
   }
 
   /**
-   * Like {@link #bearer(String)}, with a self-renewing token. Waiting for it counts as a pause.
-   * After a 401 that the call does not accept, it is sent once more with a new token, as {@link
-   * AccessToken} describes.
-   *
-   * @throws IOException if no token can be obtained
+   * Like {@link #bearer(String)}, with a self-renewing token. The call's step includes any wait for
+   * it, and fails if there is none. After a 401 that the call does not accept, it is sent once more
+   * with a new token, as {@link AccessToken} describes.
    */
-  public HttpCall bearer(AccessToken token) throws IOException, InterruptedException {
-    OAuth.Grant current = token.current(user.iteration());
+  public HttpCall bearer(AccessToken token) {
     this.token = token;
-    this.grant = current;
-    return bearer(current.token());
+    return this;
   }
 
   /** Reports that the target rejected the call's token, and tells whether another is to be had. */
@@ -137,10 +133,14 @@ public final class HttpCall {
     return token != null && grant != null && token.reject(grant);
   }
 
-  /** Replaces the rejected token, and waits for the new one if necessary. */
-  void replaceToken() throws IOException, InterruptedException {
-    headers.removeIf(field -> field.is("Authorization"));
-    bearer(Objects.requireNonNull(token));
+  /** Sets the header for the current token, if the call has one, and waits for it if necessary. */
+  void authorize(long callBegin) throws IOException, InterruptedException {
+    if (token != null) {
+      grant = token.current(user.iteration(), user.http().settings().wire().timeouts(), callBegin);
+      headers = new ArrayList<>(headers);
+      headers.removeIf(field -> field.is("Authorization"));
+      bearer(grant.token());
+    }
   }
 
   /** Reports that a new token is not known to help. */

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +29,11 @@ final class HttpStep {
   Response run() throws IOException, InterruptedException {
     String name = call.step() == null ? route.name() : call.step();
     try {
-      iteration
-          .forClient()
-          .request(
-              name,
-              () -> {
-                exchangeUnlessCancelled();
-                return true;
-              });
+      if (call.eventCall() != null && call.eventCall().hasAttemptsLeft()) {
+        attempt(name);
+      } else {
+        request(name);
+      }
       Response received = response;
       if (received == null) {
         throw new InterruptedException("the call was cancelled");
@@ -49,6 +47,37 @@ final class HttpStep {
     } finally {
       recordParts(name);
       countChecks();
+    }
+  }
+
+  private void request(String name) throws Exception {
+    ClientIteration client = iteration.forClient();
+    client.request(
+        name,
+        () -> {
+          client.stepTimeout(call.user().http().settings().wire().timeouts().longest());
+          exchangeUnlessCancelled();
+          exchange.parts().endStep(iteration);
+          return true;
+        });
+  }
+
+  /** Reconnects an event stream. An attempt that the stream will repeat is no failed request. */
+  private void attempt(String name) throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    IOException failure = null;
+    try {
+      exchange();
+    } catch (IOException e) {
+      if (!EventCall.isRejection(e)) {
+        iteration.count("http retries", 1);
+        throw e;
+      }
+      failure = e;
+    }
+    iteration.forClient().recordRequest(name, begin, System.nanoTime(), failure);
+    if (failure != null) {
+      throw failure;
     }
   }
 
@@ -91,7 +120,6 @@ final class HttpStep {
       exchange.parts().resources(System.nanoTime() - begin);
       iteration.check("resources loaded", isWhole);
     }
-    exchange.parts().endStep(iteration);
   }
 
   /** Sends the call, and once more if its access token was rejected. */
@@ -104,7 +132,7 @@ final class HttpStep {
       call.keepToken();
       return first;
     }
-    call.replaceToken();
+
     iteration.count("http retries after 401", 1);
     Response second = exchange.runAgain();
     if (isUnauthorized(second)) {

@@ -183,21 +183,26 @@ public final class OAuth {
    * @throws IOException if none is granted; includes the endpoint's response
    */
   Grant requestToken(Map<String, String> form) throws IOException, InterruptedException {
-    try (WireResponse reply =
+    WireResponse reply;
+    byte[] json;
+    try (WireResponse received =
         http.connections().exchange(endpoint.origin(), request(form), new PhaseTimings())) {
-      byte[] json = new DecodedBody(reply, "POST " + shown()).keep(MAX_BYTES).bytes();
-      String token = reply.status() / 100 == 2 ? accessToken(json) : null;
-      if (token == null || token.isEmpty()) {
-        String text =
-            PageSummary.of(
-                new String(json, StandardCharsets.UTF_8), reply.head().first("Content-Type"));
-        String start = text.substring(0, Math.min(text.length(), MAX_SHOWN));
-        throw new IOException(
-            "token endpoint %s returned no token: http %s, %s"
-                .formatted(shown(), reply.status(), TOKENS.matcher(start).replaceAll("$1***")));
-      }
-      return new Grant(token, life(Json.at(json, "/expires_in")), Json.at(json, "/refresh_token"));
+      reply = received;
+      json = new DecodedBody(received, "POST " + shown()).keep(MAX_BYTES).bytes();
+    } catch (IOException e) {
+      throw new IOException("token endpoint %s failed: %s".formatted(shown(), e.getMessage()), e);
     }
+    String token = reply.status() / 100 == 2 ? accessToken(json) : null;
+    if (token == null || token.isEmpty()) {
+      String text =
+          PageSummary.of(
+              new String(json, StandardCharsets.UTF_8), reply.head().first("Content-Type"));
+      String start = text.substring(0, Math.min(text.length(), MAX_SHOWN));
+      throw new IOException(
+          "token endpoint %s returned no token: http %s, %s"
+              .formatted(shown(), reply.status(), TOKENS.matcher(start).replaceAll("$1***")));
+    }
+    return new Grant(token, life(Json.at(json, "/expires_in")), Json.at(json, "/refresh_token"));
   }
 
   private WireRequest request(Map<String, String> grant) {
@@ -251,7 +256,7 @@ public final class OAuth {
   }
 
   /** Returns the endpoint's URL without its query, which may hold a secret. */
-  private String shown() {
+  String shown() {
     return Addresses.shown(endpoint.uri().toString());
   }
 

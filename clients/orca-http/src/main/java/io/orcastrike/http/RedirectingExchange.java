@@ -60,12 +60,13 @@ final class RedirectingExchange {
     return run(0);
   }
 
-  /** Sends the call a second time, which counts as a resend. */
+  /** Sends the call a second time with a new token, which counts as a resend. */
   Response runAgain() throws IOException, InterruptedException {
     return run(1);
   }
 
   private Response run(int earlierRuns) throws IOException, InterruptedException {
+    call.authorize(begin);
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {

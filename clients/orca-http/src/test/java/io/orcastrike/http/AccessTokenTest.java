@@ -3,8 +3,11 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +78,7 @@ class AccessTokenTest {
     assertThat(target.asked().getFirst().header("Authorization"))
         .isEqualTo("Basic bG9hZCt0ZXN0OnNlJTNBY3JldA==");
     assertThat(sent()).isEqualTo("Bearer t1");
-    assertThat(it.steps()).as("no step of the target's").containsExactly("GET /a", "GET /b");
+    assertThat(it.steps()).containsExactly("POST " + target.url() + "/token", "GET /a", "GET /b");
   }
 
   @Test
@@ -169,13 +172,14 @@ class AccessTokenTest {
   @Test
   void sendsSettingsToEndpoint() throws Exception {
     OAuth set = login.scope("read", "write").audience("shop").secretInBody().header("Tenant", "7");
-    user.request().bearer(set.token());
+    user.request().bearer(set.token()).get("/a");
 
-    assertThat(target.last().body())
+    Target.Asked asked = target.asked().getFirst();
+    assertThat(asked.body())
         .isEqualTo(
             "audience=shop&client_id=load+test&client_secret=se%3Acret&grant_type=client_credentials&scope=read+write");
-    assertThat(target.last().header("Authorization")).isNull();
-    assertThat(target.last().header("Tenant")).isEqualTo("7");
+    assertThat(asked.header("Authorization")).isNull();
+    assertThat(asked.header("Tenant")).isEqualTo("7");
     assertThat(it.pauses()).isEmpty();
   }
 
@@ -188,7 +192,8 @@ class AccessTokenTest {
               .header("Accept", "text/html")
               .sharedConnections(1)
               .open()) {
-        gated.user(it).request().bearer(gated.oauth(target.url() + "/token", "a", "x").token());
+        AccessToken token = gated.oauth(target.url() + "/token", "a", "x").token();
+        token.current(it, Timeouts.standard(), System.nanoTime());
       }
     }
 
@@ -209,11 +214,11 @@ class AccessTokenTest {
             Target.answer(
                 exchange, 200, "{\"access_token\": \"t\", \"expires_in\": %s}".formatted(life)));
     AccessToken token = new OAuth(http, target.url() + "/odd", "load", "", nanos::get).token();
-    user.request().bearer(token);
+    user.request().bearer(token).get("/a");
     nanos.addAndGet(Duration.ofSeconds(200).toNanos());
-    user.request().bearer(token);
+    user.request().bearer(token).get("/a");
 
-    assertThat(target.asked()).hasSize(1);
+    assertThat(target.asked()).extracting(Target.Asked::path).containsExactly("/odd", "/a", "/a");
   }
 
   @Test
@@ -274,10 +279,12 @@ class AccessTokenTest {
 
     for (String path : List.of("/id", "/form?key=eyJ")) {
       assertThatThrownBy(
-              () -> user.request().bearer(http.oauth(target.url() + path, "a", "").token()))
+              () ->
+                  user.request().bearer(http.oauth(target.url() + path, "a", "").token()).get("/a"))
           .hasMessageContaining("returned no token: http 200")
           .hasMessageNotContaining("eyJ");
     }
+    assertThat(it.failedSteps()).contains("POST " + target.url() + "/form");
   }
 
   @Test
@@ -286,12 +293,60 @@ class AccessTokenTest {
         "/refused", exchange -> Target.answer(exchange, 401, "{\"error\": \"invalid_client\"}"));
     AccessToken token = http.oauth(target.url() + "/refused", "load", "").token();
 
-    assertThatThrownBy(() -> user.request().bearer(token))
+    assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(
             "/refused returned no token: http 401, {\"error\": \"invalid_client\"}");
     assertThat(target.last().body()).contains("client_id=load");
-    assertThatThrownBy(() -> user.request().bearer(token)).hasMessageContaining("http 401");
+    assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
+        .hasMessageContaining("http 401");
     assertThat(target.asked()).as("of two who need it at the same time").hasSize(1);
+    assertThat(it.failedSteps())
+        .containsExactly("POST " + target.url() + "/refused", "GET /a", "GET /a");
+  }
+
+  @Test
+  void fallsBackToCredentialsWithinOneSuccessfulRequest() throws Exception {
+    AccessToken token = login.token();
+    user.request().bearer(token).get("/a");
+    AtomicInteger calls = new AtomicInteger();
+    target.on(
+        "/token",
+        exchange ->
+            Target.answer(
+                exchange, calls.incrementAndGet() == 1 ? 400 : 200, "{\"access_token\": \"new\"}"));
+    nanos.addAndGet(Duration.ofSeconds(301).toNanos());
+    user.request().bearer(token).get("/a");
+
+    assertThat(calls).hasValue(2);
+    assertThat(sent()).isEqualTo("Bearer new");
+    assertThat(it.steps()).filteredOn(step -> step.endsWith("/token")).hasSize(2);
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void repeatsCallAfter401WithinOneSuccessfulRequest() throws Exception {
+    target.on("/api", exchange -> Target.answer(exchange, granted.get() == 1 ? 401 : 200, ""));
+    user.request().bearer(login.token()).get("/api");
+
+    assertThat(granted).hasValue(2);
+    assertThat(it.steps()).containsOnlyOnce("GET /api");
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void failsCallWhileEndpointHangs() throws Exception {
+    Duration timeout = Duration.ofMillis(200);
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Http impatient =
+            Protocol.to(target.url()).callTimeout(timeout).sharedConnections(1).open()) {
+      String url = "http://127.0.0.1:%s/token".formatted(silent.getLocalPort());
+      AccessToken token = http.oauth(url + "?key=hidden", "load", "").token();
+
+      assertThatThrownBy(() -> impatient.user(it).step("api").bearer(token).get("/a"))
+          .hasMessage("wait for token endpoint %s timed out after 200 ms", url);
+      assertThat(it.failedSteps()).containsExactly("api");
+      assertThat(target.asked()).isEmpty();
+    }
   }
 }

@@ -85,14 +85,15 @@ class EventStreamEndsTest {
     target.on(
         "/s",
         exchange -> {
-          if (it.failedSteps().isEmpty()) {
+          if (!it.counters().containsKey("http retries")) {
             throw new IOException("restarting");
           }
           Target.answer(exchange, 200, "data: 2\n\n", "Content-Type", TYPE);
         });
     assertThat(EventStreamTest.all(stream)).containsExactly("1", "2");
     assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
-    assertThat(it.failedSteps()).containsExactly("s");
+    assertThat(it.steps()).filteredOn("s"::equals).hasSize(2);
+    assertThat(it.failedSteps()).isEmpty();
     assertThat(it.counters()).containsEntry("sse messages incomplete", 1L);
   }
 
@@ -103,7 +104,8 @@ class EventStreamEndsTest {
     until(() -> !stream.isOpen());
     target.close();
     assertThatIOException().isThrownBy(stream::hold);
-    assertThat(it.failedSteps()).containsExactly("s", "s", "s");
+    assertThat(it.failedSteps()).containsExactly("s");
+    assertThat(it.counters()).containsEntry("http retries", 2L);
     assertThat(it.lostConnections()).isEmpty();
   }
 
@@ -114,6 +116,7 @@ class EventStreamEndsTest {
     target.on("/s", exchange -> Target.answer(exchange, 503, ""));
     assertThatThrownBy(stream::hold).isInstanceOf(HttpStatusException.class);
     assertThat(target.asked()).hasSize(2);
+    assertThat(it.failedSteps()).containsExactly("s");
     assertThat(it.steps()).containsOnlyOnce(GAP);
   }
 

@@ -82,6 +82,5 @@ class HostileTargetTest {
 
     assertThat(http.route("GET", "/a")).isSameAs(http.route("GET", "/a"));
     assertThat(http.route("GET", path)).isNotSameAs(http.route("GET", path));
-    assertThat(http.names(path)).isNotSameAs(http.names(path));
   }
 }

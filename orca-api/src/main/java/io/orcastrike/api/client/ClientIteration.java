@@ -34,8 +34,8 @@ public interface ClientIteration {
 
   /**
    * Reports the timeout that the client applies to the calling thread's current step. After the
-   * load, the step does not count as stuck before that has passed. Outside of a step, it does
-   * nothing.
+   * load, the step does not count as stuck before that has passed. Of several, the longest counts.
+   * Outside of a step, it does nothing.
    */
   void stepTimeout(Duration timeout);
 

@@ -263,7 +263,7 @@ public final class StepRecorder {
   public void timeout(long nanos) {
     Mark mark = open();
     if (mark != null) {
-      mark.timeout = nanos;
+      mark.timeout = Math.max(mark.timeout(), nanos);
     }
   }
 

@@ -61,6 +61,20 @@ public record Timeouts(
         .orElseThrow();
   }
 
+  /** Returns the call's timeout, or else the longest of the phases'. */
+  public Duration longest() {
+    return call == null ? max(max(waiting, max(connect, tls)), max(firstByte, body)) : call;
+  }
+
+  private static Duration max(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? other : one;
+  }
+
+  /** Returns how long a call that began at a {@link System#nanoTime} may wait from now on. */
+  public long nanosLeft(long callBegin) {
+    return longest().toNanos() - (call == null ? 0 : System.nanoTime() - callBegin);
+  }
+
   /** Limits an operation to the time that is left of its call. */
   public void limit(Expirable operation, PhaseTimings timings) {
     if (call != null) {
