@@ -1,5 +1,6 @@
 package io.orcastrike.grpc;
 
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -8,6 +9,7 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +76,23 @@ final class CallRecorder {
   }
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */
-  void step(Iteration.Action wait) throws Exception {
-    iteration.step(name, wait);
+  void step(Deadline deadline, Iteration.Action wait) throws Exception {
+    iteration
+        .forClient()
+        .request(
+            name,
+            () -> {
+              reportDeadline(deadline);
+              wait.run();
+              return true;
+            });
+  }
+
+  /** Lets the calling thread's step wait for the call until its deadline. */
+  void reportDeadline(Deadline deadline) {
+    iteration
+        .forClient()
+        .stepTimeout(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
   }
 
   /** Describes the outcome from within {@link #step}. */

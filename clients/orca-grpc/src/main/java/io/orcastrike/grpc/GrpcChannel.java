@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
+import io.orcastrike.api.client.ClientIteration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -99,9 +100,13 @@ public final class GrpcChannel extends Channel {
   private <Q, R> GrpcStream<Q, R> open(MethodDescriptor<Q, R> method, @Nullable Q request)
       throws Exception {
     calls.requireRunning();
-    return iteration.step(
+    ClientIteration client = iteration.forClient();
+    return client.request(
         settings.stepOf(method),
-        () -> new GrpcStream<>(iteration, connections.get(), method, settings).open(request));
+        () -> {
+          client.stepTimeout(settings.deadline());
+          return new GrpcStream<>(iteration, connections.get(), method, settings).open(request);
+        });
   }
 
   private static UsageException wrongType(MethodDescriptor<?, ?> method) {

@@ -112,6 +112,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     }
     if (!isBlockingUnary()) {
       calls.add(this);
+      recorder.reportDeadline(deadline);
     }
     call.start(new Arrivals(), headers);
     call.request(type.serverSendsOneMessage() ? 2 : 1); // a second response is an error
@@ -164,7 +165,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   /** Waits here rather than in the stub, which then finds its response at once. */
   private void runAsStep() {
     try {
-      recorder.step(this::awaitResponse);
+      recorder.step(deadline, this::awaitResponse);
     } catch (CallFailure e) {
       failure = e;
     } catch (InterruptedException e) {

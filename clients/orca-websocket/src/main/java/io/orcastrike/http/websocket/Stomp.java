@@ -78,7 +78,7 @@ public final class Stomp implements Conversation<StompFrame> {
     StompFrame connected =
         socket
             .step("STOMP connect")
-            .after(() -> send("CONNECT", headers))
+            .sending(() -> send("CONNECT", headers))
             .await(StompFrame.class, frame -> frame.is("CONNECTED"));
     Matcher broker = HEART_BEAT.matcher(connected.header("heart-beat").orElse("0,0"));
     if (!broker.matches()) {
@@ -267,7 +267,8 @@ public final class Stomp implements Conversation<StompFrame> {
     public StompFrame request(
         String destination, String body, Condition<? super StompFrame> reply, String... headers)
         throws Exception {
-      return after(() -> send(destination, body, headers)).await(reply);
+      step.sending(() -> send(destination, body, headers));
+      return await(reply);
     }
 
     /** Sends an object as {@link Stomp#sendJson} does; otherwise as {@link #request}. */
@@ -275,7 +276,8 @@ public final class Stomp implements Conversation<StompFrame> {
         String destination, Object value, Condition<? super StompFrame> reply, String... headers)
         throws Exception {
       String text = socket.toJson(value); // outside the step's timing
-      return after(() -> sendJson(destination, text, headers)).await(reply);
+      step.sending(() -> sendJson(destination, text, headers));
+      return await(reply);
     }
 
     /**
@@ -288,7 +290,7 @@ public final class Stomp implements Conversation<StompFrame> {
       String receipt = nextId();
       Map<String, String> all = headers(headers, "id", receipt, "destination", destination);
       all.put("receipt", receipt);
-      step.after(() -> send("SUBSCRIBE", all))
+      step.sending(() -> send("SUBSCRIBE", all))
           .await(StompFrame.class, frame -> frame.isReceipt(receipt));
       return all.getOrDefault("id", receipt);
     }

@@ -11,6 +11,7 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
@@ -32,6 +33,9 @@ public class MessageWait<M> implements Wait<M> {
   private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
   private @Nullable Duration repeat;
 
+  /** Whether a trigger is the test's own, and may run steps. */
+  private boolean mayBeGroup;
+
   /**
    * Creates a wait.
    *
@@ -52,7 +56,13 @@ public class MessageWait<M> implements Wait<M> {
 
   @Override
   public final MessageWait<M> after(Iteration.Action trigger) {
-    triggers.add(trigger);
+    mayBeGroup = true;
+    return sending(trigger);
+  }
+
+  /** Adds a trigger that runs no step, so that the wait remains one request. */
+  public final MessageWait<M> sending(Iteration.Action send) {
+    triggers.add(send);
     return this;
   }
 
@@ -67,8 +77,7 @@ public class MessageWait<M> implements Wait<M> {
     built.sent();
     Iteration iteration = state.iteration();
     ClientIteration client = iteration.forClient();
-    return iteration.step(
-        name,
+    Callable<M> wait =
         () -> {
           client.stepTimeout(timeout);
           long begin = System.nanoTime();
@@ -78,7 +87,8 @@ public class MessageWait<M> implements Wait<M> {
           long now = System.nanoTime();
           client.stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
           return match.content();
-        });
+        };
+    return mayBeGroup ? iteration.step(name, wait) : client.request(name, wait);
   }
 
   private Message<M> match(long begin, Condition<? super M> wanted) throws Exception {
