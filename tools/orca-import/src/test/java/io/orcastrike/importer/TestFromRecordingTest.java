@@ -140,7 +140,11 @@ class TestFromRecordingTest {
     Files.writeString(har, Files.readString(har).replaceFirst("10:00:00", "09:58:48"));
 
     assertThat(source(false))
-        .contains("pause(ofSeconds(72))", "\"duration\", ofSeconds(150)", "grace(ofSeconds(210))");
+        .contains("pause(ofSeconds(72))", "\"duration\", ofSeconds(150)")
+        .doesNotContain("grace(");
+
+    Files.writeString(har, Files.readString(har).replaceFirst("09:58:48", "09:54:48"));
+    assertThat(source(false)).contains("\"duration\", ofSeconds(630)", "grace(ofSeconds(690))");
   }
 
   @Test

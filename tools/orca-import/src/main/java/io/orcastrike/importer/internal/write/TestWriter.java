@@ -39,6 +39,7 @@ import java.util.TreeSet;
 public final class TestWriter {
   private static final long MIN_SECONDS = 30;
   private static final long SHORT_VISIT_SECONDS = 5;
+  private static final long ARRIVALS_GRACE_SECONDS = 600;
   private static final int BROWSER_CONNECTIONS = 6;
 
   /** Each takes up to 30 of the 65,535 bytes that {@code prepare} may have. */
@@ -189,11 +190,11 @@ public final class TestWriter {
             ? Symbol.USER_COUNT.with(number(1))
             : Symbol.ARRIVAL_RATE.with(Symbol.PER_SECOND.with(new Identifier("rate")));
     long twoVisits = Math.ceilDiv(2 * visit.seconds(), 10) * 10; // rounded up to tens
-    // The last visits must finish even if load slows them down; the default suits short ones.
-    String grace =
-        visit.seconds() < SHORT_VISIT_SECONDS
-            ? ""
-            : "\n        .grace(%s)".formatted(seconds(twoVisits + 2 * MIN_SECONDS));
+    // The last visits must finish even if load slows them down.
+    long needed = twoVisits + 2 * MIN_SECONDS;
+    boolean defaultFits =
+        isAlone ? visit.seconds() < SHORT_VISIT_SECONDS : needed <= ARRIVALS_GRACE_SECONDS;
+    String grace = defaultFits ? "" : "\n        .grace(%s)".formatted(seconds(needed));
     return """
     %s
     return Plan.named(%s)
