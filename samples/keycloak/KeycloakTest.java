@@ -22,6 +22,7 @@ public final class KeycloakTest implements LoadTest {
         .load("users", arrivalRate(perSecond(1)).rampTo(perSecond(rate), ofSeconds(10)).hold(ofSeconds(20)))
         .scenario("session", this::session)
         .feed(users)
+        .threshold(p95().allRequests().below(ofMillis(500)))
         .threshold(p95("session").step("log in").below(ofMillis(500)))
         .build();
   }

@@ -58,7 +58,9 @@ public final class ShopTest implements LoadTest {
     double rate = parameters.number("rate", 100);
     Duration duration = parameters.duration("duration", ofSeconds(20));
     Duration ramp = parameters.duration("ramp", duration.dividedBy(4));
-    int maxInFlight = parameters.integer("maxInFlight", (int) Math.max(30, rate));
+    // A shopper thinks 1.2 times on average. This leaves each 0.4 s for the shop's answers.
+    double staySeconds = 1.2 * thinkTime(parameters).toMillis() / 1_000 + 0.4;
+    int maxInFlight = parameters.integer("maxInFlight", (int) Math.max(60, rate * staySeconds));
     Duration window = ofSeconds(Math.min(5, duration.toSeconds()));
     Plan.Builder plan = Plan.named("shop");
     String target = parameters.text("target", "");
@@ -77,6 +79,7 @@ public final class ShopTest implements LoadTest {
         .feed(accounts)
         .load("back office", users(2).hold(duration).pacing(ofMillis(250)))
         .scenario("export", this::export)
+        .threshold(p95().allRequests().below(ofMillis(150)))
         .threshold(p95("browse").below(ofMillis(250)))
         .threshold(p90("checkout").below(ofMillis(400)))
         .threshold(p90("checkout").step("pay").below(ofMillis(150)))
@@ -120,7 +123,11 @@ public final class ShopTest implements LoadTest {
             .connectionsPerUser(CONNECTIONS)
             .firstByteTimeout(parameters.duration("timeout", ofSeconds(10)))
             .open(context);
-    thinkTime = parameters.duration("thinkTime", ofMillis(300));
+    thinkTime = thinkTime(parameters);
+  }
+
+  private static Duration thinkTime(Parameters parameters) {
+    return parameters.duration("thinkTime", ofSeconds(1));
   }
 
   void browse(Iteration it) throws Exception {

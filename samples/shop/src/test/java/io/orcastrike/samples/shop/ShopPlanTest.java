@@ -40,10 +40,11 @@ class ShopPlanTest {
   }
 
   @Test
-  void setsThresholdsForEachScenarioAndOneStep() {
+  void setsThresholdsForAllRequestsEachScenarioAndOneStep() {
     assertThat(plan(Map.of()).thresholds())
         .map(Object::toString)
         .containsExactly(
+            "p95(all requests) < 150 ms",
             "p95(browse) < 250 ms",
             "p90(checkout) < 400 ms",
             "p90(checkout, step pay) < 150 ms",

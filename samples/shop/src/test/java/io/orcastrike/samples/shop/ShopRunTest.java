@@ -49,6 +49,7 @@ class ShopRunTest {
                 "stallAt", "3s"));
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced().hasNoErrors();
+    assertThat(report).hasThreshold("p95(all requests) < 150 ms", State.FAILED);
     assertThat(report).hasThreshold("p95(browse) < 250 ms", State.FAILED);
     assertThat(report).scenario("browse").p99().isGreaterThan(ofMillis(1_500));
     assertThat(report).scenario("browse").service().p99().isLessThan(ofMillis(1_000));

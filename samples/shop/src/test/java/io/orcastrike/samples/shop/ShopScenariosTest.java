@@ -51,7 +51,7 @@ class ShopScenariosTest {
     assertThat(it.pauses())
         .hasSize(1)
         .allSatisfy(
-            pause -> assertThat(pause).isBetween(Duration.ofMillis(150), Duration.ofMillis(450)));
+            pause -> assertThat(pause).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_500)));
   }
 
   @Test
