@@ -10,6 +10,7 @@ import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.report.InvalidSearchException.Subject;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.Journey;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.report.internal.capacity.TrialLength;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +112,8 @@ record SearchSettings(
 
   /** Returns the settings for iterations that a run has shown to be like this. */
   SearchSettings with(Journey seen) {
-    Journey known = new Journey(seen.length(), Math.max(journey.requests(), seen.requests()));
+    Journey known =
+        seen.length().isPositive() || seen.requests() > journey.requests() ? seen : journey;
     double min = lowest(search.from(), new TrialLength(hold, thresholds, known).minRate(plan));
     CapacitySearch wider =
         new CapacitySearch(
@@ -122,6 +124,10 @@ record SearchSettings(
             search.repeats(),
             search.maxTrials());
     return new SearchSettings(plan, thresholds, wider, settle, hold, known);
+  }
+
+  TrialEvaluator evaluator() {
+    return new TrialEvaluator(arrivals(), thresholds, journey);
   }
 
   /** Says how long a trial takes. */

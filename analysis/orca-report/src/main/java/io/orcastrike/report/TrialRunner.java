@@ -6,7 +6,6 @@ import io.orcastrike.core.Run;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.Journey;
-import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class TrialRunner {
 
   private final Supplier<Orca.Builder> runs;
-  private final TrialEvaluator reading;
+
   private final CapacityFiles files;
   private final List<Trial> trials = new ArrayList<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -44,7 +43,7 @@ final class TrialRunner {
   TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
     this.settings = settings;
     this.runs = runs;
-    this.reading = new TrialEvaluator(settings.arrivals(), settings.thresholds());
+
     this.files = files;
   }
 
@@ -92,7 +91,7 @@ final class TrialRunner {
   }
 
   private void evaluate(double rate, RunReport report, CapacityFinder.Listener listener) {
-    Optional<Trial> trial = reading.of(rate, report);
+    Optional<Trial> trial = settings.evaluator().of(rate, report);
     if (trial.isEmpty()) {
       failed = Optional.of(report);
     } else if (settings.journey().length().isZero() && learnJourney(report)) {
@@ -110,7 +109,9 @@ final class TrialRunner {
     Journey seen = Journey.of(report, settings.arrivals());
     settings =
         settings.with(
-            reading.hasCoped(report) ? seen : new Journey(Duration.ZERO, seen.requests()));
+            settings.evaluator().hasCoped(report)
+                ? seen
+                : new Journey(Duration.ZERO, seen.requests()));
     return settings.journey().length().isPositive();
   }
 

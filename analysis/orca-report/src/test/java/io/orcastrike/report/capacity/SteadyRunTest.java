@@ -23,6 +23,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.IterationOutcome;
@@ -47,7 +48,8 @@ class SteadyRunTest {
   private static final Duration HOLD = Duration.ofSeconds(1);
   private static final ArrivalRate PLANNED =
       arrivalRate(perSecond(0)).rampTo(perSecond(7), Duration.ofHours(1));
-  private static final TrialEvaluator READING = new TrialEvaluator(Set.of("load"), List.of());
+  private static final TrialEvaluator READING =
+      new TrialEvaluator(Set.of("load"), List.of(), Journey.BRIEF);
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
@@ -94,8 +96,8 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold failed: errorRate was 50% (limit 10%); most often in scenario \"scenario\":"
-                + " required: every other");
+            "threshold failed: errorRate was 50% (limit 10%); 50 of 100 iterations failed, most"
+                + " often in scenario \"scenario\": required: every other");
     assertThat(trial.errorRate()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);
   }

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
  *
  * @param arrivals the names of the workloads whose rate is searched
  * @param thresholds the thresholds to meet
+ * @param journey what was known of the iterations when the run began
  */
-public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds) {
+public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, Journey journey) {
   /**
    * A trial fails if a larger share of its arrivals is dropped at the in-flight limit. This is the
    * same share that a drone itself may drop.
@@ -93,18 +94,17 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds) {
 
   private Trial trial(double rate, RunReport report, Outcome outcome, String reason) {
     Distribution successes = shownTimes(report);
-    long failed = count(report, SeriesKey.Kind.ITERATION, TrialEvaluator::hasFailed);
+
     double seconds = report.rates().seconds();
     long arrived =
         count(report, SeriesKey.Kind.ITERATION, key -> arrivals.contains(key.workload()));
-    // A target that fell behind finished some iterations only after the load.
-    double served = report.rates().throughput() + failed / seconds;
+
     return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(
             seconds <= 0
                 ? 0
-                : Math.min(Math.min(arrived / seconds, report.rates().started()), served))
+                : Math.min(Math.min(arrived / seconds, report.rates().started()), served(report)))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))
@@ -127,6 +127,22 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds) {
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
         .map(Notice::toString)
         .toList();
+  }
+
+  /** Returns the iterations per second that the target handled during the load. */
+  private double served(RunReport report) {
+    double seconds = report.rates().seconds();
+    if (journey.length().isPositive() && journey.requests() > 1) {
+      // An overload stretches journeys, so that hardly any end although the target is busy.
+      long requests =
+          judged(report, SeriesKey.Kind.ALL_REQUESTS, key -> arrivals.contains(key.workload()))
+              .mapToLong(SeriesStats::duringLoad)
+              .sum();
+      return requests / journey.requests() / seconds;
+    }
+    // A target that fell behind finished some iterations only after the load.
+    return report.rates().throughput()
+        + count(report, SeriesKey.Kind.ITERATION, TrialEvaluator::hasFailed) / seconds;
   }
 
   /** Returns the times of iterations if a threshold limits them, and otherwise of requests. */

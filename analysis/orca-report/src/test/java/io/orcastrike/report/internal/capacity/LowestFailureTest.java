@@ -86,6 +86,6 @@ class LowestFailureTest {
   }
 
   private static Trial trial(double rate, RunReport report) {
-    return new TrialEvaluator(Set.of(), List.of()).of(rate, report).orElseThrow();
+    return new TrialEvaluator(Set.of(), List.of(), Journey.BRIEF).of(rate, report).orElseThrow();
   }
 }
