@@ -71,9 +71,17 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return standalone.events();
   }
 
-  /** Returns the names of the steps that ended, failed ones too, in order. */
+  /** Returns the names of the requests, groups and phases that ended, failed ones too, in order. */
   public List<String> steps() {
     return all(IterationEvent.Step.class).map(IterationEvent.Step::name).toList();
+  }
+
+  /** Like {@link #steps}, without phases such as {@code catalog > first byte}. */
+  public List<String> stepsWithoutPhases() {
+    return all(IterationEvent.Step.class)
+        .filter(step -> !step.phase())
+        .map(IterationEvent.Step::name)
+        .toList();
   }
 
   /** Returns the names of the steps that threw, in order. */

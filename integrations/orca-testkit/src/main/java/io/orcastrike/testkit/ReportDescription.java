@@ -49,9 +49,8 @@ final class ReportDescription {
     return report.series().stream()
         .filter(series -> !series.key().warmUp())
         .map(series -> series.key())
-        .map(
-            key ->
-                key.isIteration() ? key.scenario() : "%s/%s".formatted(key.scenario(), key.step()))
+        .filter(key -> key.kind() != SeriesKey.Kind.ALL_REQUESTS)
+        .map(ReportTimes::name)
         .distinct()
         .sorted()
         .collect(Collectors.joining(", "));

@@ -1,9 +1,13 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +45,10 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   }
 
   /**
-   * Verifies that the load started and ended normally, all data arrived, some iterations succeeded
-   * and few failed. Ignores thresholds and validity.
+   * Verifies that the load started and ended normally, all data arrived, some iterations or
+   * requests succeeded and few failed. Ignores thresholds and validity.
    *
-   * @param maxFailures the share, 0 to 1, of iterations that may fail
+   * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests
    */
   public RunReportAssert works(double maxFailures) {
     boolean ended =
@@ -60,11 +64,30 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               false;
         };
     rule(ended, "the run to start and finish normally").isComplete();
-    rule(nonNullReport().totals().succeeded() > 0, "at least one successful iteration");
-    double failures = nonNullReport().totals().failed();
+    Totals totals = nonNullReport().totals();
+    long requests = requests(IterationOutcome.SUCCEEDED);
+    // An endless loop ends no iteration.
+    rule(
+        totals.succeeded() > 0 || (totals.failed() == 0 && requests > 0),
+        "at least one successful iteration");
+    return fewFail(totals.failed(), totals.succeeded(), maxFailures, "iterations")
+        .fewFail(requests(IterationOutcome.FAILED), requests, maxFailures, "requests");
+  }
+
+  private long requests(IterationOutcome outcome) {
+    return nonNullReport().series().stream()
+        .filter(
+            series ->
+                series.key().kind() == SeriesKey.Kind.ALL_REQUESTS
+                    && series.key().outcome() == outcome)
+        .mapToLong(SeriesStats::count)
+        .sum();
+  }
+
+  private RunReportAssert fewFail(long failed, long succeeded, double max, String what) {
     return rule(
-        failures <= maxFailures * (failures + nonNullReport().totals().succeeded()),
-        "at most %s of the iterations to fail".formatted(ReportDescription.percent(maxFailures)));
+        failed <= max * (failed + succeeded),
+        "at most %s of the %s to fail".formatted(ReportDescription.percent(max), what));
   }
 
   /** Verifies that one of the verdict's reasons contains a text. */
@@ -168,17 +191,22 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Begins assertions on the iterations of all scenarios together. */
   public SeriesAssert iterations() {
-    return new SeriesAssert(nonNullReport(), Optional.empty(), Optional.empty());
+    return new SeriesAssert(nonNullReport(), Optional.empty());
   }
 
   /** Begins assertions on the iterations of a scenario. */
   public SeriesAssert scenario(String name) {
-    return new SeriesAssert(nonNullReport(), Optional.of(name), Optional.empty());
+    return new SeriesAssert(nonNullReport(), Optional.of(name));
   }
 
   /** Begins assertions on a step of that name, in whatever scenario. */
   public SeriesAssert step(String name) {
-    return new SeriesAssert(nonNullReport(), Optional.empty(), Optional.of(name));
+    return iterations().step(name);
+  }
+
+  /** Begins assertions on the requests of all scenarios together. */
+  public SeriesAssert allRequests() {
+    return iterations().allRequests();
   }
 
   /** Begins assertions on anything else of the report. */

@@ -10,6 +10,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -34,8 +35,8 @@ import java.util.OptionalDouble;
 
 /**
  * Builds a report with chosen contents, for testing code that reads reports. The run lasts ten
- * seconds and has one workload, {@code load}. Its totals and rates follow from the iterations that
- * are added. It has no drones and no timeline; {@link SampleReports#passed} has both.
+ * seconds and has one workload, {@code load}. Its totals and rates follow from the iterations and
+ * requests that are added. It has no drones and no timeline; {@link SampleReports#passed} has both.
  *
  * <pre>{@code
  * RunReport report =
@@ -75,19 +76,41 @@ public final class SampleReportBuilder {
 
   /** Adds successful iterations of a scenario that each took this long. */
   public SampleReportBuilder succeeded(String scenario, long count, Duration time) {
-    return record(scenario, "", IterationOutcome.SUCCEEDED, count, time);
+    return record(iterations(scenario), count, time);
   }
 
   /** Adds iterations of a scenario that failed at once, as one group of errors. */
   public SampleReportBuilder failed(String scenario, long count, String message) {
     ErrorKey key = new ErrorKey(scenario, "", RuntimeException.class.getName(), 0, "");
     errors.add(new ErrorGroupData(key, count, 0, SECONDS - 1, List.of(message), ""));
-    return record(scenario, "", IterationOutcome.FAILED, count, Duration.ZERO);
+    return record(iterations(scenario).with(IterationOutcome.FAILED, false), count, Duration.ZERO);
   }
 
-  /** Adds successful calls of a step that each took this long. It adds no iterations. */
+  /**
+   * Adds successful calls of a request that each took this long. They count among all requests too,
+   * but add no iterations.
+   */
   public SampleReportBuilder step(String scenario, String step, long count, Duration time) {
-    return record(scenario, step, IterationOutcome.SUCCEEDED, count, time);
+    return step(scenario, "", step, count, time);
+  }
+
+  /** Like {@link #step(String, String, long, Duration)}, for a request inside a group. */
+  public SampleReportBuilder step(
+      String scenario, String group, String step, long count, Duration time) {
+    record(iterations(scenario).withStep(Kind.ALL_REQUESTS, "", ""), count, time);
+    return record(iterations(scenario).withStep(Kind.REQUEST, group, step), count, time);
+  }
+
+  /** Adds successful calls of a group that each took this long. It adds no requests. */
+  public SampleReportBuilder group(String scenario, String group, long count, Duration time) {
+    return record(iterations(scenario).withStep(Kind.GROUP, "", group), count, time);
+  }
+
+  /** Adds a phase of a request, such as {@code first byte}, that took this long each time. */
+  public SampleReportBuilder phase(
+      String scenario, String request, String phase, long count, Duration time) {
+    String name = SeriesKey.nameOfPhase(request, phase);
+    return record(iterations(scenario).withStep(Kind.PHASE, request, name), count, time);
   }
 
   /** Sets the total of a custom counter. */
@@ -147,7 +170,7 @@ public final class SampleReportBuilder {
                 rate,
                 rate,
                 totals.succeeded() / seconds,
-                totals.succeeded() / seconds))
+                count(Kind.ALL_REQUESTS, IterationOutcome.SUCCEEDED) / seconds))
         .series(times.entrySet().stream().map(SampleReportBuilder::series).toList())
         .thresholds(thresholds)
         .errors(
@@ -157,9 +180,11 @@ public final class SampleReportBuilder {
         .build();
   }
 
-  private SampleReportBuilder record(
-      String scenario, String step, IterationOutcome outcome, long count, Duration time) {
-    SeriesKey key = new SeriesKey(WORKLOAD, scenario, step, outcome, false);
+  private static SeriesKey iterations(String scenario) {
+    return new SeriesKey(WORKLOAD, scenario, "", IterationOutcome.SUCCEEDED, false);
+  }
+
+  private SampleReportBuilder record(SeriesKey key, long count, Duration time) {
     times
         .computeIfAbsent(key, first -> new DistributionBuilder())
         .record(time.toNanos() / 1_000, count);
@@ -169,12 +194,13 @@ public final class SampleReportBuilder {
   private static SeriesStats series(Map.Entry<SeriesKey, DistributionBuilder> times) {
     SeriesKey key = times.getKey();
     Distribution service = times.getValue().build();
-    return new SeriesStatsData(key, key.isIteration() ? service : Distribution.EMPTY, service, 0);
+    return new SeriesStatsData(
+        key, key.hasResponseTimes() ? service : Distribution.EMPTY, service, 0);
   }
 
   private Totals totals() {
-    long succeeded = iterations(IterationOutcome.SUCCEEDED);
-    long failed = iterations(IterationOutcome.FAILED);
+    long succeeded = count(Kind.ITERATION, IterationOutcome.SUCCEEDED);
+    long failed = count(Kind.ITERATION, IterationOutcome.FAILED);
     return TotalsBuilder.builder(Totals.ZERO)
         .planned(succeeded + failed)
         .started(succeeded + failed)
@@ -183,9 +209,9 @@ public final class SampleReportBuilder {
         .build();
   }
 
-  private long iterations(IterationOutcome outcome) {
+  private long count(Kind kind, IterationOutcome outcome) {
     return times.entrySet().stream()
-        .filter(each -> each.getKey().isIteration() && each.getKey().outcome() == outcome)
+        .filter(each -> each.getKey().kind() == kind && each.getKey().outcome() == outcome)
         .mapToLong(each -> each.getValue().count())
         .sum();
   }

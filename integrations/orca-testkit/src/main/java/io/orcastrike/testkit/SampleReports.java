@@ -43,13 +43,17 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Synthetic reports for testing code that reads reports. */
+/**
+ * Synthetic reports for testing code that reads reports. Each scenario has one request, which has a
+ * phase and is inside a group, so there are series of all those kinds.
+ */
 public final class SampleReports {
   /** A string containing markup, terminal escape codes and broken Unicode. */
   public static final String HOSTILE =
@@ -91,9 +95,9 @@ public final class SampleReports {
     return new Canned(name, 2, 2, 2, SECONDS).failed(name);
   }
 
-  /** Returns a run as large as they get: 200 series, 200 drones, 600 intervals, 100 errors. */
+  /** Returns a run as large as they get: over 200 series, 200 drones, 600 intervals, 100 errors. */
   public static RunReport big() {
-    return new Canned("big", 100, 200, 100, 600).report(Verdict.PASSED, List.of());
+    return new Canned("big", 40, 200, 100, 600).report(Verdict.PASSED, List.of());
   }
 
   /** Returns a run's progress at the given second. */
@@ -210,40 +214,69 @@ public final class SampleReports {
           .build();
     }
 
+    /** The errors are failures of the first scenario's request. */
     private List<SeriesStats> series(int scenario) {
-      Distribution service = times(EACH, 4_000 + 10L * scenario);
-      return List.of(
-          new SeriesStatsData(
-              key(scenario, "", IterationOutcome.SUCCEEDED), times(EACH, 5_000), service, 300_000),
-          new SeriesStatsData(
-              key(scenario, name, IterationOutcome.FAILED), Distribution.EMPTY, service, 0));
+      List<SeriesStats> series = new ArrayList<>();
+      for (SeriesKey key : keys(scenario)) {
+        Distribution service = service(key, scenario, EACH);
+        series.add(
+            new SeriesStatsData(
+                key, response(key, EACH), service, key.isIteration() ? 300_000 : 0));
+        if (scenario == 0 && errors > 0 && key.kind() != SeriesKey.Kind.PHASE) {
+          series.add(
+              new SeriesStatsData(
+                  key.with(IterationOutcome.FAILED, false),
+                  response(key, errors),
+                  service(key, scenario, errors),
+                  0));
+        }
+      }
+      return series;
     }
 
-    /** Splits each series into equal points. */
+    private List<SeriesKey> keys(int scenario) {
+      SeriesKey whole =
+          new SeriesKey(name, name + "-" + scenario, "", IterationOutcome.SUCCEEDED, false);
+      String group = name + "-group";
+      return List.of(
+          whole,
+          whole.withStep(SeriesKey.Kind.ALL_REQUESTS, "", ""),
+          whole.withStep(SeriesKey.Kind.GROUP, "", group),
+          whole.withStep(SeriesKey.Kind.REQUEST, group, name),
+          whole.withStep(SeriesKey.Kind.PHASE, name, SeriesKey.nameOfPhase(name, "first byte")));
+    }
+
+    private static Distribution response(SeriesKey key, int count) {
+      return key.hasResponseTimes() ? times(count, 5_000) : Distribution.EMPTY;
+    }
+
+    private static Distribution service(SeriesKey key, int scenario, int count) {
+      return times(count, key.kind() == SeriesKey.Kind.PHASE ? 3_000 : 4_000 + 10L * scenario);
+    }
+
+    /** Spreads the successes evenly over the run; the failures are at its start. */
     private List<TimeSeries> timeSeries(int scenario) {
       int blocks = Math.min(seconds, 20);
       int length = seconds / blocks;
-      return series(scenario).stream()
-          .map(
-              series ->
-                  new TimeSeries(
-                      series.key(),
-                      IntStream.range(0, blocks)
-                          .mapToObj(
-                              i ->
-                                  new TimeSeries.Point(
-                                      i * length,
-                                      (i + 1) * length,
-                                      series.key().isIteration()
-                                          ? times(EACH / blocks, 5_000)
-                                          : Distribution.EMPTY,
-                                      times(EACH / blocks, 4_000 + 10L * scenario)))
-                          .toList()))
-          .toList();
-    }
-
-    private SeriesKey key(int scenario, String step, IterationOutcome outcome) {
-      return new SeriesKey(name, name + "-" + scenario, step, outcome, false);
+      List<TimeSeries> all = new ArrayList<>();
+      for (SeriesStats series : series(scenario)) {
+        SeriesKey key = series.key();
+        int points = key.outcome() == IterationOutcome.SUCCEEDED ? blocks : 1;
+        int each = (int) series.count() / points;
+        all.add(
+            new TimeSeries(
+                key,
+                IntStream.range(0, points)
+                    .mapToObj(
+                        i ->
+                            new TimeSeries.Point(
+                                i * length,
+                                (i + 1) * length,
+                                response(key, each),
+                                service(key, scenario, each)))
+                    .toList()));
+      }
+      return all;
     }
 
     private List<ThresholdResult> thresholds(Verdict verdict) {
@@ -319,6 +352,7 @@ public final class SampleReports {
           .inFlight(2)
           .response(times(99, 5_000))
           .requests(times(99, 5_000))
+          .failedRequests(1)
           .service(times(99, 4_000))
           .build();
     }

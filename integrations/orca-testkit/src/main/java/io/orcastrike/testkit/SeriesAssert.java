@@ -9,43 +9,65 @@ import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.assertj.core.api.AbstractDoubleAssert;
 import org.assertj.core.api.AbstractDurationAssert;
 import org.assertj.core.api.AbstractLongAssert;
 import org.assertj.core.api.Assertions;
 
 /**
- * Assertions on the measurements of iterations or a step, excluding warm-up. Times cover successes
- * only. For iterations, they are response times.
+ * Assertions on the measurements of iterations, all requests or a step, excluding warm-up. Times
+ * cover successes only. For iterations and all requests, they are response times.
  *
  * <p>Used by one thread at a time.
  */
 public final class SeriesAssert {
   private final RunReport report;
   private final Optional<String> scenario;
-  private final Optional<String> step;
+  private final Subject subject;
   private final boolean service;
 
-  SeriesAssert(RunReport report, Optional<String> scenario, Optional<String> step) {
-    this(report, scenario, step, step.isPresent());
+  /**
+   * The series to read within a scenario.
+   *
+   * @param prefix what precedes the scenario's name in messages
+   */
+  private record Subject(String prefix, Predicate<SeriesKey> keys) {}
+
+  /** Selects the iterations of a scenario, or of all. */
+  SeriesAssert(RunReport report, Optional<String> scenario) {
+    this(report, scenario, new Subject("", SeriesKey::isIteration), false);
   }
 
   private SeriesAssert(
-      RunReport report, Optional<String> scenario, Optional<String> step, boolean service) {
+      RunReport report, Optional<String> scenario, Subject subject, boolean service) {
     this.report = report;
     this.scenario = scenario;
-    this.step = step;
+    this.subject = subject;
     this.service = service;
   }
 
-  /** Selects a step of the scenario. */
+  /**
+   * Selects the requests, groups or phases of that name, whatever group they are in. A phase's name
+   * is like {@code catalog > first byte}.
+   */
   public SeriesAssert step(String name) {
-    return new SeriesAssert(report, scenario, Optional.of(name));
+    Subject step =
+        new Subject(
+            "step \"%s\" of ".formatted(name),
+            key -> !key.hasResponseTimes() && key.step().equals(name));
+    return new SeriesAssert(report, scenario, step, true);
+  }
+
+  /** Selects all requests together. */
+  public SeriesAssert allRequests() {
+    Subject all = new Subject("all requests of ", key -> key.kind() == SeriesKey.Kind.ALL_REQUESTS);
+    return new SeriesAssert(report, scenario, all, false);
   }
 
   /** Switches to service times, measured from the actual start instead of the due time. */
   public SeriesAssert service() {
-    return new SeriesAssert(report, scenario, step, true);
+    return new SeriesAssert(report, scenario, subject, true);
   }
 
   /** Begins assertions on the median. */
@@ -133,7 +155,7 @@ public final class SeriesAssert {
   private boolean matches(SeriesKey key, IterationOutcome outcome) {
     return !key.warmUp()
         && key.outcome() == outcome
-        && key.step().equals(step.orElse(""))
+        && subject.keys.test(key)
         && scenario.map(key.scenario()::equals).orElse(true);
   }
 
@@ -146,12 +168,11 @@ public final class SeriesAssert {
   }
 
   private String description(String what) {
-    String times = service || step.isPresent() ? "service" : "response";
+    String times = service ? "service" : "response";
     return "%s of %s (%s) in %s".formatted(what, name(), times, ReportDescription.of(report));
   }
 
   private String name() {
-    String of = scenario.map("scenario \"%s\""::formatted).orElse("all scenarios");
-    return step.map(name -> "step \"%s\" of %s".formatted(name, of)).orElse(of);
+    return subject.prefix + scenario.map("scenario \"%s\""::formatted).orElse("all scenarios");
   }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -36,9 +38,51 @@ class AssertionsTest {
     assertThat(passed).scenario("shop-1").max().isBetween(ofMillis(9), ofMillis(11));
     assertThat(passed).scenario("shop-1").service().p99().isLessThan(ofMillis(9));
     assertThat(passed).iterations().mean().isBetween(ofMillis(7), ofMillis(8));
-    assertThat(passed).iterations().hasNoErrors().count().isEqualTo(2_000);
-    assertThat(passed).step("shop").count().isEqualTo(2_000);
-    assertThat(passed).scenario("shop-0").step("shop").errorRate().isEqualTo(1);
+    assertThat(passed).scenario("shop-1").hasNoErrors().count().isEqualTo(1_000);
+    assertThat(passed).iterations().count().isEqualTo(2_001);
+    assertThat(passed).step("shop").count().isEqualTo(2_001);
+    assertThat(passed).scenario("shop-0").step("shop").errorRate().isEqualTo(1.0 / 1_001);
+  }
+
+  @Test
+  void findStepsByNameAndCountEachRequestOnce() {
+    RunReport report =
+        SampleReports.builder("shop")
+            .succeeded("buy", 10, ofMillis(9))
+            .step("buy", "price", 10, ofMillis(1))
+            .group("buy", "checkout", 10, ofMillis(8))
+            .step("buy", "checkout", "price", 20, ofMillis(1))
+            .step("buy", "checkout", "pay", 10, ofMillis(6))
+            .phase("buy", "pay", "first byte", 10, ofMillis(5))
+            .step("browse", "list", 5, ofMillis(1))
+            .build();
+
+    assertThat(report).iterations().count().isEqualTo(10);
+    assertThat(report).step("price").count().isEqualTo(30);
+    assertThat(report).step("checkout").count().isEqualTo(10);
+    assertThat(report).step("pay > first byte").count().isEqualTo(10);
+    assertThat(report).allRequests().hasNoErrors().count().isEqualTo(45);
+    assertThat(report).scenario("buy").allRequests().count().isEqualTo(40);
+    fails(() -> assertThat(report).allRequests().p99().isLessThan(ofMillis(2)))
+        .hasMessageContaining("p99 of all requests of all scenarios (response)");
+  }
+
+  @Test
+  void acceptRunThatSendsRequestsButEndsNoIteration() {
+    assertThat(SampleReports.builder("shop").step("loop", "poll", 5, ofMillis(1)).build()).works(0);
+    fails(() -> assertThat(SampleReports.builder("shop").build()).works(0));
+  }
+
+  @Test
+  void countFailedRequestsThatTheTestCaught() {
+    RunReport caught =
+        RunReportData.toBuilder(failed)
+            .totals(TotalsBuilder.builder(failed.totals()).failed(0).build())
+            .build();
+
+    assertThat(caught).works(0.01);
+    fails(() -> assertThat(caught).works(0))
+        .hasMessageContaining("at most 0% of the requests to fail");
   }
 
   @Test
@@ -65,7 +109,8 @@ class AssertionsTest {
   void failOnMissingSeriesAndListAvailableOnes() {
     fails(() -> assertThat(passed).scenario("shop-0").step("pay").p99().isNotNull())
         .hasMessageContaining("no measurements for step \"pay\" of scenario \"shop-0\"")
-        .hasMessageContaining("available: shop-0, shop-0/shop, shop-1, shop-1/shop");
+        .hasMessageContaining(
+            "available: shop-0, shop-0/shop, shop-0/shop > first byte, shop-0/shop-group, shop-1,");
     fails(() -> assertThat(passed).scenario("none").hasNoErrors());
     fails(() -> assertThat(passed).checkRate("none").isZero());
   }

@@ -124,6 +124,7 @@ class FakesTest {
     assertThat(again).isSameAs(made);
     it.recordPhase("get", "first byte", Duration.ofMillis(3));
     assertThat(it.steps()).containsExactly("get > first byte");
+    assertThat(it.stepsWithoutPhases()).isEmpty();
 
     it.close();
     it.close();

@@ -33,6 +33,7 @@ class SampleReportBuilderTest {
     assertThat(report.totals().failed()).isEqualTo(10);
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.rates().throughput()).isEqualTo(9);
+    assertThat(report.rates().requests()).isEqualTo(50);
     assertThat(report.series().getFirst().judged().percentile(50)).isEqualTo(100);
     assertThat(report.series().getFirst().judged().max()).isEqualTo(200);
     assertThat(report.errors())

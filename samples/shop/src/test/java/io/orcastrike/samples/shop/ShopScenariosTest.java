@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Row;
-import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +42,7 @@ class ShopScenariosTest {
 
     test.browse(it);
 
-    assertThat(steps(it)).containsExactly("catalog", "item");
+    assertThat(it.stepsWithoutPhases()).containsExactly("catalog", "item");
     assertThat(it.checks()).containsExactly("has items", "has a price");
     assertThat(it.failedChecks()).isEmpty();
     assertThat(it.pauses())
@@ -60,7 +57,7 @@ class ShopScenariosTest {
 
     test.checkout(it);
 
-    assertThat(steps(it)).containsExactly("login", "cart", "pay");
+    assertThat(it.stepsWithoutPhases()).containsExactly("login", "cart", "pay");
     assertThat(it.checks()).hasSize(3);
     assertThat(it.failedChecks()).isEmpty();
     assertThat(it.counters()).isEqualTo(Map.of("orders", 1L));
@@ -71,7 +68,7 @@ class ShopScenariosTest {
     FakeIteration it = withAccount("shopper-1", "guess");
 
     assertThatThrownBy(() -> test.checkout(it)).hasMessage("http 401 from POST /login");
-    assertThat(steps(it)).containsExactly("login");
+    assertThat(it.stepsWithoutPhases()).containsExactly("login");
   }
 
   @Test
@@ -124,17 +121,6 @@ class ShopScenariosTest {
 
     assertThat(given).isEqualTo(values);
     test.browse(new FakeIteration());
-  }
-
-  /** Without their parts. */
-  private static List<String> steps(FakeIteration it) {
-    return it.events().stream()
-        .flatMap(
-            event ->
-                event instanceof IterationEvent.Step step && !step.phase()
-                    ? Stream.of(step.name())
-                    : Stream.empty())
-        .toList();
   }
 
   private FakeIteration withAccount(String user, String password) {
