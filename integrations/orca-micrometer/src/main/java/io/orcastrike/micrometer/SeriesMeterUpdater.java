@@ -23,19 +23,27 @@ final class SeriesMeterUpdater {
   static void of(Meters meters, SeriesStats series) {
     SeriesKey key = series.key();
     Tags tags = Tags.of("workload", key.workload(), "scenario", key.scenario());
-    String what = key.isIteration() ? "iterations" : "steps";
-    Tags its = key.isIteration() ? tags : tags.and("step", key.step());
+    String what =
+        switch (key.kind()) {
+          case ITERATION -> "iterations";
+          case ALL_REQUESTS -> "requests";
+          case REQUEST, GROUP, PHASE, WAITING -> "steps";
+        };
+    Tags its =
+        key.hasResponseTimes()
+            ? tags
+            : tags.and(
+                "kind", MeterUpdater.word(key.kind()), "parent", key.parent(), "step", key.step());
     meters.count(what, its.and("outcome", MeterUpdater.word(key.outcome())), series.count());
     if (key.outcome() != IterationOutcome.SUCCEEDED) {
       return; // latencies cover successes only, as in thresholds
     }
-    if (key.isIteration()) {
-      quantiles(meters, "iterations.response", its, series.response());
-      within(meters, "iterations.response.within", its, series.response());
-    }
     quantiles(meters, what + ".service", its, series.service());
-    if (!key.isIteration()) {
-      within(meters, "steps.service.within", its, series.service());
+    if (key.hasResponseTimes()) {
+      quantiles(meters, what + ".response", its, series.response());
+      within(meters, what + ".response.within", its, series.response());
+    } else {
+      within(meters, what + ".service.within", its, series.service());
     }
   }
 

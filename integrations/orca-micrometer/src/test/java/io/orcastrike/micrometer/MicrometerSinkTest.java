@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
@@ -65,22 +66,44 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   private void assertReported(SeriesStats series, Tags sink) {
-    boolean isIteration = series.key().isIteration();
-    Tags scenario =
-        sink.and("workload", series.key().workload(), "scenario", series.key().scenario());
-    Tags its = isIteration ? scenario : scenario.and("step", series.key().step());
-    String what = isIteration ? "orca.iterations" : "orca.steps";
+    SeriesKey key = series.key();
+    Tags scenario = sink.and("workload", key.workload(), "scenario", key.scenario());
+    Tags its = key.hasResponseTimes() ? scenario : scenario.and("step", key.step());
+    String whole = key.isIteration() ? "orca.iterations" : "orca.requests";
+    String what = key.hasResponseTimes() ? whole : "orca.steps";
     assertThat(count(what, its.and("outcome", MeterUpdater.word(series.key().outcome()))))
         .isEqualTo(series.count());
     if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
       Distribution judged = series.judged();
-      String times = isIteration ? "orca.iterations.response" : "orca.steps.service";
+      String times = what + (key.hasResponseTimes() ? ".response" : ".service");
       assertThat(gauge(times, its.and("quantile", "0.99"))).isEqualTo(judged.percentile(99) / 1e6);
       assertThat(gauge(times, its.and("quantile", "1"))).isEqualTo(judged.max() / 1e6);
       assertThat(count(times + ".within", its.and("le", "+Inf"))).isEqualTo(judged.count());
       assertThat(count(times + ".within", its.and("le", "0.005")))
           .isEqualTo(Math.round(judged.shareAtOrBelow(5_000) * judged.count()));
     }
+  }
+
+  @Test
+  void keepsStepsOfOneNameApartAndCountsEachRequestOnce() {
+    Duration time = Duration.ofMillis(1);
+    MicrometerSink.to(registry)
+        .ended(
+            SampleReports.builder("shop")
+                .succeeded("buy", 7, time)
+                .step("buy", "pay", 2, time)
+                .group("buy", "pay", 5, time)
+                .step("buy", "pay", "price", 10, time)
+                .step("buy", "price", 7, time)
+                .phase("buy", "price", "connect", 1, time)
+                .build());
+
+    assertThat(count("orca.iterations", Tags.empty())).isEqualTo(7);
+    assertThat(count("orca.requests", Tags.empty())).isEqualTo(19);
+    assertThat(count("orca.steps", Tags.of("kind", "request"))).isEqualTo(19);
+    assertThat(count("orca.steps", Tags.of("step", "pay"))).isEqualTo(7);
+    assertThat(count("orca.steps", Tags.of("step", "price", "parent", "pay"))).isEqualTo(10);
+    assertThat(count("orca.steps", Tags.of("step", "price", "parent", ""))).isEqualTo(7);
   }
 
   @Test

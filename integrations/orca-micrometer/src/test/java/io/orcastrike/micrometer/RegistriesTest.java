@@ -41,6 +41,8 @@ class RegistriesTest {
             "# TYPE orca_iterations_total counter",
             "# TYPE orca_iterations_response_seconds gauge",
             "# TYPE orca_iterations_response_within_total counter",
+            "# TYPE orca_requests_total counter",
+            "# TYPE orca_requests_response_within_total counter",
             "# TYPE orca_running gauge")
         .doesNotHaveDuplicates();
     registry.close();

@@ -97,9 +97,21 @@ final class RunMetrics {
             .put("workload", key.workload())
             .put("scenario", key.scenario())
             .put("outcome", word(key.outcome()));
-    Attributes its = (key.isIteration() ? names : names.put("step", key.step())).build();
-    String what = key.isIteration() ? "iterations" : "steps";
-    metrics.count(what, key.isIteration() ? ITERATION : "{step}", its, series.count());
+    if (!key.hasResponseTimes()) {
+      names.put("kind", word(key.kind())).put("step", key.step());
+    }
+    if (!key.parent().isEmpty()) {
+      names.put("parent", key.parent());
+    }
+    Attributes its = names.build();
+    String unit =
+        switch (key.kind()) {
+          case ITERATION -> "iteration";
+          case ALL_REQUESTS -> "request";
+          case REQUEST, GROUP, PHASE, WAITING -> "step";
+        };
+    String what = unit + "s";
+    metrics.count(what, "{" + unit + "}", its, series.count());
     metrics.histogram(what + ".response.duration", "s", its, series.response(), MICROS_PER_SECOND);
     metrics.histogram(what + ".service.duration", "s", its, series.service(), MICROS_PER_SECOND);
   }

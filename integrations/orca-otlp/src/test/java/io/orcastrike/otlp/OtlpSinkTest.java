@@ -75,7 +75,7 @@ class OtlpSinkTest extends ResultSinkContract {
         .containsExactly((double) report.totals().started());
     long steps =
         report.series().stream()
-            .filter(series -> !series.key().warmUp() && !series.key().isIteration())
+            .filter(series -> !series.key().warmUp() && !series.key().hasResponseTimes())
             .mapToLong(SeriesStats::count)
             .sum();
     assertThat(
@@ -83,6 +83,34 @@ class OtlpSinkTest extends ResultSinkContract {
                 .mapToLong(point -> point.getCount())
                 .sum())
         .isEqualTo(steps);
+  }
+
+  @Test
+  void keepsStepsOfOneNameApartAndCountsEachRequestOnce() throws Exception {
+    Duration time = Duration.ofMillis(1);
+    RunReport report =
+        SampleReports.builder("shop")
+            .succeeded("buy", 7, time)
+            .step("buy", "pay", 2, time)
+            .group("buy", "pay", 5, time)
+            .step("buy", "pay", "price", 10, time)
+            .step("buy", "price", 7, time)
+            .phase("buy", "price", "connect", 1, time)
+            .build();
+
+    Request request = export(RunReportData.toBuilder(report));
+
+    assertThat(request.values("orca.iterations", Map.of())).containsExactly(7.0);
+    assertThat(request.values("orca.requests", Map.of())).containsExactly(19.0);
+    assertThat(request.values("orca.steps", Map.of("kind", "request")))
+        .containsExactlyInAnyOrder(2.0, 10.0, 7.0);
+    assertThat(request.values("orca.steps", Map.of("kind", "group"))).containsExactly(5.0);
+    assertThat(request.values("orca.steps", Map.of("parent", "pay"))).containsExactly(10.0);
+    assertThat(request.histograms("orca.requests.response.duration")).hasSize(1);
+    assertThat(request.histograms("orca.steps.service.duration"))
+        .extracting(point -> Request.map(point.getAttributesList()))
+        .hasSize(5)
+        .doesNotHaveDuplicates();
   }
 
   @Test
