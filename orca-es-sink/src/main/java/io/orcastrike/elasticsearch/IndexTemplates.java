@@ -112,6 +112,8 @@ final class IndexTemplates {
         .type(Fields.DURATION_S, "double")
         .type(Fields.RATE_TARGET, "double")
         .type(Fields.RATE_ACHIEVED, "double")
+        .type(Fields.RATE_REQUESTS, "double")
+        .type(Fields.RATE_ERRORS, "double")
         .type(Fields.CPU_SHARE, "double")
         .type(Fields.GC_SHARE, "double")
         .type(Fields.THRESHOLD_BOUND, "double")

@@ -2,6 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
@@ -51,6 +52,8 @@ final class IntervalDocuments {
         drone.number(),
         key.workload(),
         key.scenario(),
+        key.kind(),
+        key.parent(),
         key.step(),
         key.outcome(),
         key.warmUp());
@@ -60,7 +63,7 @@ final class IntervalDocuments {
   static void putTimes(DocumentBuilder body, SeriesStats series) {
     body.putTimes(Fields.RESPONSE, series.response())
         .putTimes(Fields.SERVICE, series.service())
-        .putCopy(series.key().isIteration() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
+        .putCopy(series.key().hasResponseTimes() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
   }
 
   static void putCount(DocumentBuilder body, SeriesStats series) {
@@ -91,10 +94,16 @@ final class IntervalDocuments {
   private Document of(SwarmInterval swarm) {
     Interval interval = swarm.interval();
     double seconds = Math.max(1, interval.seconds());
+    Distribution requests = interval.requests();
     DocumentBuilder body =
         begin(Dataset.SWARM, swarm)
             .put(Fields.RATE_TARGET, interval.target() / seconds)
             .put(Fields.RATE_ACHIEVED, interval.started() / seconds)
+            .put(Fields.RATE_REQUESTS, (requests.count() + interval.failedRequests()) / seconds)
+            .put(Fields.RATE_ERRORS, interval.failedRequests() / seconds)
+            .put(Fields.REQUESTS_SUCCEEDED, requests.count())
+            .put(Fields.REQUESTS_FAILED, interval.failedRequests())
+            .putFigures(Fields.REQUESTS_RESPONSE, requests)
             .put(Fields.USERS, interval.inFlight())
             .put(Fields.ITERATIONS_PLANNED, interval.target())
             .put(Fields.ITERATIONS_STARTED, interval.started())

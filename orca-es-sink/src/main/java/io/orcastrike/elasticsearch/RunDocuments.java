@@ -91,12 +91,16 @@ final class RunDocuments {
   static DocumentBuilder putSeries(DocumentBuilder body, SeriesKey key) {
     body.put(Fields.WORKLOAD, key.workload())
         .put(Fields.SCENARIO, key.scenario())
+        .put(Fields.SERIES_KIND, key.kind().name().toLowerCase(Locale.ROOT))
         .put(Fields.WARM_UP, key.warmUp())
         .put(Fields.OUTCOME, key.outcome().name().toLowerCase(Locale.ROOT))
         .put(
             Fields.EVENT_OUTCOME,
             key.outcome() == IterationOutcome.SUCCEEDED ? "success" : "failure");
-    return key.isIteration() ? body : body.put(Fields.STEP, key.step());
+    if (!key.parent().isEmpty()) {
+      body.put(Fields.PARENT, key.parent());
+    }
+    return key.hasResponseTimes() ? body : body.put(Fields.STEP, key.step());
   }
 
   /** Finishes a document. The identity must be unique within the run and data stream. */

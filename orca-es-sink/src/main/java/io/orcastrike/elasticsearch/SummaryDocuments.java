@@ -104,6 +104,8 @@ final class SummaryDocuments {
         "series",
         key.workload(),
         key.scenario(),
+        key.kind(),
+        key.parent(),
         key.step(),
         key.outcome(),
         key.warmUp());

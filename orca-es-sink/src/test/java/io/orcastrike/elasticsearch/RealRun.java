@@ -111,6 +111,11 @@ public record RealRun(
 
   private static void checkout(Iteration it) throws Exception {
     it.step("cart", () -> Thread.sleep(time(it)));
+    it.recordPhase("cart", "lookup", Duration.ofMillis(1));
+    it.step("order", () -> pay(it));
+  }
+
+  private static void pay(Iteration it) throws Exception {
     it.step(
         "pay",
         () -> {

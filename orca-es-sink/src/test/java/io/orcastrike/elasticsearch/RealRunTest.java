@@ -8,6 +8,7 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -63,7 +65,8 @@ class RealRunTest {
   @Test
   void seriesCountsMatchReport() {
     String sources =
-        List.of("workload", "scenario", "step", "outcome", "warm_up").stream()
+        List.of("workload", "scenario", "series.kind", "parent", "step", "outcome", "warm_up")
+            .stream()
             .map(
                 name ->
                     "{\"%1$s\":{\"terms\":{\"field\":\"orca.%1$s\",\"missing_bucket\":true}}}"
@@ -103,6 +106,8 @@ class RealRunTest {
         "|",
         key.workload(),
         key.scenario(),
+        key.kind().name().toLowerCase(Locale.ROOT),
+        key.parent(),
         key.step(),
         key.outcome().name().toLowerCase(Locale.ROOT),
         "" + key.warmUp());
@@ -114,6 +119,8 @@ class RealRunTest {
         "|",
         orca.get("workload").asText(),
         orca.get("scenario").asText(),
+        orca.at("/series/kind").asText(),
+        orca.path("parent").asText(),
         orca.path("step").asText(),
         orca.get("outcome").asText(),
         orca.get("warm_up").asText());
@@ -125,7 +132,7 @@ class RealRunTest {
         api.aggregate(
                 run.stream("series"),
                 """
-                {"whole":{"filter":{"bool":{"must_not":{"exists":{"field":"orca.step"}}}},
+                {"whole":{"filter":{"term":{"orca.series.kind":"iteration"}},
                  "aggs":{"drones":{"terms":{"field":"agent.name"}}}}}
                 """)
             .at("/whole/drones/buckets");
@@ -192,6 +199,22 @@ class RealRunTest {
   @Test
   void swarmDocumentsSumToTotals() {
     assertTotals(documents("swarm"));
+  }
+
+  @Test
+  void swarmDocumentsCountEachRequestOnce() {
+    List<JsonNode> swarm = documents("swarm");
+    long succeeded =
+        report.series().stream()
+            .filter(one -> Set.of("page", "cart", "pay").contains(one.key().step()))
+            .filter(one -> one.key().outcome() == IterationOutcome.SUCCEEDED)
+            .mapToLong(SeriesStats::count)
+            .sum();
+
+    assertThat(swarm.stream().mapToLong(one -> one.at("/orca/requests/succeeded").asLong()).sum())
+        .isEqualTo(succeeded);
+    assertThat(swarm.stream().mapToLong(one -> one.at("/orca/requests/failed").asLong()).sum())
+        .isEqualTo(report.totals().failed());
   }
 
   @Test
@@ -277,7 +300,7 @@ class RealRunTest {
               """
               {"one":{"filter":{"bool":{
                 "filter":[{"term":{"orca.scenario":"%s"}},{"term":{"orca.outcome":"%s"}},
-                          {"term":{"orca.warm_up":%s}}],
+                          {"term":{"orca.warm_up":%s}},{"term":{"orca.series.kind":"%s"}}],
                 "%s":%s}},
                "aggs":{"p":{"percentiles":{"field":"orca.judged.ms","percents":[50,99],
                  "hdr":{"number_of_significant_value_digits":3}}}}}}
@@ -286,8 +309,9 @@ class RealRunTest {
                       one.key().scenario(),
                       one.key().outcome().name().toLowerCase(Locale.ROOT),
                       one.key().warmUp(),
-                      one.key().isIteration() ? "must_not" : "must",
-                      one.key().isIteration()
+                      one.key().kind().name().toLowerCase(Locale.ROOT),
+                      one.key().hasResponseTimes() ? "must_not" : "must",
+                      one.key().hasResponseTimes()
                           ? "{\"exists\":{\"field\":\"orca.step\"}}"
                           : "{\"term\":{\"orca.step\":\"%s\"}}".formatted(one.key().step())));
       if (!one.judged().isEmpty()) {

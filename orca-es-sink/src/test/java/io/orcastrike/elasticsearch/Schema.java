@@ -46,10 +46,12 @@ public final class Schema {
     series(Datasets.SERIES);
 
     add(Datasets.SWARM, DOUBLE, Fields.RATE_TARGET, Fields.RATE_ACHIEVED);
+    add(Datasets.SWARM, DOUBLE, Fields.RATE_REQUESTS, Fields.RATE_ERRORS);
+    add(Datasets.SWARM, LONG, Fields.REQUESTS_SUCCEEDED, Fields.REQUESTS_FAILED);
     add(Datasets.SWARM, LONG, Fields.USERS, Fields.INTERVAL_MS);
     add(Datasets.SWARM, LONG, Fields.DRONES_TEAM, Fields.DRONES_LOST);
     iterations(Datasets.SWARM);
-    figures(Datasets.SWARM, Fields.RESPONSE, Fields.SERVICE);
+    figures(Datasets.SWARM, Fields.REQUESTS_RESPONSE, Fields.RESPONSE, Fields.SERVICE);
 
     add(Datasets.DRONE, KEYWORD, Fields.AGENT_ID, Fields.AGENT_NAME);
     add(Datasets.DRONE, DOUBLE, Fields.CPU_SHARE, Fields.GC_SHARE);
@@ -105,6 +107,7 @@ public final class Schema {
 
   private static void series(String dataset) {
     add(dataset, KEYWORD, Fields.WORKLOAD, Fields.SCENARIO, Fields.STEP);
+    add(dataset, KEYWORD, Fields.SERIES_KIND, Fields.PARENT);
     add(dataset, KEYWORD, Fields.EVENT_OUTCOME, Fields.OUTCOME);
     add(dataset, BOOLEAN, Fields.WARM_UP);
     add(dataset, LONG, Fields.COUNT);

@@ -8,7 +8,7 @@ public final class Datasets {
   /** Metrics, per interval, drone and series: counts and distributions. */
   public static final String SERIES = "orca.series";
 
-  /** Metrics, per interval: rates, users, iterations and response of the whole swarm. */
+  /** Metrics, per interval: rates, users, requests, iterations and response of the whole swarm. */
   public static final String SWARM = "orca.swarm";
 
   /** Metrics, per interval and drone: the drone's health. */

@@ -60,17 +60,23 @@ public final class Fields {
 
   public static final String SCENARIO = "orca.scenario";
 
-  /** The step; absent for whole iterations. */
+  /** The step; absent for whole iterations and for all requests. */
   public static final String STEP = "orca.step";
 
   public static final String WARM_UP = "orca.warm_up";
 
   public static final String INTERVAL_MS = "orca.interval.ms";
 
-  /** How many iterations, steps or errors; also in the metadata field _doc_count. */
+  /** How many iterations, requests, steps or errors; also in the metadata field _doc_count. */
   public static final String COUNT = "orca.count";
 
   // Series, and their summaries
+
+  /** iteration, all_requests, request, group, phase or waiting. Add up only series of one kind. */
+  public static final String SERIES_KIND = "orca.series.kind";
+
+  /** The group around a step, or a phase's request; absent otherwise. */
+  public static final String PARENT = "orca.parent";
 
   /** success or failure. */
   public static final String EVENT_OUTCOME = "event.outcome";
@@ -78,7 +84,9 @@ public final class Fields {
   /** succeeded, failed or interrupted. */
   public static final String OUTCOME = "orca.outcome";
 
-  /** A histogram of response time, measured from the due time; only for whole iterations. */
+  /**
+   * A histogram of response time, measured from the due time; only for iterations and all requests.
+   */
   public static final String RESPONSE_MS = "orca.response.ms";
 
   /** The prefix of the statistics of response time. */
@@ -90,9 +98,7 @@ public final class Fields {
   /** The prefix of the statistics of service time. */
   public static final String SERVICE = "orca.service";
 
-  /**
-   * The histogram that thresholds evaluate: response time for iterations, service time for steps.
-   */
+  /** The histogram that thresholds evaluate: response time if there is one, else service time. */
   public static final String JUDGED_MS = "orca.judged.ms";
 
   /** The prefix of the statistics of the time that thresholds evaluate. */
@@ -105,6 +111,19 @@ public final class Fields {
 
   /** Iterations per second. */
   public static final String RATE_ACHIEVED = "orca.rate.achieved";
+
+  /** Requests per second, whatever their outcome. Without steps, iterations count as requests. */
+  public static final String RATE_REQUESTS = "orca.rate.requests";
+
+  /** Failed requests per second. */
+  public static final String RATE_ERRORS = "orca.rate.errors";
+
+  public static final String REQUESTS_SUCCEEDED = "orca.requests.succeeded";
+
+  public static final String REQUESTS_FAILED = "orca.requests.failed";
+
+  /** The prefix of the statistics of the response time of successful requests. */
+  public static final String REQUESTS_RESPONSE = "orca.requests.response";
 
   public static final String USERS = "orca.users.active";
 

@@ -59,7 +59,7 @@ class DashboardLintTest {
         on("title that was used", file -> file.panel("Rate").put("title", "Steps")),
         on("panelIndex used before", file -> file.rename("Rate", file.id("Steps"))),
         on("gridData.i differ", file -> file.place("Rate").put("i", "other")),
-        on("not within the grid", file -> file.place("Iterations in flight").put("w", 25)),
+        on("not within the grid", file -> file.place("Active users").put("w", 25)),
         on("not within the grid", file -> file.place("Steps").put("x", -1)),
         on("overlap", file -> file.place("Rate").put("h", 12)),
         on("unknown members [version]", file -> file.panel("Rate").put("version", "8.8.0")),

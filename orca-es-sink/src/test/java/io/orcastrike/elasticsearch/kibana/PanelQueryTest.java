@@ -24,8 +24,8 @@ class PanelQueryTest {
             """
             {"size":0,\
             "query":{"bool":{\
-            "filter":[{"match_phrase":{"data_stream.dataset":"orca.series"}}],\
-            "must_not":[{"exists":{"field":"orca.step"}}]}},\
+            "filter":[{"match_phrase":{"data_stream.dataset":"orca.series"}},\
+            {"match_phrase":{"orca.series.kind":"iteration"}}],"must_not":[]}},\
             "aggs":{"b0":{"date_histogram":{"field":"@timestamp","fixed_interval":"10s"},\
             "aggs":{"b1":{"terms":{"field":"orca.outcome","size":3,"order":{"m0":"desc"}},\
             "aggs":{"m0":{"sum":{"field":"orca.count"}}}}}}}}\

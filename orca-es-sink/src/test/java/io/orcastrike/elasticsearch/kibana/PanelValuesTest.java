@@ -12,6 +12,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.ThresholdResult;
@@ -82,7 +83,7 @@ class PanelValuesTest {
         .isCloseTo(worst(interval -> interval.target() / (double) interval.seconds()), NEAR);
     assertThat(rate.greatest("m1"))
         .isCloseTo(worst(interval -> interval.started() / (double) interval.seconds()), NEAR);
-    assertThat(PanelAnswer.of(OVERVIEW, "Iterations in flight").greatest("m0"))
+    assertThat(PanelAnswer.of(OVERVIEW, "Active users").greatest("m0"))
         .isEqualTo(worst(Interval::inFlight));
     PanelAnswer response = PanelAnswer.of(OVERVIEW, "Response, worst interval");
     assertThat(response.greatest("m1"))
@@ -90,6 +91,29 @@ class PanelValuesTest {
         .isPositive();
     assertThat(response.greatest("m3"))
         .isCloseTo(worst(interval -> interval.response().max() / 1e3), NEAR);
+  }
+
+  @Test
+  void showsRequestsErrorsAndTheirLatency() {
+    double requests =
+        worst(each -> (each.requests().count() + each.failedRequests()) / (double) each.seconds());
+    double errors = worst(each -> each.failedRequests() / (double) each.seconds());
+    double p95 = worst(each -> each.requests().percentile(95) / 1e3);
+
+    PanelAnswer rates = PanelAnswer.of(OVERVIEW, "Requests and errors");
+    assertThat(rates.greatest("m0")).isCloseTo(requests, NEAR);
+    assertThat(rates.greatest("m1")).isCloseTo(errors, NEAR).isPositive();
+    assertThat(PanelAnswer.of(OVERVIEW, "Request latency, worst interval").greatest("m1"))
+        .isCloseTo(p95, NEAR);
+    assertThat(PanelAnswer.of(OVERVIEW, "Requests per second").sums("b1", "m0"))
+        .isEqualTo(
+            counts(one -> one.key().kind() == SeriesKey.Kind.REQUEST, one -> one.key().scenario()));
+    assertThat(PanelAnswer.of("Grafana", "Requests and errors A").greatest("1"))
+        .isCloseTo(requests, NEAR);
+    assertThat(PanelAnswer.of("Grafana", "Requests and errors B").greatest("1"))
+        .isCloseTo(errors, NEAR);
+    assertThat(PanelAnswer.of("Grafana", "Request latency, worst interval B").greatest("1"))
+        .isCloseTo(p95, NEAR);
   }
 
   @Test
@@ -119,7 +143,7 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(TREND, "Response p95 by scenario").sums("b1", "m0"))
         .isEqualTo(p95s(one -> one.key().isIteration(), one -> one.key().scenario()));
     assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
-        .isEqualTo(p95s(one -> !one.key().isIteration(), one -> one.key().step()));
+        .isEqualTo(p95s(one -> one.key().isStep(), one -> one.key().step()));
   }
 
   private Map<String, Double> p95s(
@@ -149,8 +173,8 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(ERRORS, "Errors").number("m0")).isEqualTo(all);
     assertThat(PanelAnswer.of(ERRORS, "Kinds").number("m0")).isEqualTo(1);
     assertThat(PanelAnswer.of(ERRORS, "Errors by message").sums("b0", "m0")).isEqualTo(errors);
-    assertThat(PanelAnswer.of(ERRORS, "Failed steps").sums("b1", "m0"))
-        .isEqualTo(counts(one -> !one.key().isIteration() && isFailure(one), o -> o.key().step()));
+    assertThat(PanelAnswer.of(ERRORS, "Failed requests").sums("b1", "m0"))
+        .isEqualTo(Map.of("pay", all));
     assertThat(PanelAnswer.of(ERRORS, "Failed iterations by scenario").sums("b1", "m0"))
         .isEqualTo(
             counts(one -> one.key().isIteration() && isFailure(one), o -> o.key().scenario()));
