@@ -1,8 +1,10 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -82,6 +84,17 @@ public record DebugRun(
     public ScenarioResult {
       errors = List.copyOf(errors);
       events = List.copyOf(events);
+    }
+
+    /** Returns how long the iteration takes in a run: its duration plus the skipped think time. */
+    public Duration length() {
+      Duration length = duration;
+      for (IterationEvent event : events) {
+        if (event instanceof IterationEvent.Pause(Duration pause, boolean skipped) && skipped) {
+          length = length.plus(pause);
+        }
+      }
+      return length;
     }
   }
 
@@ -213,7 +226,9 @@ public record DebugRun(
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
         StandaloneIteration iteration = StandaloneIteration.first(schedule, place, writes);
-        results.add(runOnce(test, schedule, iteration, warnings));
+        ScenarioResult result = runOnce(test, schedule, iteration, warnings);
+        results.add(result);
+        tooLong(result, schedule).map(test.mask()::apply).ifPresent(warnings::add);
         unsent.addAll(iteration.unsent().names(test.mask()));
       }
     }
@@ -223,6 +238,27 @@ public record DebugRun(
     missingNames(test.plan().plan(), results)
         .forEach(text -> warnings.add(test.mask().apply(text)));
     return results;
+  }
+
+  /** Warns if the last arrivals cannot finish the journey, or if no user can. */
+  private static Optional<String> tooLong(ScenarioResult result, Schedule schedule) {
+    Duration grace = Duration.ofNanos(schedule.grace().period());
+    boolean hasArrivals = schedule.profile() instanceof ArrivalRate;
+    Duration room = hasArrivals ? grace : schedule.duration().plus(grace);
+    if (result.length().compareTo(room) <= 0) {
+      return Optional.empty();
+    }
+    String text =
+        hasArrivals
+            ? "scenario \"%s\" takes %s, longer than the grace period of %s: the last arrivals will"
+                + " be interrupted; set a longer grace"
+            : "scenario \"%s\" takes %s, longer than the %s of load and grace period: no user will"
+                + " reach its end; hold the load for longer";
+    return Optional.of(
+        text.formatted(
+            result.scenario(),
+            Formats.duration(result.length().truncatedTo(ChronoUnit.MILLIS)),
+            Formats.duration(room)));
   }
 
   /** Warns of scenarios without a step, and of thresholds on names that were not recorded. */

@@ -29,6 +29,12 @@ public interface Progress {
    */
   Optional<Duration> settling();
 
+  /**
+   * Returns how long the iterations that are still running may take at most; empty unless the run
+   * is {@linkplain State#FINISHING finishing}.
+   */
+  Optional<Duration> graceLeft();
+
   /** Returns the factor by which steering multiplies the arrival rates now; 1 is as planned. */
   double rateFactor();
 

@@ -14,8 +14,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line when
- * verification begins.
+ * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
+ * it begins to wait for the last iterations and when verification begins. Errors and times are of
+ * requests.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
@@ -28,6 +29,7 @@ public final class ProgressLog implements ResultSink {
 
   private final Consumer<String> lines;
   private long printed;
+  private boolean isWaiting;
   private boolean isVerifying;
   private boolean isSettling;
 
@@ -75,7 +77,17 @@ public final class ProgressLog implements ResultSink {
       }
       isVerifying = true;
       isSettling = progress.settling().isPresent();
-    } else if (tens > printed) {
+      return;
+    }
+    ProgressSummary now = new ProgressSummary(progress);
+    // Short iterations end before anybody could read the line.
+    if (!isWaiting && now.waiting().isPresent() && progress.oldestRunning().toSeconds() > 0) {
+      isWaiting = true;
+      lines.accept(
+          "t=%ss state=finishing: %s (Ctrl-C to stop)"
+              .formatted(progress.elapsed().toSeconds(), now.waiting().get()));
+    }
+    if (tens > printed) {
       printed = tens;
       lines.accept(line(progress));
     }
@@ -106,16 +118,17 @@ public final class ProgressLog implements ResultSink {
 
   private static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
-    Distribution response = now.response();
+    ProgressSummary.Requests requests = now.requests();
+    Distribution response = requests.response();
+    long failed = progress.totals().failed();
     boolean isCurrent = progress.hasCurrentData();
-    return "t=%ss %s started=%s err=%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
+    return "t=%ss %s requests=%s err=%s%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
         .formatted(
             progress.elapsed().toSeconds(),
-            progress.hasOnlyUsers()
-                ? "running=" + (isCurrent ? now.inFlight() : "-")
-                : "target=" + (isCurrent ? rate(now.target()) : "-"),
-            isCurrent ? rate(now.started()) : "-",
-            Formats.percent(now.errorRate()),
+            load(now),
+            isCurrent ? rate(now.requestRate()) : "-",
+            Formats.percent(requests.errorRate()),
+            failed > requests.failed() ? " failed_iterations=" + failed : "",
             millis(response, 50),
             millis(response, 95),
             millis(response, 99),
@@ -126,6 +139,20 @@ public final class ProgressLog implements ResultSink {
             valid(progress),
             steered(progress.rateFactor()),
             isCurrent ? "" : " note=\"no current data\"");
+  }
+
+  private static String load(ProgressSummary now) {
+    Progress progress = now.progress();
+    boolean isCurrent = progress.hasCurrentData();
+    String running = "running=" + (isCurrent ? now.inFlight() : "-");
+    if (progress.graceLeft().isPresent()) {
+      return "state=finishing %s max_wait=%ss"
+          .formatted(running, progress.graceLeft().get().toSeconds());
+    }
+    return "%s started=%s"
+        .formatted(
+            progress.hasOnlyUsers() ? running : "target=" + (isCurrent ? rate(now.target()) : "-"),
+            isCurrent ? rate(now.started()) : "-");
   }
 
   /** Validity is unknown without current data, e.g. if Redis is down. */

@@ -22,6 +22,7 @@ public record ProgressData(
     boolean hasOnlyUsers,
     State state,
     Optional<Duration> settling,
+    Optional<Duration> graceLeft,
     double rateFactor,
     Totals totals,
     Rates rates,

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -124,10 +125,13 @@ public final class Examples {
   private static List<SeriesStats> series() {
     return List.of(
         series("browse", "", IterationOutcome.SUCCEEDED, 640),
+        allRequests("browse", upTo(61).plus(upTo(22))),
         series("browse", "search", IterationOutcome.SUCCEEDED, 61),
-        series("browse", "search > first byte", IterationOutcome.SUCCEEDED, 5_900),
-        series("browse", "login", IterationOutcome.SUCCEEDED, 22),
+        step("browse", SeriesKey.Kind.PHASE, "search", "search > first byte", 59),
+        step("browse", SeriesKey.Kind.GROUP, "", "account", 23),
+        step("browse", SeriesKey.Kind.REQUEST, "account", "login", 22),
         series("pay", "", IterationOutcome.FAILED, 900),
+        allRequests("pay", upTo(96)),
         series("pay", "card", IterationOutcome.SUCCEEDED, 96));
   }
 
@@ -136,6 +140,21 @@ public final class Examples {
     SeriesKey key = new SeriesKey("shoppers", scenario, step, outcome, false);
     Distribution response = step.isEmpty() ? upTo(millis) : Distribution.EMPTY;
     return new SeriesStatsData(key, response, upTo(step.isEmpty() ? millis / 2 : millis), 0);
+  }
+
+  private static SeriesStats step(
+      String scenario, SeriesKey.Kind kind, String parent, String step, long millis) {
+    return new SeriesStatsData(
+        key(scenario, kind, parent, step), Distribution.EMPTY, upTo(millis), 0);
+  }
+
+  private static SeriesStats allRequests(String scenario, Distribution times) {
+    return new SeriesStatsData(key(scenario, SeriesKey.Kind.ALL_REQUESTS, "", ""), times, times, 0);
+  }
+
+  private static SeriesKey key(String scenario, SeriesKey.Kind kind, String parent, String step) {
+    return new SeriesKey(
+        "shoppers", scenario, kind, parent, step, IterationOutcome.SUCCEEDED, false);
   }
 
   private static final Totals TOTALS =
@@ -186,6 +205,15 @@ public final class Examples {
                     "d1", true, false, 206, new DroneHealthData(0.61, 0.003, 100), 400),
                 new DroneStatusData(
                     "d2", true, false, 206, new DroneHealthData(0.4, 0.001, 90), 300)))
+        .build();
+  }
+
+  /** Six seconds after the load, with journeys still running. */
+  public static Progress finishing() {
+    return ProgressData.toBuilder(progress())
+        .elapsed(Duration.ofSeconds(306))
+        .state(Progress.State.FINISHING)
+        .graceLeft(Optional.of(Duration.ofSeconds(594)))
         .build();
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.ConnectionTables;
@@ -22,6 +23,7 @@ import java.util.List;
 /** The tables of {@code summary.md}. A table without data is an empty string. */
 record MarkdownTables(RunReport report) {
   private static final int MAX_ERRORS = 10;
+  private static final int MAX_STEPS = 200;
   private static final int MAX_SLOWEST = 5;
   private static final int MAX_CONNECTIONS = 10;
 
@@ -80,7 +82,8 @@ record MarkdownTables(RunReport report) {
   }
 
   String series() {
-    return table(StepTable.byOutcome(report.series()));
+    return table(StepTable.steps(StepSummary.of(report.series(), report.rates()), MAX_STEPS))
+        + table(StepTable.unsuccessful(report.series()));
   }
 
   private static String nameAndNote(LedgerResult ledger) {

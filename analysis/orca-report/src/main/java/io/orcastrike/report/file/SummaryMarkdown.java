@@ -8,6 +8,7 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
@@ -128,7 +129,7 @@ public final class SummaryMarkdown implements ResultSink {
     addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
     addTexts(
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
-    document.append("\n<details><summary>Load and all series</summary>\n");
+    document.append("\n<details><summary>Load and all steps</summary>\n");
     document.append(tables.load()).append(tables.series()).append("\n</details>\n");
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"
@@ -168,13 +169,21 @@ public final class SummaryMarkdown implements ResultSink {
         " · ",
         "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
         "**%s** (%s)".formatted(Validity.of(report), lag),
-        "%s iterations, %s failed, %s dropped"
-            .formatted(
-                Formats.count(judged),
-                percent(judged == 0 ? 0 : (double) totals.failed() / judged),
-                Formats.count(totals.dropped().total())),
+        StepSummary.allRequests(report.series(), report.rates())
+                .map(SummaryMarkdown::requests)
+                .orElse("")
+            + "%s iterations, %s failed, %s dropped"
+                .formatted(
+                    Formats.count(judged),
+                    percent(judged == 0 ? 0 : (double) totals.failed() / judged),
+                    Formats.count(totals.dropped().total())),
         Formats.threeDigits(report.elapsed().toNanos() / 1e9) + " s",
         Formats.plural(drones, "drone"));
+  }
+
+  private static String requests(StepSummary all) {
+    return "%s, %s failed · "
+        .formatted(Formats.plural(all.count(), "request"), percent(all.errorRate()));
   }
 
   private static String timeBreakdown(RunReport report) {

@@ -9,12 +9,9 @@ import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The charts section. Scripts draw the charts, with SVG as the fallback. */
@@ -25,12 +22,11 @@ final class ChartsSection {
     this.html = html;
   }
 
-  static void write(
-      HtmlWriter html, RunReport report, List<StepSummary> rows, @Nullable RunReport earlier) {
-    new ChartsSection(html).write(report, rows, earlier);
+  static void write(HtmlWriter html, RunReport report, @Nullable RunReport earlier) {
+    new ChartsSection(html).write(report, earlier);
   }
 
-  private void write(RunReport report, List<StepSummary> rows, @Nullable RunReport earlier) {
+  private void write(RunReport report, @Nullable RunReport earlier) {
     html.section("charts", "Over time");
     if (report.timeline().isEmpty()) {
       html.element("p", "Nothing was measured.", "class", "quiet").end();
@@ -41,13 +37,15 @@ final class ChartsSection {
     HeatMap map = HeatMap.of(timeline.moments());
     toolbar(timeline.from(), timeline.to());
     html.begin("div", "class", "charts");
+    figure(Chart.REQUESTS, Chart.REQUESTS.text(), charts.requests());
+    figure(Chart.ERRORS, Chart.ERRORS.text(), charts.errors());
+    figure(Chart.LATENCY, Chart.LATENCY.text(), charts.latency());
+    figure(Chart.USERS, Chart.USERS.text(), charts.users());
+    figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
+    figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
+    figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
     String load = LoadSection.rates(report) + " " + LoadSection.sums(report.totals());
     figure(Chart.LOAD, load, charts.load());
-    figure(Chart.LATENCY, Chart.LATENCY.text(), charts.latency());
-    figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
-    figure(Chart.CURVE, Chart.CURVE.text(), curve(rows, earlier));
-    figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
-    figure(Chart.ERRORS, errors(report), charts.errors());
     html.end();
     marks(timeline.marks());
     html.end();
@@ -67,35 +65,17 @@ final class ChartsSection {
     html.end();
   }
 
-  private static String errors(RunReport report) {
-    return "Failed %s, dropped %s."
-        .formatted(
-            Formats.count(report.totals().failed()),
-            Formats.count(report.totals().dropped().total()));
-  }
-
-  private static HtmlWriter curve(List<StepSummary> rows, @Nullable RunReport earlier) {
+  private static HtmlWriter curve(RunReport report, @Nullable RunReport earlier) {
+    StepSummary now = StepSummary.requestsOrIterations(report.series(), report.rates());
     List<PercentileCurve.Line> lines = new ArrayList<>();
-    lines.add(line("response", ChartColor.RED, false, sum(rows, StepSummary::response)));
-    lines.add(line("service", ChartColor.GREEN, true, sum(rows, StepSummary::service)));
+    lines.add(new PercentileCurve.Line("response", ChartColor.RED, false, now.response()));
+    lines.add(new PercentileCurve.Line("service", ChartColor.GREEN, true, now.service()));
     if (earlier != null) {
-      List<StepSummary> before = StepSummary.of(earlier.series());
+      StepSummary before = StepSummary.requestsOrIterations(earlier.series(), earlier.rates());
       lines.add(
-          line("earlier response", ChartColor.GREY, false, sum(before, StepSummary::response)));
+          new PercentileCurve.Line("earlier response", ChartColor.GREY, false, before.response()));
     }
     return PercentileCurve.svg(lines);
-  }
-
-  private static PercentileCurve.Line line(
-      String name, ChartColor ink, boolean isDashed, Distribution times) {
-    return new PercentileCurve.Line(name, ink, isDashed, times);
-  }
-
-  private static Distribution sum(
-      List<StepSummary> rows, Function<StepSummary, Distribution> times) {
-    DistributionBuilder sum = new DistributionBuilder();
-    rows.stream().filter(StepSummary::isIteration).map(times).forEach(sum::add);
-    return sum.build();
   }
 
   private void figure(Chart chart, String text, HtmlWriter drawn) {

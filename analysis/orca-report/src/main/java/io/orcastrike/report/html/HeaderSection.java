@@ -78,8 +78,8 @@ final class HeaderSection {
   /** Writes the totals of the measured load. */
   private void totals(List<StepSummary> rows) {
     html.begin("p", "id", "totals");
+    StepSummary.allRequests(report.series(), report.rates()).ifPresent(this::requests);
     total("iteration", rows.stream().filter(StepSummary::isIteration).toList());
-    total("step", rows.stream().filter(StepSummary::isStep).toList());
     Long requests = report.counters().get(Traffic.REQUESTS.counter());
     if (requests != null) {
       total(Formats.count(requests), requests == 1 ? "HTTP request" : "HTTP requests");
@@ -87,10 +87,20 @@ final class HeaderSection {
       total(Formats.bytes(bytes), "of response bodies");
     }
     if (report.series().stream().anyMatch(series -> series.key().warmUp())) {
-      // Requests count from the end of the shortest warm-up, so they may include a longer one.
-      html.element("span", "iterations and steps without the warm-up");
+      // HTTP requests count from the end of the shortest warm-up, so they may include a longer one.
+      html.element("span", "requests and iterations without the warm-up");
     }
     html.end();
+  }
+
+  private void requests(StepSummary all) {
+    total("request", List.of(all));
+    if (!all.response().isEmpty()) {
+      total(Formats.millis(all.response().percentile(95)) + " ms", "p95");
+    }
+    if (!Double.isNaN(all.perSecond())) {
+      total(Formats.number(all.perSecond()) + "/s", "succeeded");
+    }
   }
 
   private void total(String noun, List<StepSummary> rows) {

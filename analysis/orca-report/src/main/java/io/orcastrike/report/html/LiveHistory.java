@@ -55,6 +55,6 @@ final class LiveHistory {
   /** Returns a point with packed distributions, which are needed again only for merging. */
   private static ChartPoint moment(Interval whole) {
     ChartPoint moment = ChartPoint.of(whole);
-    return new ChartPoint(whole.packed(), moment.percentiles(), moment.service99(), moment.heat());
+    return new ChartPoint(whole.packed(), moment.percentiles(), moment.heat());
   }
 }

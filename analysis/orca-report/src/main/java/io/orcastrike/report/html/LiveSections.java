@@ -5,6 +5,7 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
@@ -41,7 +42,7 @@ final class LiveSections {
     TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
     html.end().end();
     ThresholdSection.write(html, progress.thresholds());
-    StepsSection.write(html, rows, progress.rates());
+    StepsSection.write(html, rows);
     ChartsSection.writePlaces(html);
     ErrorsSection.write(html, progress.errors(), progress.series(), info);
     drones();
@@ -57,6 +58,12 @@ final class LiveSections {
     String at =
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
+    new ProgressSummary(progress)
+        .waiting()
+        .map(
+            waiting ->
+                "The load has ended. Orca is %s. Press Stop to end sooner.".formatted(waiting))
+        .ifPresent(text -> html.element("p", text, "id", "waiting"));
     if (isVerifying()) {
       html.element("p", "The load has ended. Orca is verifying what the target has stored.");
     }

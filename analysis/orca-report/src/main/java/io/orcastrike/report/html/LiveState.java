@@ -148,7 +148,7 @@ final class LiveState {
       LiveSections.writeWaiting(main);
       return LiveMessage.of(version, LiveMessage.Kind.WAITING, 1, main, "");
     }
-    List<StepSummary> rows = StepSummary.of(progress.series());
+    List<StepSummary> rows = StepSummary.of(progress.series(), progress.rates());
     LiveSections.write(main, info, progress, rows);
     double seconds = progress.elapsed().toNanos() / 1e9;
     String data =

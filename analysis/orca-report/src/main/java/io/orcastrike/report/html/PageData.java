@@ -42,7 +42,7 @@ final class PageData {
 
   /** Returns the full data of a run. */
   static String of(RunReport report) {
-    List<StepSummary> rows = StepSummary.of(report.series());
+    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
     ChartTimeline timeline = ChartTimeline.of(report);
     return write(
         rows,
@@ -55,7 +55,7 @@ final class PageData {
 
   /** Returns the data to overlay on another run's page, without a timeline. */
   static String ofEarlier(RunReport report) {
-    List<StepSummary> rows = StepSummary.of(report.series());
+    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
     double seconds = report.elapsed().toNanos() / 1e9;
     return write(
         rows,
@@ -97,10 +97,13 @@ final class PageData {
     json.writeArrayFieldStart("rows");
     for (StepSummary row : rows) {
       json.writeStartObject();
-      json.writeStringField("workload", HtmlWriter.brief(row.workload()));
-      json.writeStringField("scenario", HtmlWriter.brief(row.scenario()));
-      json.writeStringField("step", HtmlWriter.brief(row.step()));
-      json.writeBooleanField("isPhase", row.isPhase());
+      StepSummary.Key key = row.key();
+      json.writeStringField("workload", HtmlWriter.brief(key.workload()));
+      json.writeStringField("scenario", HtmlWriter.brief(key.scenario()));
+      json.writeStringField("kind", key.kind().name());
+      json.writeStringField("parent", HtmlWriter.brief(key.parent()));
+      json.writeStringField("step", HtmlWriter.brief(key.name()));
+      json.writeBooleanField("isPhase", row.isCallPhase());
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -128,15 +131,16 @@ final class PageData {
     writeNumbers("to", all, ChartPoint::toSecond);
     writeNumbers("target", all, moment -> moment.interval().target());
     writeNumbers("started", all, moment -> moment.interval().started());
-    writeNumbers("succeeded", all, moment -> moment.interval().succeeded());
-    writeNumbers("failed", all, moment -> moment.interval().failed());
+    writeNumbers("succeeded", all, moment -> moment.interval().requests().count());
+    writeNumbers("failed", all, moment -> moment.interval().failedRequests());
+    writeNumbers("failedIterations", all, moment -> moment.interval().failed());
     writeNumbers("dropped", all, moment -> moment.interval().dropped());
     writeNumbers("inFlight", all, moment -> moment.interval().inFlight());
     writeTimes("response50", all, moment -> moment.percentiles().p50());
     writeTimes("response95", all, moment -> moment.percentiles().p95());
     writeTimes("response99", all, moment -> moment.percentiles().p99());
     writeTimes("response100", all, moment -> moment.percentiles().max());
-    writeTimes("service99", all, ChartPoint::service99);
+
     json.writeEndObject();
   }
 

@@ -69,7 +69,7 @@ public final class ReportPage {
 
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
-    List<StepSummary> rows = StepSummary.of(report.series());
+    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
     new HeaderSection(html, report, comparison).write(rows);
     HtmlWriter details = details(rows);
     html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
@@ -88,8 +88,8 @@ public final class ReportPage {
     TargetSection.write(html, report);
     ThresholdSection.write(html, report.thresholds());
     LedgersSection.write(html, report.ledgers());
-    StepsSection.write(html, rows, report.rates());
-    ChartsSection.write(html, report, rows, earlier);
+    StepsSection.write(html, rows);
+    ChartsSection.write(html, report, earlier);
     SlowestSection.write(html, report);
     ErrorsSection.write(html, report.errors(), report.series(), report.info());
     ConnectionsSection.write(html, report.connections());

@@ -4,7 +4,6 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.Rates;
 import java.util.List;
 
 /** The table of scenarios and their steps. */
@@ -14,20 +13,20 @@ final class StepsSection {
   private StepsSection() {}
 
   /** Writes the table. */
-  static void write(HtmlWriter html, List<StepSummary> rows, Rates rates) {
+  static void write(HtmlWriter html, List<StepSummary> rows) {
     html.section("steps", "Scenarios and steps");
     html.element(
         "p",
         "Whole run, to three significant digits. Times cover successful calls and exclude pauses"
-            + " and warm-up.",
+            + " and warm-up. Rates count successes; a step reached only after the load has none.",
         "id",
         "covered",
         "class",
         "quiet");
-    Table<StepTable.Row> steps = StepTable.steps(rows, rates, MAX_ROWS);
+    Table<StepTable.Row> steps = StepTable.steps(rows, MAX_ROWS);
     HtmlTable.write(
         html, "steps-table", "Latency by scenario and step", steps, StepsSection::attributes);
-    Table<StepTable.Row> phases = StepTable.phases(rows, rates, MAX_ROWS);
+    Table<StepTable.Row> phases = StepTable.phases(rows, MAX_ROWS);
     if (!phases.rows().isEmpty()) {
       html.begin("details", "id", "phases");
       html.element("summary", "Phases of the steps, such as connect and first byte");
@@ -44,7 +43,7 @@ final class StepsSection {
       "data-time",
       row.time().name(),
       "class",
-      row.summary().isIteration() ? "whole" : ""
+      row.summary().depth() == 0 ? "whole" : ""
     };
   }
 }

@@ -7,7 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A breakdown of a scenario's response time. It uses means, since only means add up.
+ * A breakdown of a scenario's response time. It uses means, since only means add up. A group stands
+ * for the steps inside it.
  *
  * @param scenario its name
  * @param meanMicros of the response time
@@ -35,9 +36,8 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
     double iterations = Math.max(1, whole.response().count() + whole.failed());
     List<StepSummary> steps =
         rows.stream()
-            .filter(row -> row.workload().equals(whole.workload()))
-            .filter(row -> row.scenario().equals(whole.scenario()))
-            .filter(StepSummary::isStep)
+            .filter(row -> row.key().iterations().equals(whole.key()))
+            .filter(row -> row.isStep() && row.depth() == 1)
             .sorted(Comparator.comparingDouble(StepSummary::totalServiceMicros).reversed())
             .toList();
     List<Part> parts = new ArrayList<>();
@@ -49,7 +49,7 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
       double micros = steps.get(i).totalServiceMicros() / iterations;
       all += micros;
       if (i < MAX_STEPS) {
-        add(parts, steps.get(i).step(), STEPS.get(i % STEPS.size()), micros);
+        add(parts, steps.get(i).key().step(), STEPS.get(i % STEPS.size()), micros);
       } else {
         others += micros;
       }
@@ -57,7 +57,8 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
     add(parts, "other steps", ChartColor.GREY, others);
     // Concurrent steps can add up to more than the iteration's duration.
     add(parts, "outside of steps", ChartColor.GREY, whole.totalServiceMicros() / iterations - all);
-    return new TimeBreakdown(whole.scenario(), whole.totalResponseMicros() / iterations, parts);
+    return new TimeBreakdown(
+        whole.key().scenario(), whole.totalResponseMicros() / iterations, parts);
   }
 
   private static void add(List<Part> parts, String name, ChartColor ink, double micros) {

@@ -85,7 +85,7 @@ class ResultJsonTest {
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/1");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/2");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -179,10 +179,10 @@ class ResultJsonTest {
     assertRefused(
         json -> ((ObjectNode) json.at("/series/0/serviceMs")).put("histogram", "AAAA"),
         "series.[].serviceMs");
-    ObjectNode later = document().put("schema", "orca.result/2");
+    ObjectNode later = document().put("schema", "orca.result/3");
     assertThatThrownBy(() -> read(later.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/1\", found \"orca.result/2\"");
+            "unsupported schema (expected \"orca.result/2\", found \"orca.result/3\"");
   }
 
   @Test

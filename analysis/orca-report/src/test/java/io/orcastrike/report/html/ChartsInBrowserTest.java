@@ -22,7 +22,7 @@ import org.openqa.selenium.interactions.Actions;
 class ChartsInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
   private static final List<String> CHARTS =
-      List.of("load", "latency", "heat", "curve", "throughput", "errors");
+      List.of("requests", "errors", "latency", "users", "heat", "curve", "throughput", "load");
 
   /** How many pixels of a canvas have a colour: not the axes, which are grey. */
   private static final String COLORED =
@@ -67,7 +67,7 @@ class ChartsInBrowserTest {
     browser.await("document.querySelector('#chart-heat canvas')");
     type("to", 10); // draws the charts again
     assertThat(browser.run("return document.querySelectorAll('.shades').length")).isEqualTo(1L);
-    assertThat(browser.text("#chart-heat .shades")).startsWith("iterations per cell: 1");
+    assertThat(browser.text("#chart-heat .shades")).startsWith("requests per cell: 1");
   }
 
   @Test
@@ -101,7 +101,7 @@ class ChartsInBrowserTest {
 
   @Test
   void recomputesFiguresOnZoom() {
-    String exact = browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(10)");
+    String exact = browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(10)");
     type("from", 10);
     type("to", 33);
     assertThat(browser.text("#covered")).startsWith("Showing 00:10 to 00:33, in blocks of 1 s");
@@ -115,13 +115,23 @@ class ChartsInBrowserTest {
         service = service.plus(block.service());
       }
     }
-    assertRow(1, response);
-    assertRow(2, service);
-    assertThat(browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(4)"))
+    assertRow(2, response);
+    assertRow(3, service);
+    assertThat(browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(4)"))
         .isEqualTo(Formats.count(response.count() + 23)); // one failed in each second
     browser.click("#whole");
-    assertThat(browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(10)"))
+    assertThat(browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(10)"))
         .isEqualTo(exact);
+  }
+
+  @Test
+  void addsUpTheRequestsOfAllScenariosOnZoom() {
+    type("from", 10);
+    type("to", 20);
+
+    // two scenarios of three steps, each 60 times a second
+    assertThat(browser.text("#steps-table tbody tr:nth-child(1)"))
+        .startsWith("all requestsresponse3,600360");
   }
 
   private void type(String field, int second) {
@@ -140,7 +150,7 @@ class ChartsInBrowserTest {
       long middle = lower + (BucketScale.FINE.upper(index) - lower) / 2;
       assertThat(
               browser.text(
-                  "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 7 + i)))
+                  "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 8 + i)))
           .as("p" + percents[i])
           .isEqualTo(Formats.millis(middle));
     }
@@ -160,7 +170,7 @@ class ChartsInBrowserTest {
   void drawsCurveOfSelectedSeries() {
     assertThat(browser.text("#chart-curve .u-legend")).contains("response");
     browser.run(
-        "const of = document.getElementById('filter'); of.value = '1';"
+        "const of = document.getElementById('filter'); of.value = '3';"
             + "of.dispatchEvent(new Event('change'))");
     assertThat(browser.text("#chart-curve .u-legend"))
         .contains("service")

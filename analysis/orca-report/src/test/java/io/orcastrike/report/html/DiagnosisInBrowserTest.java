@@ -62,7 +62,7 @@ class DiagnosisInBrowserTest {
   void filtersTheChartsByStep() throws Exception {
     open();
     browser.run(
-        "const of = document.getElementById('filter'); of.value = '1'; of.dispatchEvent(new"
+        "const of = document.getElementById('filter'); of.value = '3'; of.dispatchEvent(new"
             + " Event('change'))");
     point("latency", 31.5 / 60);
     browser.await("document.querySelector('#chart-latency .u-value').textContent === '00:31'");
@@ -71,7 +71,7 @@ class DiagnosisInBrowserTest {
     double shown =
         Double.parseDouble(browser.text("#chart-latency .u-series:nth-child(2) .u-value"));
     assertThat(shown).isCloseTo(step.service().max() / 1e3, withPercentage(2));
-    assertThat(browser.text("#chart-load .u-series:nth-child(2) .u-value"))
+    assertThat(browser.text("#chart-requests .u-series:nth-child(2) .u-value"))
         .isEqualTo(Formats.threeDigits((double) step.count()));
     assertThat(browser.text("#chart-latency .only")).isEqualTo("browse › browse 0");
     assertThat(browser.complaints()).isEmpty();
@@ -83,7 +83,7 @@ class DiagnosisInBrowserTest {
     assertThat(browser.text("#steps-table")).doesNotContain("connect");
     assertThat(browser.text("#phases:not([open])")).contains("browse 0", "connect");
     assertThat(browser.text("#steps-table td.high")).isEqualTo("1.64");
-    assertThat(browser.isShown("#steps-table tr:nth-child(3) td.high")).isFalse();
+    assertThat(browser.isShown("#steps-table tr:nth-child(5) td.high")).isFalse();
   }
 
   @Test

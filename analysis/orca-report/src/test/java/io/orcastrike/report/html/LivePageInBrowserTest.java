@@ -55,7 +55,7 @@ class LivePageInBrowserTest {
     browser.await("document.querySelectorAll('figure canvas').length === 6");
     tell(9);
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
-    assertThat(browser.text("#steps-table tbody tr")).startsWith("browseresponse");
+    assertThat(browser.text("#steps-table tbody tr")).startsWith("all requestsresponse");
     page.ended(REPORT);
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     page.close();

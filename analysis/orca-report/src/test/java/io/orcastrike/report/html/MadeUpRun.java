@@ -105,6 +105,7 @@ public final class MadeUpRun {
         addSeries(names.get(i), name, i + step, IterationOutcome.SUCCEEDED, valuesEach);
       }
     }
+    names.forEach(this::addAllRequests);
     long succeeded = count(IterationOutcome.SUCCEEDED);
     long failed = count(IterationOutcome.FAILED);
     Totals totals =
@@ -132,6 +133,29 @@ public final class MadeUpRun {
         .timeline(timeline())
         .timeSeries(timeSeries)
         .build();
+  }
+
+  /** Adds the sum of a scenario's steps. */
+  private void addAllRequests(String scenario) {
+    List<TimeSeries> steps =
+        timeSeries.stream()
+            .filter(each -> each.key().isStep() && each.key().scenario().equals(scenario))
+            .toList();
+    List<TimeSeries.Point> points = new ArrayList<>();
+    DistributionBuilder whole = new DistributionBuilder();
+    for (int i = 0; i < steps.getFirst().points().size(); i++) {
+      DistributionBuilder sum = new DistributionBuilder();
+      for (TimeSeries step : steps) {
+        sum.add(step.points().get(i).service());
+      }
+      TimeSeries.Point point = steps.getFirst().points().get(i);
+      points.add(
+          new TimeSeries.Point(point.fromSecond(), point.toSecond(), sum.build(), sum.build()));
+      whole.add(sum);
+    }
+    SeriesKey key = steps.getFirst().key().withStep(SeriesKey.Kind.ALL_REQUESTS, "", "");
+    series.add(new SeriesStatsData(key, whole.build(), whole.build(), 0));
+    timeSeries.add(new TimeSeries(key, points));
   }
 
   private DroneResult late(DroneResult drone) {
@@ -205,6 +229,7 @@ public final class MadeUpRun {
               .inFlight(i % 20)
               .response(response[i].build())
               .requests(response[i].build())
+              .failedRequests(i % 9 == 0 ? names.size() : 0)
               .service(service[i].build())
               .build());
     }

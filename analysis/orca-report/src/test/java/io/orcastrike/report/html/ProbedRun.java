@@ -1,7 +1,6 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -51,12 +50,11 @@ final class ProbedRun {
     List<SeriesStats> series = new ArrayList<>(run.series());
     SeriesStats step = series.get(2);
     SeriesKey phase =
-        new SeriesKey(
-            "load",
-            "browse",
-            SeriesKey.nameOfPhase(step.key().step(), "connect"),
-            IterationOutcome.SUCCEEDED,
-            false);
+        step.key()
+            .withStep(
+                SeriesKey.Kind.PHASE,
+                step.key().step(),
+                SeriesKey.nameOfPhase(step.key().step(), "connect"));
     series.add(new SeriesStatsData(phase, step.response(), step.service(), 0));
     return RunReportData.toBuilder(run)
         .series(series)

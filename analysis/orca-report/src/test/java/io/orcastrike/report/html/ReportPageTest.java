@@ -85,7 +85,8 @@ class ReportPageTest {
             .build();
 
     assertThat(first(body(report), "totals").getTextContent())
-        .contains("iterations, ", "steps, ", "1,260 HTTP requests", "12.3 MB of response bodies");
+        .contains(
+            "requests, ", "iterations, ", "1,260 HTTP requests", "12.3 MB of response bodies");
     assertThat(body(report).getDocumentElement().getTextContent())
         .doesNotContain("http requests", "http bytes received");
   }
@@ -122,13 +123,15 @@ class ReportPageTest {
 
   @Test
   void showsExactFiguresInTable() throws Exception {
-    NodeList cells = first(body(REPORT), "steps-table").getElementsByTagName("td");
+    Element row = (Element) first(body(REPORT), "steps-table").getElementsByTagName("tr").item(2);
+    NodeList cells = row.getElementsByTagName("td");
     var response = REPORT.series().get(0).response();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
     assertThat(cells.item(2).getTextContent()).isEqualTo("response");
-    assertThat(cells.item(6).getTextContent()).isEqualTo(Formats.millis(response.percentile(50)));
-    assertThat(cells.item(9).getTextContent()).isEqualTo(Formats.millis(response.percentile(99)));
-    assertThat(cells.item(11).getTextContent()).isEqualTo(Formats.millis(response.max()));
+    assertThat(cells.item(6).getTextContent()).isEqualTo(Formats.millis(response.mean()));
+    assertThat(cells.item(7).getTextContent()).isEqualTo(Formats.millis(response.percentile(50)));
+    assertThat(cells.item(10).getTextContent()).isEqualTo(Formats.millis(response.percentile(99)));
+    assertThat(cells.item(12).getTextContent()).isEqualTo(Formats.millis(response.max()));
   }
 
   @Test

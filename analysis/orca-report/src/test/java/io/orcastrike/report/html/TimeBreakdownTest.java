@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.report.html.TimeBreakdown.Part;
 import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.report.internal.format.StepSummaryBuilder;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class TimeBreakdownTest {
   @Test
   void splitsTimeIntoWaitingStepsAndRest() {
     TimeBreakdown spent =
-        TimeBreakdown.of(List.of(row("", 1_000, 600), row("slow", 0, 400), row("fast", 0, 150)))
-            .get(0);
+        of(iterations("s", 100, 60), request("fast", 15), request("slow", 40)).getFirst();
+
     assertThat(spent.parts())
         .extracting(Part::name)
         .containsExactly("waiting to start", "slow", "fast", "outside of steps");
@@ -27,64 +31,70 @@ class TimeBreakdownTest {
   @Test
   void countsWaitForLimitOnce() {
     TimeBreakdown spent =
-        TimeBreakdown.of(
-                List.of(row("", 1_000, 600), row(SeriesKey.WAITING, 0, 400), row("it", 0, 600)))
-            .get(0);
+        of(
+                iterations("s", 100, 60),
+                step(Kind.WAITING, "", SeriesKey.WAITING, 40),
+                request("it", 60))
+            .getFirst();
+
     assertThat(spent.parts()).extracting(Part::name).containsExactly("waiting to start", "it");
   }
 
   @Test
   void countsStepPhaseOnce() {
     TimeBreakdown spent =
-        TimeBreakdown.of(
-                List.of(row("", 600, 600), row("it", 0, 600), row("it > first byte", 0, 500)))
-            .get(0);
+        of(
+                iterations("s", 60, 60),
+                request("it", 60),
+                step(Kind.PHASE, "it", "it > first byte", 50))
+            .getFirst();
+
     assertThat(spent.parts()).extracting(Part::name).containsExactly("it");
   }
 
   @Test
+  void countsAGroupInsteadOfTheStepsInsideIt() {
+    TimeBreakdown spent =
+        of(
+                iterations("s", 100, 100),
+                step(Kind.GROUP, "", "log in", 40),
+                step(Kind.REQUEST, "log in", "show form", 20),
+                step(Kind.REQUEST, "log in", "credentials", 20),
+                request("pay", 60))
+            .getFirst();
+
+    assertThat(spent.parts()).extracting(Part::name).containsExactly("pay", "log in");
+    assertThat(spent.parts()).extracting(Part::micros).containsExactly(60.0, 40.0);
+  }
+
+  @Test
   void ordersScenariosByTotalTime() {
-    List<StepSummary> rows =
-        List.of(
-            StepSummaryBuilder.builder()
-                .workload("w")
-                .scenario("a")
-                .step("")
-                .count(9)
-                .failed(9)
-                .response(Distribution.EMPTY)
-                .service(Distribution.EMPTY)
-                .totalResponseMicros(10)
-                .totalServiceMicros(10)
-                .build(),
-            StepSummaryBuilder.builder()
-                .workload("w")
-                .scenario("b")
-                .step("")
-                .count(9)
-                .failed(9)
-                .response(Distribution.EMPTY)
-                .service(Distribution.EMPTY)
-                .totalResponseMicros(20)
-                .totalServiceMicros(10)
-                .build());
-    assertThat(TimeBreakdown.of(rows))
+    assertThat(of(iterations("a", 10, 10), iterations("b", 20, 10)))
         .extracting(TimeBreakdown::scenario)
         .containsExactly("b", "a");
   }
 
-  /** Ten failed iterations, so that no distribution is needed. */
-  private static StepSummary row(String step, double response, double service) {
-    return StepSummaryBuilder.builder()
-        .workload("w")
-        .scenario("s")
-        .step(step)
-        .count(10)
-        .failed(10)
-        .response(Distribution.EMPTY)
-        .service(Distribution.EMPTY)
-        .totalResponseMicros(response)
-        .totalServiceMicros(service)
-        .build();
+  private static List<TimeBreakdown> of(SeriesStats... series) {
+    return TimeBreakdown.of(StepSummary.of(List.of(series), RatesData.NONE));
+  }
+
+  private static SeriesStats iterations(String scenario, long response, long service) {
+    SeriesKey key = new SeriesKey("w", scenario, "", IterationOutcome.SUCCEEDED, false);
+    return new SeriesStatsData(key, tenTimes(response), tenTimes(service), 0);
+  }
+
+  private static SeriesStats request(String name, long micros) {
+    return step(Kind.REQUEST, "", name, micros);
+  }
+
+  private static SeriesStats step(Kind kind, String parent, String name, long micros) {
+    SeriesKey key = new SeriesKey("w", "s", kind, parent, name, IterationOutcome.SUCCEEDED, false);
+    return new SeriesStatsData(key, Distribution.EMPTY, tenTimes(micros), 0);
+  }
+
+  private static Distribution tenTimes(long micros) {
+    DistributionBuilder times = new DistributionBuilder();
+    times.record(micros, 10);
+    return times.build();
   }
 }

@@ -41,12 +41,14 @@ class WithoutScriptsInBrowserTest {
       browser.openAddress(
           "http://127.0.0.1:%s/report.html".formatted(server.getAddress().getPort()));
       long root = root();
-      for (String chart : List.of("load", "latency", "heat", "curve", "throughput", "errors")) {
+      for (String chart :
+          List.of(
+              "requests", "errors", "latency", "users", "heat", "curve", "throughput", "load")) {
         List<Long> drawn = find(root, "#chart-%s svg.static".formatted(chart));
         assertThat(height(drawn.get(0))).as(chart).isGreaterThan(100);
       }
       assertThat(find(root, "canvas")).isEmpty();
-      assertThat(find(root, "#steps-table tbody tr")).hasSize(10);
+      assertThat(find(root, "#steps-table tbody tr")).hasSize(13);
       assertThat(height(find(root, "#verdict").get(0))).isGreaterThan(20);
       assertThat(find(root, "th button")).isEmpty();
       assertThat(isRendered(find(root, ".bar").get(0))).isFalse();

@@ -264,8 +264,7 @@ public final class Leader {
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes(running);
-      boolean loading = running.isDue(now()) && !reports.isEnding();
-      publish(running.progress(now(), loading ? Progress.State.RUNNING : Progress.State.FINISHING));
+      publish(running.progressOfLoad(now(), reports.isEnding()));
     }
   }
 

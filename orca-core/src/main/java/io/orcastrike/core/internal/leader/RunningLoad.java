@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,7 @@ final class RunningLoad {
   private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
   private final List<DroneLoss> lost = new ArrayList<>();
   private Optional<StopReason> mistake = Optional.empty();
+  private Optional<Duration> stoppedAt = Optional.empty();
 
   RunningLoad(Effect.Go go, TestLifecycle test, LeaderStateMachine machine, JournalWriter journal) {
     this.test = test;
@@ -114,6 +116,19 @@ final class RunningLoad {
   /** Tells whether the load should have ended long ago. */
   boolean isOverdue(ClockReading now) {
     return elapsed(now) > test.plan().durationWithGrace().toNanos() + MAX_OVERDUE;
+  }
+
+  /** Returns the progress while iterations are running. */
+  Progress progressOfLoad(ClockReading now, boolean isStopped) {
+    if (isDue(now) && !isStopped) {
+      return progress(now, Progress.State.RUNNING);
+    }
+    Progress progress = progress(now, Progress.State.FINISHING);
+    if (isStopped && stoppedAt.isEmpty()) {
+      stoppedAt = Optional.of(progress.elapsed());
+    }
+    Duration left = test.plan().graceLeft(progress.elapsed(), stoppedAt);
+    return ProgressData.toBuilder(progress).graceLeft(Optional.of(left)).build();
   }
 
   Progress progress(ClockReading now, Progress.State state) {

@@ -8,8 +8,10 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -26,6 +28,7 @@ public final class RunPlan {
   private static final double WARM_UP_RATE = 20;
   private static final Duration MIN_LEAD = Duration.ofMillis(400);
 
+  private static final Duration REPORTING_DELAY = Duration.ofSeconds(3);
   private static final int SAMPLED_DUE_TIMES = 16;
 
   private final Plan plan;
@@ -118,6 +121,24 @@ public final class RunPlan {
   /** Returns when the last iteration is cut at the latest. */
   public Duration durationWithGrace() {
     return latest(schedule -> schedule.duration().plusNanos(schedule.grace().longest()));
+  }
+
+  /**
+   * Returns how long the last iterations may still take. The extra time of an unanswered request
+   * counts only once the grace period is over.
+   *
+   * @param stoppedAt when the run was stopped, if it was
+   */
+  public Duration graceLeft(Duration elapsed, Optional<Duration> stoppedAt) {
+    Duration end = latest(schedule -> schedule.duration().plusNanos(schedule.grace().period()));
+    if (end.plus(REPORTING_DELAY).compareTo(elapsed) < 0) {
+      end = durationWithGrace();
+    }
+    if (stoppedAt.isPresent()) {
+      Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped().period()));
+      end = Collections.min(List.of(end, stoppedAt.get().plus(grace)));
+    }
+    return Collections.max(List.of(end.minus(elapsed), Duration.ZERO));
   }
 
   private Duration latest(Function<Schedule, Duration> end) {

@@ -1,7 +1,9 @@
 package io.orcastrike.samples.chat;
 
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
@@ -26,7 +28,7 @@ final class ChatText {
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
     add(lines, "", report.reasons().stream().map(Notice::toString).toList());
     add(lines, "failed: ", failedThresholds(report));
-    lines.add(facts(report.totals()));
+    lines.add(requests(report) + facts(report.totals()));
     SeriesStats.slowest(report.series(), 1).forEach(series -> lines.add(slowest(series)));
     lines.add("run " + plain(report.info().runId()));
     return lines.toString();
@@ -53,6 +55,19 @@ final class ChatText {
     if (texts.size() > MAX_LINES) {
       lines.add("and %s more".formatted(texts.size() - MAX_LINES));
     }
+  }
+
+  /** A test without steps has no requests. */
+  private static String requests(RunReport report) {
+    long all = 0;
+    long failed = 0;
+    for (SeriesStats series : report.series()) {
+      if (series.key().kind() == SeriesKey.Kind.ALL_REQUESTS && !series.key().warmUp()) {
+        all += series.count();
+        failed += series.key().outcome() == IterationOutcome.FAILED ? series.count() : 0;
+      }
+    }
+    return all == 0 ? "" : "%s requests, %s failed; ".formatted(all, failed);
   }
 
   private static String facts(Totals totals) {

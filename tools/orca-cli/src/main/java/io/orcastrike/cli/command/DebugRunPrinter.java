@@ -124,10 +124,16 @@ final class DebugRunPrinter {
         .append(TerminalText.harmless(result.workload() + " / " + result.scenario()))
         .append("  ")
         .append(millis(result.duration()))
-        .append(" ms%n".formatted());
+        .append(" ms%s%n".formatted(withThinkTime(result)));
     table.lines().forEach(line -> text.append("   ").append(line).append("%n".formatted()));
     result.errors().forEach(error -> add(error, text));
     console.printSummary(text.toString());
+  }
+
+  private static String withThinkTime(ScenarioResult result) {
+    return result.length().equals(result.duration())
+        ? ""
+        : ", %s s with think time".formatted(Formats.threeDigits(result.length().toMillis() / 1e3));
   }
 
   private void add(ErrorGroup error, StringBuilder to) {

@@ -111,10 +111,20 @@ final class Runner {
                 .orElseGet(() -> lesson.apply(report));
         printResult(report, files, next(report, files, next), explanation);
         Path folder = files.folder(report.info().runId());
-        return baseline
-            .map(check -> check.exitCode(report, folder))
-            .orElse(report.verdict().exitCode());
+        int exitCode =
+            baseline
+                .map(check -> check.exitCode(report, folder))
+                .orElse(report.verdict().exitCode());
+        repeatVerdict(report);
+        return exitCode;
       }
+    }
+  }
+
+  /** Ends on the verdict, since a terminal shows only the last lines. */
+  private void repeatVerdict(RunReport report) {
+    if (console.outCapabilities().terminal() && !output.json && !output.quiet) {
+      console.printSummary(System.lineSeparator() + console.styled(TextSummary.of(report)).brief());
     }
   }
 
@@ -150,6 +160,7 @@ final class Runner {
       TextSummary summary =
           console
               .styled(TextSummary.of(report))
+              .repeatOutcome(false)
               .warnings(files.troubles())
               .explanation(lesson)
               .files(files.written(report.info().runId()))

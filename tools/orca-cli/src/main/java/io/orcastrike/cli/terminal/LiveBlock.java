@@ -26,10 +26,12 @@ public final class LiveBlock {
   private static final int MAX_THRESHOLD_LINES = 4;
   private static final int MAX_REASON_LINES = 2;
   private static final int MAX_SLOWEST = 8;
+  private static final int MAX_SECONDS = 60;
   private static final int INDENT = 10;
 
   private final RunInfo info;
   private final ProgressSummary now;
+  private final ProgressSummary.Requests requests;
   private final Progress progress;
   private final TerminalCapabilities capabilities;
   private final int width;
@@ -38,6 +40,7 @@ public final class LiveBlock {
     this.info = info;
     this.progress = progress;
     this.now = new ProgressSummary(progress);
+    this.requests = now.requests();
     this.capabilities = capabilities;
     this.width = width;
   }
@@ -48,6 +51,7 @@ public final class LiveBlock {
     List<String> lines = new ArrayList<>();
     lines.add(block.head());
     lines.add(block.load());
+    lines.add(block.requests());
     lines.add(block.latency());
     lines.add(block.errors());
     lines.addAll(block.thresholds());
@@ -71,7 +75,7 @@ public final class LiveBlock {
             .add("  run " + brief(info.runId()))
             .add("  %s / %s".formatted(clock(progress.elapsedOfPlan()), clock(progress.planned())));
     if (progress.state() == Progress.State.FINISHING) {
-      return line.add("  finishing: waiting for running iterations", TextStyle.DOUBTFUL).toString();
+      return line.add("  finishing", TextStyle.DOUBTFUL).toString();
     }
     if (progress.state() == Progress.State.VERIFYING) {
       return line.add("  verifying", TextStyle.DOUBTFUL).toString();
@@ -105,52 +109,67 @@ public final class LiveBlock {
     if (!progress.hasCurrentData()) {
       return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
     }
+    if (progress.state() == Progress.State.FINISHING) {
+      return line.add("ended")
+          .add(now.waiting().map("; %s (Ctrl-C to stop)"::formatted).orElse(""))
+          .toString();
+    }
     if (!progress.hasOnlyUsers()) {
       line.add("target %s/s   ".formatted(Formats.number(now.target())));
     }
     line.add("started %s/s".formatted(Formats.number(now.started())));
     line.add("   in flight %s".formatted(Formats.count(now.inFlight())));
     if (progress.oldestRunning().compareTo(Duration.ofSeconds(5)) >= 0) {
-      line.add(
-          "   oldest %s s".formatted(progress.oldestRunning().toSeconds()), TextStyle.DOUBTFUL);
+      line.add("   oldest %s s".formatted(progress.oldestRunning().toSeconds()), TextStyle.DIM);
     }
-    line.add(steered(), TextStyle.DOUBTFUL);
-    int max = Math.min(width > 120 ? 60 : 30, line.left() - 4);
-    String spark = Bar.sparkline(now.recentRates(Math.max(0, max)), capabilities);
-    return line.add("   ")
-        .tab(Math.min(66, width - spark.length()))
-        .add(spark, TextStyle.BAR)
-        .toString();
+    return line.add(steered(), TextStyle.DOUBTFUL).toString();
+  }
+
+  private String requests() {
+    if (progress.state() == Progress.State.VERIFYING || !progress.hasCurrentData()) {
+      return "";
+    }
+    TerminalLine line = new TerminalLine(capabilities, width).label("requests");
+    line.add(Formats.number(now.requestRate()) + "/s   ").tab(2 * INDENT + 2);
+    int max = Math.clamp(line.left(), 0, MAX_SECONDS);
+    return line.add(Bar.sparkline(now.requestRates(max), capabilities), TextStyle.BAR).toString();
   }
 
   /** Describes the current load change, if any. */
   private String steered() {
     double factor = progress.rateFactor();
-    return factor == 1
-        ? ""
-        : capabilities.text("   rate ×", "   rate x") + Formats.exact(factor) + "  ";
+    return factor == 1 ? "" : capabilities.text("   rate ×", "   rate x") + Formats.exact(factor);
   }
 
   private String latency() {
-    Distribution response = now.response();
+    Distribution response = requests.response();
     TerminalLine line = new TerminalLine(capabilities, width).label("latency");
     if (response.isEmpty()) {
-      return line.add("no successful iterations yet").toString();
+      return line.add("no successful requests yet").toString();
     }
     return line.add("p50 " + millis(response, 50))
         .add("   p95 " + millis(response, 95))
         .add("   p99 " + millis(response, 99))
         .add("   p99.9 " + millis(response, 99.9))
         .add("   max %s ms".formatted(Formats.millis(response.max())))
-        .add("   (service p99 %s)".formatted(millis(now.service(), 99)), TextStyle.DIM)
+        .add(
+            requests.service().isEmpty()
+                ? ""
+                : "   (service p99 %s)".formatted(millis(requests.service(), 99)),
+            TextStyle.DIM)
         .toString();
   }
 
   private String errors() {
     TerminalLine line = new TerminalLine(capabilities, width).label("errors");
-    line.add(Formats.percent(now.errorRate()), now.failed() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
-    if (now.failed() > 0) {
-      line.add(" (%s)".formatted(Formats.count(now.failed())));
+    long failed = requests.failed();
+    line.add(Formats.percent(requests.errorRate()), failed > 0 ? TextStyle.BAD : TextStyle.PLAIN);
+    if (failed > 0) {
+      line.add(" (%s)".formatted(Formats.count(failed)));
+    }
+    long iterations = progress.totals().failed();
+    if (iterations > failed) { // some failed between requests, as by a check
+      line.add("   %s failed".formatted(Formats.plural(iterations, "iteration")), TextStyle.BAD);
     }
     String dropped = "   dropped %s".formatted(Formats.count(progress.totals().dropped().total()));
     String separator = "   ";
@@ -238,13 +257,12 @@ public final class LiveBlock {
     List<String> names = slowest.stream().map(LiveBlock::name).toList();
     for (SeriesStats series : slowest) {
       String piece =
-          "%s%s %s ms %s/s"
+          "%s%s %s ms%s"
               .formatted(
                   separator,
                   TerminalText.brief(name(series), names, 24),
                   millis(series.judged(), 99),
-                  Formats.threeDigits(
-                      progress.rates().perSecond(series.key().workload(), series.count())));
+                  rate(now.perSecond(series)));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
       }
@@ -252,6 +270,10 @@ public final class LiveBlock {
       separator = capabilities.text(" · ", " | ");
     }
     return line.toString();
+  }
+
+  private static String rate(double perSecond) {
+    return Double.isNaN(perSecond) ? "" : " %s/s".formatted(Formats.threeDigits(perSecond));
   }
 
   private String drones() {

@@ -30,13 +30,27 @@ class LiveBlockTest {
 
   @Test
   void stopsTheClockAtThePlannedTimeWhileFinishing() {
-    Progress finishing =
-        ProgressData.toBuilder(Examples.progress())
-            .elapsed(Duration.ofSeconds(306))
-            .state(Progress.State.FINISHING)
-            .build();
-    assertThat(LiveBlock.lines(Examples.INFO, finishing, UNICODE, 80).getFirst())
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).getFirst())
         .contains("05:00 / 05:00  finishing");
+  }
+
+  @Test
+  void saysWhatItWaitsForAfterTheLoad() {
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).get(1))
+        .isEqualTo(
+            "load      ended; waiting up to 09:54 for 412 running iterations (Ctrl-C to stop)");
+  }
+
+  @Test
+  void showsLatencyBeforeAnyIterationHasEnded() {
+    Progress plain = Examples.progress();
+    Progress early =
+        ProgressData.toBuilder(plain)
+            .series(plain.series().stream().filter(series -> !series.key().isIteration()).toList())
+            .build();
+
+    assertThat(LiveBlock.lines(Examples.INFO, early, UNICODE, 80))
+        .anyMatch(line -> line.matches("latency +p50 .* max 96.1 ms"));
   }
 
   @Test

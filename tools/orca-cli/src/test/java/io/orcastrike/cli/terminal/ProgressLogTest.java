@@ -41,6 +41,23 @@ class ProgressLogTest {
   }
 
   @Test
+  void saysOnceWhatItWaitsForAfterTheLoad() {
+    List<String> lines = new ArrayList<>();
+    ProgressLog log = new ProgressLog(lines::add);
+
+    log.progressed(Examples.finishing());
+    log.progressed(Examples.finishing());
+
+    assertThat(lines).hasSize(2);
+    assertThat(lines.getFirst())
+        .isEqualTo(
+            "t=306s state=finishing: waiting up to 09:54 for 412 running iterations (Ctrl-C to"
+                + " stop)");
+    assertThat(lines.getLast())
+        .startsWith("t=306s state=finishing running=412 max_wait=594s requests=");
+  }
+
+  @Test
   void printsOneLineWhenVerificationBegins() {
     List<String> lines = new ArrayList<>();
     ProgressLog log = new ProgressLog(lines::add);

@@ -4,18 +4,21 @@ import java.util.Locale;
 
 /** A chart on the page. The scripts use the same names. */
 public enum Chart {
-  LOAD("Load", "Iterations per second and iterations in flight."),
+  REQUESTS(
+      "Requests per second",
+      "Counted when they end. In a scenario without steps, each iteration is a request."),
+  ERRORS("Errors per second", "Failed requests, and iterations that failed or were dropped."),
   LATENCY(
-      "Percentiles over time, ms",
-      "Response time is measured from the scheduled start, service time from the actual start. A"
-          + " gap between them means that iterations were queued."),
-  HEAT("Latency heatmap, ms", "Response time of successful iterations."),
-  CURVE("Percentile curve, ms", "Successful iterations only."),
+      "Latency, ms",
+      "Successful requests. An iteration's first request counts from when it was due."),
+  USERS("Active users", "Iterations in progress, including those that are pausing."),
+  HEAT("Latency heatmap, ms", "Response time of successful requests."),
+  CURVE("Percentile curve, ms", "Successes only."),
   THROUGHPUT(
       "Throughput vs. latency",
       "Successes only, one dot per interval. Dots that rise on the right show where the target"
           + " saturates."),
-  ERRORS("Errors over time", "Failed and dropped iterations per second.");
+  LOAD("Iterations per second", "Planned, started and dropped iterations.");
 
   private final String title;
   private final String text;

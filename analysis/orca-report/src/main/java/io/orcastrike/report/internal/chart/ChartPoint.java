@@ -7,11 +7,10 @@ import io.orcastrike.result.Interval;
  * The precomputed values of an interval for the scripted charts.
  *
  * @param interval its counts
- * @param percentiles of the response time in microseconds; negative if nothing ended
- * @param service99 of the service time in microseconds; negative if nothing ended
- * @param heat its response times for the heatmap
+ * @param percentiles of its requests in microseconds; negative if none succeeded
+ * @param heat its requests' times for the heatmap
  */
-public record ChartPoint(Interval interval, Percentiles percentiles, long service99, Buckets heat) {
+public record ChartPoint(Interval interval, Percentiles percentiles, Buckets heat) {
   /** Percentiles of the response time. */
   public record Percentiles(long p50, long p95, long p99, long max) {
     static Percentiles of(Distribution times) {
@@ -22,9 +21,8 @@ public record ChartPoint(Interval interval, Percentiles percentiles, long servic
   public static ChartPoint of(Interval interval) {
     return new ChartPoint(
         interval,
-        Percentiles.of(interval.response()),
-        at(interval.service(), 99),
-        Buckets.of(interval.response(), BucketScale.COARSE));
+        Percentiles.of(interval.requests()),
+        Buckets.of(interval.requests(), BucketScale.COARSE));
   }
 
   private static long at(Distribution times, double percent) {

@@ -137,11 +137,11 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     return each(interval -> count.applyAsDouble(interval) / Math.max(1, interval.seconds()));
   }
 
-  /** Returns a percentile of each interval in milliseconds; NaN where nothing ended. */
-  double[] millis(double percent, boolean isResponse) {
+  /** Returns a percentile of each interval's requests in milliseconds; NaN where nothing ended. */
+  double[] millis(double percent) {
     return each(
         interval -> {
-          Distribution times = isResponse ? interval.response() : interval.service();
+          Distribution times = interval.requests();
           return times.isEmpty() ? Double.NaN : times.percentile(percent) / 1e3;
         });
   }

@@ -45,7 +45,7 @@ public record HeatMap(List<Column> columns, long lowest, long highest, long max)
     return max == 0;
   }
 
-  /** Returns the darkness of a bucket. It is logarithmic, so that a single iteration is visible. */
+  /** Returns the darkness of a bucket. It is logarithmic, so that a single request is visible. */
   double darkness(long count) {
     return 0.15 + 0.85 * Math.log((double) count) / Math.log((double) Math.max(2, max));
   }

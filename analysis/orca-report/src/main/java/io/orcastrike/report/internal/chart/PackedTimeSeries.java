@@ -4,6 +4,7 @@ import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +35,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
 
   /**
    * A packed series. Each non-empty point starts with its grid distance from the previous one.
-   * Successes then have the buckets of response time (iterations only) and service time. Other
+   * Successes then have the buckets of response time (if the series has it) and service time. Other
    * outcomes have only a count.
    */
   public record Packed(int row, IterationOutcome outcome, String blocks) {}
@@ -47,7 +48,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
   }
 
   private record Unpacked(
-      int row, boolean isIteration, IterationOutcome outcome, List<Block> blocks) {}
+      int row, boolean hasResponseTimes, IterationOutcome outcome, List<Block> blocks) {}
 
   public static PackedTimeSeries of(RunReport report, List<StepSummary> rows) {
     if (report.timeSeries().isEmpty()) {
@@ -102,10 +103,15 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
   private static List<Unpacked> unpacked(
       List<TimeSeries> timeSeries, List<StepSummary> rows, Map<Integer, Integer> places) {
     Map<StepSummary.Key, Integer> numbers = new HashMap<>();
-    rows.forEach(row -> numbers.put(row.key(), numbers.size()));
+    for (int i = 0; i < rows.size(); i++) {
+      numbers.put(rows.get(i).key(), i);
+    }
     List<Unpacked> all = new ArrayList<>();
     for (TimeSeries overTime : timeSeries) {
       Integer row = numbers.get(StepSummary.Key.of(overTime.key()));
+      if (row == null && overTime.key().kind() == SeriesKey.Kind.ALL_REQUESTS) {
+        row = numbers.get(StepSummary.Key.ALL_REQUESTS); // an only scenario has no row of its own
+      }
       if (row != null && !overTime.key().warmUp()) {
         boolean isJudged = overTime.key().outcome() == IterationOutcome.SUCCEEDED;
         List<Block> blocks = new ArrayList<>();
@@ -117,7 +123,8 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
                   buckets(block.response(), isJudged),
                   buckets(block.service(), isJudged)));
         }
-        all.add(new Unpacked(row, overTime.key().isIteration(), overTime.key().outcome(), blocks));
+        all.add(
+            new Unpacked(row, overTime.key().hasResponseTimes(), overTime.key().outcome(), blocks));
       }
     }
     return all;
@@ -142,7 +149,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
         Buckets.writeNumber(bytes, block.count());
         continue;
       }
-      if (series.isIteration()) {
+      if (series.hasResponseTimes()) {
         block.response().write(bytes);
       }
       block.service().write(bytes);

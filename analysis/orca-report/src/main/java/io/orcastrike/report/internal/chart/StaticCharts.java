@@ -21,17 +21,31 @@ public final class StaticCharts {
     this.time = Axis.time(timeline.from(), timeline.to());
   }
 
+  public HtmlWriter requests() {
+    double[] all = timeline.perSecond(each -> each.requests().count() + each.failedRequests());
+    double[] failed = timeline.perSecond(Interval::failedRequests);
+    return marked(
+        new SvgChart("Requests per second over time: all and failed", time, Axis.upTo(max(all)))
+            .line("all /s", ChartColor.BLUE, false, timeline.middles(), all)
+            .line("failed /s", ChartColor.RED, false, timeline.middles(), failed));
+  }
+
+  public HtmlWriter users() {
+    double[] active = timeline.each(Interval::inFlight);
+    return marked(
+        new SvgChart("Active users over time", time, Axis.upTo(max(active)))
+            .line("active", ChartColor.GREEN, false, timeline.middles(), active));
+  }
+
   public HtmlWriter load() {
     double[] target = timeline.perSecond(Interval::target);
     double[] started = timeline.perSecond(Interval::started);
     double[] dropped = timeline.perSecond(Interval::dropped);
-    double[] inFlight = timeline.each(Interval::inFlight);
     SvgChart plot =
         new SvgChart(
-                "Load over time: target, started and dropped iterations per second, in flight",
+                "Load over time: target, started and dropped iterations per second",
                 time,
-                Axis.upTo(max(target, started, dropped, inFlight)))
-            .line("in flight", ChartColor.GREY, false, timeline.middles(), inFlight)
+                Axis.upTo(max(target, started, dropped)))
             .line("target /s", ChartColor.ORANGE, true, timeline.middles(), target)
             .line("started /s", ChartColor.BLUE, false, timeline.middles(), started);
     if (max(dropped) > 0) {
@@ -41,35 +55,33 @@ public final class StaticCharts {
   }
 
   public HtmlWriter latency() {
-    double[] p50 = timeline.millis(50, true);
-    double[] p95 = timeline.millis(95, true);
-    double[] p99 = timeline.millis(99, true);
-    double[] max = timeline.millis(100, true); // in a long run, only this shows a short stall
-    double[] service = timeline.millis(99, false);
+    double[] p50 = timeline.millis(50);
+    double[] p95 = timeline.millis(95);
+    double[] p99 = timeline.millis(99);
+    double[] max = timeline.millis(100); // in a long run, only this shows a short stall
+
     double[] at = timeline.middles();
     return marked(
         new SvgChart(
-                "Percentiles over time in milliseconds, logarithmic: response p50, p95, p99 and"
-                    + " max, service p99",
+                "Latency of requests over time in milliseconds, logarithmic: p50, p95, p99 and max",
                 time,
-                Axis.latency(min(p50, service), max(max, service)))
+                Axis.latency(min(p50), max(max)))
             .line("response max", ChartColor.GREY, true, at, max)
             .line("response p99", ChartColor.RED, false, at, p99)
             .line("response p95", ChartColor.PURPLE, false, at, p95)
-            .line("response p50", ChartColor.BLUE, false, at, p50)
-            .line("service p99", ChartColor.GREEN, true, at, service));
+            .line("response p50", ChartColor.BLUE, false, at, p50));
   }
 
   public HtmlWriter heat(HeatMap map) {
     Axis latency = Axis.latency(map.lowest() / 1e3, map.highest() / 1e3);
     SvgChart plot =
         new SvgChart(
-                "Latency heatmap: iterations by response time, over time; in milliseconds,"
+                "Latency heatmap: requests by response time, over time; in milliseconds,"
                     + " logarithmic",
                 time,
                 latency)
             .legend(
-                "solid: %s per cell".formatted(Formats.plural(map.max(), "iteration")),
+                "solid: %s per cell".formatted(Formats.plural(map.max(), "request")),
                 ChartColor.BLUE);
     for (int shade = 1; shade <= SHADES; shade++) {
       StringBuilder cells = new StringBuilder();
@@ -92,14 +104,14 @@ public final class StaticCharts {
   }
 
   public HtmlWriter throughput() {
-    double[] rates = timeline.perSecond(Interval::succeeded);
-    double[] p99 = timeline.millis(99, true);
-    double[] p50 = timeline.millis(50, true);
+    double[] rates = timeline.perSecond(interval -> interval.requests().count());
+    double[] p99 = timeline.millis(99);
+    double[] p50 = timeline.millis(50);
     Axis rate = Axis.upTo(max(rates));
     SvgChart plot =
         new SvgChart(
                 "Throughput vs. latency: one dot per interval; response p50 and p99 in"
-                    + " milliseconds, logarithmic, by successful iterations per second",
+                    + " milliseconds, logarithmic, by successful requests per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))
             .legend("response p99 vs. succeeded /s", ChartColor.RED)
@@ -113,12 +125,15 @@ public final class StaticCharts {
   }
 
   public HtmlWriter errors() {
-    double[] failed = timeline.perSecond(Interval::failed);
+    double[] failed = timeline.perSecond(Interval::failedRequests);
+    double[] iterations = timeline.perSecond(Interval::failed);
     double[] dropped = timeline.perSecond(Interval::dropped);
-    Axis rate = Axis.upTo(max(failed, dropped));
+    Axis rate = Axis.upTo(max(failed, iterations, dropped));
     SvgChart plot =
-        new SvgChart("Errors over time: failed and dropped iterations per second", time, rate)
-            .legend("failed /s", ChartColor.RED)
+        new SvgChart(
+                "Errors per second: failed requests, failed and dropped iterations", time, rate)
+            .legend("failed requests /s", ChartColor.RED)
+            .line("failed iterations /s", ChartColor.GREY, true, timeline.middles(), iterations)
             .line("dropped /s", ChartColor.PURPLE, false, timeline.middles(), dropped);
     StringBuilder bars = new StringBuilder();
     for (int i = 0; i < failed.length; i++) {

@@ -3,21 +3,24 @@ package io.orcastrike.report.internal.format;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The statistics of a scenario or step across all outcomes, excluding warm-up.
+ * The statistics of a scenario, a step or all requests across all outcomes, excluding warm-up.
  *
- * @param scenario its name
- * @param step its name; empty for whole iterations
+ * @param depth 0 for a scenario and for the run's requests, 1 for a step outside of groups
  * @param count how many ended, with any outcome
  * @param failed how many of them failed
+ * @param perSecond the successes per second of measured load; NaN if there is no rate
  * @param response of those that succeeded; empty for steps
  * @param service of those that succeeded
  * @param totalResponseMicros summed over all but the interrupted
@@ -25,85 +28,86 @@ import java.util.Map;
  */
 @RecordBuilder
 public record StepSummary(
-    String workload,
-    String scenario,
-    SeriesKey.Kind kind,
-    String step,
+    Key key,
+    int depth,
     long count,
     long failed,
+    double perSecond,
     Distribution response,
     Distribution service,
     double totalResponseMicros,
     double totalServiceMicros) {
 
-  /** Identifies the scenario or step of a row. */
-  public record Key(String workload, String scenario, String step) {
+  /**
+   * Identifies a row, as {@link SeriesKey} does a series. A group has the kind {@code REQUEST}
+   * here, since one step can be recorded as both.
+   */
+  public record Key(String workload, String scenario, Kind kind, String parent, String step) {
+    /** The requests of all scenarios. */
+    public static final Key ALL_REQUESTS = new Key("", "", Kind.ALL_REQUESTS, "", "");
+
     public static Key of(SeriesKey key) {
-      return new Key(key.workload(), key.scenario(), key.step());
+      Kind kind = key.isStep() ? Kind.REQUEST : key.kind();
+      return new Key(key.workload(), key.scenario(), kind, key.parent(), key.step());
     }
-  }
 
-  public Key key() {
-    return new Key(workload, scenario, step);
-  }
+    /** Returns the key of its scenario's iterations. */
+    public Key iterations() {
+      return new Key(workload, scenario, Kind.ITERATION, "", "");
+    }
 
-  public boolean isIteration() {
-    return kind == SeriesKey.Kind.ITERATION;
-  }
+    /** Returns its name within its scenario; empty for iterations. */
+    public String name() {
+      return kind == Kind.ALL_REQUESTS ? "all requests" : step;
+    }
 
-  /** Tells whether this is a step that the test made, and not a part of another step. */
-  public boolean isStep() {
-    return !isIteration() && !isWaiting() && !isPart();
-  }
-
-  /** Returns the share that failed, 0 to 1. */
-  public double errorRate() {
-    return count == 0 ? 0 : (double) failed / count;
-  }
-
-  /** Tells whether this is a sub-step, whose time is included in another step. */
-  public boolean isPart() {
-    return kind == SeriesKey.Kind.PHASE;
+    /** Returns its name below its parent. */
+    public String label() {
+      return kind == Kind.PHASE
+          ? new SeriesKey(workload, scenario, kind, parent, step, IterationOutcome.SUCCEEDED, false)
+              .label()
+          : name();
+    }
   }
 
   /**
-   * Tells whether this is a phase of an HTTP call, rather than a figure such as a stream's gaps.
+   * Returns the rows of a run: all requests, then each scenario followed by its steps. Steps are in
+   * the order of the journey, each followed by those inside it.
    */
-  public boolean isPhase() {
-    return isPart() && Phase.of(step.substring(step.lastIndexOf('>') + 2)).isPresent();
+  public static List<StepSummary> of(List<SeriesStats> all, Rates rates) {
+    return new StepTree(all, rates).rows();
   }
 
-  /** Tells whether this is the time spent waiting for the in-flight limit. */
-  public boolean isWaiting() {
-    return step.equals(SeriesKey.WAITING);
+  /** Returns the run's requests; empty if it made none after the warm-up. */
+  public static Optional<StepSummary> allRequests(List<SeriesStats> all, Rates rates) {
+    List<SeriesStats> requests =
+        all.stream().filter(series -> series.key().kind() == Kind.ALL_REQUESTS).toList();
+    return Optional.of(sum(Key.ALL_REQUESTS, 0, requests, rates)).filter(row -> row.count > 0);
   }
 
-  /** Returns the rows in the order of scenarios, each followed by its steps. */
-  public static List<StepSummary> of(List<SeriesStats> all) {
-    Map<Key, Map<Key, List<SeriesStats>>> scenarios = new LinkedHashMap<>();
-    for (SeriesStats series : all) {
-      SeriesKey key = series.key();
-      if (!key.warmUp() && key.kind() != SeriesKey.Kind.ALL_REQUESTS) {
-        scenarios
-            .computeIfAbsent(
-                new Key(key.workload(), key.scenario(), ""), any -> new LinkedHashMap<>())
-            .computeIfAbsent(Key.of(key), any -> new ArrayList<>())
-            .add(series);
-      }
-    }
-    List<StepSummary> rows = new ArrayList<>();
-    scenarios.forEach(
-        (scenario, its) -> {
-          List<SeriesStats> whole = its.remove(scenario);
-          if (whole != null) {
-            rows.add(of(scenario, whole));
-          }
-          its.forEach((key, series) -> rows.add(of(key, series)));
-        });
-    return rows;
+  /** Returns the run's requests, counting each iteration of a scenario without steps as one. */
+  public static StepSummary requestsOrIterations(List<SeriesStats> all, Rates rates) {
+    Set<String> withSteps =
+        all.stream()
+            .map(SeriesStats::key)
+            .filter(key -> key.kind() == Kind.ALL_REQUESTS)
+            .map(SeriesKey::scenario)
+            .collect(Collectors.toSet());
+    List<SeriesStats> requests =
+        all.stream()
+            .filter(series -> series.key().outcome() != IterationOutcome.INTERRUPTED)
+            .filter(
+                series ->
+                    series.key().kind()
+                        == (withSteps.contains(series.key().scenario())
+                            ? Kind.ALL_REQUESTS
+                            : Kind.ITERATION))
+            .toList();
+    return sum(Key.ALL_REQUESTS, 0, requests, rates);
   }
 
-  private static StepSummary of(Key key, List<SeriesStats> all) {
+  /** Adds up series. Those of the warm-up count only towards the rate. */
+  static StepSummary sum(Key key, int depth, List<SeriesStats> all, Rates rates) {
     DistributionBuilder response = new DistributionBuilder();
     DistributionBuilder service = new DistributionBuilder();
     long count = 0;
@@ -111,6 +115,9 @@ public record StepSummary(
     double responseMicros = 0;
     double serviceMicros = 0;
     for (SeriesStats series : all) {
+      if (series.key().warmUp()) {
+        continue;
+      }
       count += series.count();
       switch (series.key().outcome()) {
         case SUCCEEDED -> {
@@ -126,16 +133,61 @@ public record StepSummary(
       serviceMicros += series.service().mean() * series.service().count();
     }
     return StepSummaryBuilder.builder()
-        .workload(key.workload())
-        .scenario(key.scenario())
-        .kind(all.getFirst().key().kind())
-        .step(key.step())
+        .key(key)
+        .depth(depth)
         .count(count)
         .failed(failed)
+        .perSecond(perSecond(all, rates))
         .response(response.build())
         .service(service.build())
         .totalResponseMicros(responseMicros)
         .totalServiceMicros(serviceMicros)
         .build();
+  }
+
+  /** Returns the throughput of series, as thresholds define it; NaN if they have none. */
+  public static double perSecond(List<SeriesStats> all, Rates rates) {
+    double perSecond = 0;
+    boolean hasRate = false;
+    for (SeriesStats series : all) {
+      SeriesKey key = series.key();
+      long ofIterations = key.warmUp() ? 0 : series.count();
+      double rate =
+          rates.perSecond(key.workload(), key.isIteration() ? ofIterations : series.duringLoad());
+      if (rate > 0) {
+        hasRate = true;
+        perSecond += key.outcome() == IterationOutcome.SUCCEEDED ? rate : 0;
+      }
+    }
+    return hasRate ? perSecond : Double.NaN;
+  }
+
+  public boolean isIteration() {
+    return key.kind == Kind.ITERATION;
+  }
+
+  /** Tells whether thresholds apply to its response time: for iterations and all requests. */
+  public boolean hasResponseTimes() {
+    return isIteration() || key.kind == Kind.ALL_REQUESTS;
+  }
+
+  /** Tells whether this is a step that the test made: a request or a group. */
+  public boolean isStep() {
+    return key.kind == Kind.REQUEST;
+  }
+
+  /** Tells whether this is one of the usual phases of a call, and not, say, a stream's gaps. */
+  public boolean isCallPhase() {
+    return key.kind == Kind.PHASE && Phase.of(key.label()).isPresent();
+  }
+
+  /** Tells whether this is the time spent waiting for the in-flight limit. */
+  public boolean isWaiting() {
+    return key.kind == Kind.WAITING;
+  }
+
+  /** Returns the share that failed, 0 to 1; NaN if none ended. */
+  public double errorRate() {
+    return (double) failed / count;
   }
 }

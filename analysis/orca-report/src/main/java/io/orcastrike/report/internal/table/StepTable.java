@@ -1,29 +1,33 @@
 package io.orcastrike.report.internal.table;
 
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Rates;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The counts and latencies of scenarios and steps. */
+/** The counts and latencies of all requests, scenarios and steps. */
 public final class StepTable {
   /** tables.js has the same percentiles. */
   private static final List<Double> PERCENTS = List.of(50.0, 90.0, 95.0, 99.0, 99.9, 100.0);
 
   private static final List<Double> MAIN_PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
+  private static final int MAX_INDENT = 6;
+
+  /** An em space, which HTML and Markdown keep. */
+  private static final String WIDE_SPACE = "\u2003";
+
   private static final double SAME_SHARE = 0.1;
   private static final long SAME_MICROS = 1_000;
 
@@ -44,15 +48,11 @@ public final class StepTable {
     /** Returns the time that thresholds apply to. */
     private static Row judged(StepSummary summary, int index) {
       Time ofStep = summary.isWaiting() ? Time.WAITING : Time.SERVICE;
-      return new Row(summary, index, summary.isIteration() ? Time.RESPONSE : ofStep, false);
+      return new Row(summary, index, summary.hasResponseTimes() ? Time.RESPONSE : ofStep, false);
     }
 
     private Row service(boolean continues) {
       return new Row(summary, index, Time.SERVICE, continues);
-    }
-
-    private StepSummary.Key scenario() {
-      return new StepSummary.Key(summary.workload(), summary.scenario(), "");
     }
 
     private Distribution micros() {
@@ -66,17 +66,18 @@ public final class StepTable {
 
   private StepTable() {}
 
-  /** Returns both times of each scenario, followed by its steps. */
-  public static Table<Row> steps(List<StepSummary> all, Rates rates, int max) {
-    return full(rows(all, false), rates, max);
+  /** Returns all requests, then both times of each scenario, followed by its steps. */
+  public static Table<Row> steps(List<StepSummary> all, int max) {
+    return full(
+        rows(all, false), row -> indent(WIDE_SPACE, row.depth() - 1) + row.key().label(), max);
   }
 
   /** Returns the phases of the steps. */
-  public static Table<Row> phases(List<StepSummary> all, Rates rates, int max) {
-    return full(rows(all, true), rates, max);
+  public static Table<Row> phases(List<StepSummary> all, int max) {
+    return full(rows(all, true), row -> row.key().name(), max);
   }
 
-  private static Table<Row> full(List<Row> judged, Rates rates, int max) {
+  private static Table<Row> full(List<Row> judged, Function<StepSummary, String> name, int max) {
     List<Row> rows = new ArrayList<>();
     for (Row row : judged.stream().limit(max).toList()) {
       rows.add(row);
@@ -86,25 +87,20 @@ public final class StepTable {
     }
     Table<Row> table =
         new Table<>(rows, Table.omitted(judged.size() - max, "more"))
-            .name("scenario", row -> row.summary.scenario())
-            .name("step", row -> row.summary.step())
+            .name("scenario", row -> row.summary.key().scenario())
+            .name("step", row -> name.apply(row.summary))
             .word("time", Row::time);
-    return withCounts(table, rates).latencies(PERCENTS, " ms", Row::micros);
+    return withTimes(withCounts(table), PERCENTS, " ms");
   }
 
   /**
    * Returns a narrower form of {@link #steps}, without units. If there are too many rows, it keeps
-   * the slowest and their scenarios. Service time has a row only if it differs from response time.
+   * the slowest and the rows around them. Service time has a row only if it differs from response
+   * time.
    */
   public static Table<Row> brief(RunReport report, int max) {
-    List<Row> judged = rows(StepSummary.of(report.series()), false);
-    Set<StepSummary.Key> kept =
-        judged.stream()
-            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99)))
-            .limit(max)
-            .flatMap(row -> Stream.of(row.summary.key(), row.scenario()))
-            .collect(toSet());
-    List<Row> shown = judged.stream().filter(row -> kept.contains(row.summary.key())).toList();
+    List<Row> judged = rows(StepSummary.of(report.series(), report.rates()), false);
+    List<Row> shown = slowestInPlace(judged, max);
     List<Row> rows = new ArrayList<>();
     for (Row row : shown) {
       rows.add(row);
@@ -114,44 +110,71 @@ public final class StepTable {
     }
     Table<Row> table =
         new Table<>(rows, Table.omitted(judged.size() - shown.size(), "more"))
-            .name("", row -> indentedName(row, shown))
+            .name("", row -> indentedName(row.summary))
             .blankIf(Row::continues)
             .word("", Row::time);
-    return withCounts(table, report.rates()).latencies(PERCENTS, "", Row::micros);
+    return withTimes(withCounts(table), PERCENTS, "");
   }
 
-  /** A scenario has no row if none of its iterations ended. Its steps then name it. */
-  private static String indentedName(Row row, List<Row> shown) {
-    StepSummary summary = row.summary;
-    boolean isBelowScenario =
-        !summary.isIteration()
-            && shown.stream().anyMatch(each -> each.summary.key().equals(row.scenario()));
-    return isBelowScenario ? "  " + summary.step() : place(summary.scenario(), summary.step());
+  /** Returns the run's requests and the slowest rows, each with its groups and its scenario. */
+  private static List<Row> slowestInPlace(List<Row> all, int max) {
+    Set<Integer> slowest =
+        all.stream()
+            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99)))
+            .limit(max)
+            .map(Row::index)
+            .collect(toSet());
+    List<Row> kept = new ArrayList<>();
+    int depthBelow = 0;
+    for (Row row : all.reversed()) {
+      if (slowest.contains(row.index)
+          || row.summary.depth() < depthBelow
+          || row.summary.key().equals(StepSummary.Key.ALL_REQUESTS)) {
+        kept.add(row);
+        depthBelow = row.summary.depth();
+      }
+    }
+    return kept.reversed();
   }
 
-  /** Returns the steps, or scenarios where there are no steps, with the longest p99. */
+  private static String indentedName(StepSummary row) {
+    return row.isIteration() ? row.key().scenario() : indent("  ", row.depth()) + row.key().label();
+  }
+
+  private static String indent(String space, int levels) {
+    return space.repeat(Math.clamp(levels, 0, MAX_INDENT));
+  }
+
+  /**
+   * Returns all requests and the steps with the longest p99, or scenarios if there are no steps.
+   */
   public static Table<Row> slowest(RunReport report, int max) {
-    Map<StepSummary.Key, Row> all =
-        rows(StepSummary.of(report.series()), false).stream()
-            .collect(toMap(row -> row.summary.key(), row -> row));
+    List<Row> all = rows(StepSummary.of(report.series(), report.rates()), false);
     List<Row> rows =
-        SeriesStats.slowest(report.series(), max).stream()
-            .map(series -> all.get(StepSummary.Key.of(series.key())))
+        Stream.concat(
+                Stream.of(StepSummary.Key.ALL_REQUESTS),
+                SeriesStats.slowest(report.series(), max).stream()
+                    .map(series -> StepSummary.Key.of(series.key())))
+            .distinct()
+            .flatMap(key -> all.stream().filter(row -> row.summary.key().equals(key)))
             .toList();
     boolean hasSteps = rows.stream().anyMatch(row -> !row.summary.isIteration());
     Table<Row> table =
         Table.of(rows)
             .name(
                 hasSteps ? "slowest steps" : "slowest scenarios",
-                row -> place(row.summary.scenario(), row.summary.step()));
-    return withCounts(table, report.rates())
-        .withoutDetails()
-        .latencies(MAIN_PERCENTS, " ms", Row::micros);
+                row -> place(row.summary.key().scenario(), row.summary.key().name()));
+    return withTimes(withCounts(table).withoutDetails(), MAIN_PERCENTS, " ms");
   }
 
-  /** Returns a row for each outcome of each scenario and step. */
-  public static Table<SeriesStats> byOutcome(List<SeriesStats> all) {
-    return Table.of(all.stream().filter(series -> !series.key().warmUp()).toList())
+  /** Returns the times of the iterations and steps that failed or were interrupted. */
+  public static Table<SeriesStats> unsuccessful(List<SeriesStats> all) {
+    return Table.of(
+            all.stream()
+                .filter(series -> series.key().isIteration() || series.key().isStep())
+                .filter(series -> series.key().outcome() != IterationOutcome.SUCCEEDED)
+                .filter(series -> !series.key().warmUp())
+                .toList())
         .name("scenario", series -> series.key().scenario())
         .name("step", series -> series.key().step())
         .word("outcome", series -> series.key().outcome())
@@ -161,33 +184,39 @@ public final class StepTable {
 
   /** Returns the display name of a scenario or step. */
   public static String place(String scenario, String step) {
-    return step.isEmpty() ? scenario : scenario + " / " + step;
+    return scenario.isEmpty() || step.isEmpty() ? scenario + step : scenario + " / " + step;
   }
 
-  private static Table<Row> withCounts(Table<Row> table, Rates rates) {
+  private static Table<Row> withCounts(Table<Row> table) {
     return table
         .count("count", row -> row.summary.count())
         .blankIf(Row::continues)
-        .number(
-            "per s",
-            row -> rates.perSecond(row.summary.workload(), row.summary.count()),
-            Formats::threeDigits)
+        .number("ok/s", row -> row.summary.perSecond(), Formats::threeDigits)
         .blankIf(Row::continues)
         .detail()
         .errorRate("errors", row -> row.summary.errorRate())
         .blankIf(Row::continues);
   }
 
+  private static Table<Row> withTimes(Table<Row> table, List<Double> percents, String unit) {
+    return table
+        .number(
+            "mean" + unit,
+            row -> row.micros().isEmpty() ? Double.NaN : row.micros().mean() / 1e3,
+            Formats::threeDigits)
+        .latencies(percents, unit, Row::micros);
+  }
+
   private static List<Row> rows(List<StepSummary> all, boolean isPhase) {
     return IntStream.range(0, all.size())
-        .filter(i -> all.get(i).isPhase() == isPhase)
+        .filter(i -> all.get(i).isCallPhase() == isPhase)
         .mapToObj(i -> Row.judged(all.get(i), i))
         .toList();
   }
 
   private static boolean isOnTime(StepSummary scenario) {
-    return !scenario.response().isEmpty()
-        && PERCENTS.stream()
+    return scenario.response().isEmpty()
+        || PERCENTS.stream()
             .allMatch(
                 percent -> {
                   long responded = scenario.response().percentile(percent);

@@ -1,18 +1,18 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
@@ -28,8 +28,8 @@ public record ProgressSummary(Progress progress) {
    * none in most seconds, so for users it is the mean of the last ten.
    */
   public double started() {
-    return recentRates(progress.hasOnlyUsers() ? 10 : 1).stream()
-        .mapToDouble(Double::doubleValue)
+    return recent(progress.hasOnlyUsers() ? 10 : 1).stream()
+        .mapToDouble(interval -> (double) interval.started() / Math.max(1, interval.seconds()))
         .average()
         .orElse(0);
   }
@@ -38,30 +38,66 @@ public record ProgressSummary(Progress progress) {
     return progress.drones().stream().mapToLong(DroneStatus::inFlight).sum();
   }
 
-  public List<Double> recentRates(int max) {
-    List<Interval> recent = progress.recent();
-    return recent.subList(Math.max(0, recent.size() - max), recent.size()).stream()
-        .map(interval -> (double) interval.started() / Math.max(1, interval.seconds()))
+  /** Returns the requests that ended per second, in each of the last intervals. */
+  public List<Double> requestRates(int max) {
+    return recent(max).stream()
+        .map(
+            each ->
+                (double) (each.requests().count() + each.failedRequests())
+                    / Math.max(1, each.seconds()))
         .toList();
   }
 
-  /** Returns response times of all successful iterations; of the last minute during warm-up. */
-  public Distribution response() {
-    return sum(SeriesStats::response, Interval::response);
+  /** Returns the requests that ended per second, in the last interval. */
+  public double requestRate() {
+    return requestRates(1).stream().findFirst().orElse(0.0);
   }
 
-  public Distribution service() {
-    return sum(SeriesStats::service, Interval::service);
+  private List<Interval> recent(int max) {
+    List<Interval> recent = progress.recent();
+    return recent.subList(Math.max(0, recent.size() - max), recent.size());
   }
 
-  public long failed() {
-    return progress.totals().failed();
+  /**
+   * The requests so far. In a scenario without steps, each iteration counts as one.
+   *
+   * @param response of those that succeeded
+   * @param service of those that succeeded; empty during the warm-up
+   */
+  public record Requests(Distribution response, Distribution service, long failed) {
+    public double errorRate() {
+      return failed == 0 ? 0 : (double) failed / (failed + response.count());
+    }
   }
 
-  public double errorRate() {
-    Totals totals = progress.totals();
-    long judged = totals.succeeded() + totals.failed();
-    return judged == 0 ? 0 : (double) totals.failed() / judged;
+  /** Returns all requests so far; during the warm-up, those of the last minute. */
+  public Requests requests() {
+    StepSummary all = StepSummary.requestsOrIterations(progress.series(), progress.rates());
+    if (all.count() > 0) {
+      return new Requests(all.response(), all.service(), all.failed());
+    }
+    DistributionBuilder response = new DistributionBuilder();
+    progress.recent().forEach(interval -> response.add(interval.requests()));
+    long failed = progress.recent().stream().mapToLong(Interval::failedRequests).sum();
+    return new Requests(response.build(), Distribution.EMPTY, failed);
+  }
+
+  /** Returns a step's or scenario's successes per second; NaN if it has no rate. */
+  public double perSecond(SeriesStats series) {
+    return StepSummary.perSecond(List.of(series), progress.rates());
+  }
+
+  /** Says what the run is waiting for after its load; empty unless iterations are running then. */
+  public Optional<String> waiting() {
+    return progress
+        .graceLeft()
+        .filter(left -> inFlight() > 0)
+        .map(
+            left ->
+                "waiting up to %s for %s"
+                    .formatted(
+                        Formats.clock(left.toSeconds()),
+                        Formats.plural(inFlight(), "running iteration")));
   }
 
   /** Returns the slowest steps, or scenarios where there are no steps. */
@@ -93,21 +129,5 @@ public record ProgressSummary(Progress progress) {
 
   public long thresholdsPassed() {
     return progress.thresholds().stream().filter(each -> each.state() == State.PASSED).count();
-  }
-
-  private Distribution sum(
-      Function<SeriesStats, Distribution> ofSeries, Function<Interval, Distribution> ofInterval) {
-    DistributionBuilder sum = new DistributionBuilder();
-    for (SeriesStats series : progress.series()) {
-      if (series.key().isIteration()
-          && series.key().outcome() == IterationOutcome.SUCCEEDED
-          && !series.key().warmUp()) {
-        sum.add(ofSeries.apply(series));
-      }
-    }
-    if (sum.count() == 0) {
-      progress.recent().forEach(interval -> sum.add(ofInterval.apply(interval)));
-    }
-    return sum.build();
   }
 }

@@ -31,6 +31,7 @@ public record RunText(RunReport report) implements Summary {
     SummaryHead head = new SummaryHead(report, capabilities);
     page.add(head.findings());
     page.add(head.profiles());
+    page.add(head.requests());
     page.add(head.drones());
     page.add(head.setup());
     page.add(head.timeShares());

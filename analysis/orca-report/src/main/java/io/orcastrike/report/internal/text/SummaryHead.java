@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.result.DroneHealth;
@@ -133,6 +134,26 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
 
   private static List<String> more(int omitted) {
     return omitted > 0 ? List.of("  and %s more in result.json".formatted(omitted)) : List.of();
+  }
+
+  /** The main figures of all requests. */
+  List<String> requests() {
+    return StepSummary.allRequests(report.series(), report.rates()).stream()
+        .map(SummaryHead::requests)
+        .toList();
+  }
+
+  private static String requests(StepSummary all) {
+    StringJoiner figures = new StringJoiner(", ", "  total   ", "");
+    figures.add(Formats.plural(all.count(), "request"));
+    figures.add(Formats.percent(all.errorRate()) + " failed");
+    if (!Double.isNaN(all.perSecond())) {
+      figures.add(Formats.number(all.perSecond()) + "/s succeeded");
+    }
+    if (!all.response().isEmpty()) {
+      figures.add("p95 %s ms".formatted(Formats.millis(all.response().percentile(95))));
+    }
+    return figures.toString();
   }
 
   /** How well the load was generated. */

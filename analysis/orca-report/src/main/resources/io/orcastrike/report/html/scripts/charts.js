@@ -171,38 +171,42 @@ function middles(time) {
   return time.from.map((from, i) => (from + time.to[i]) / 2);
 }
 
-function drawLoad(page) {
+function drawRequests(page) {
   const time = page.time;
-  const format = (value) => value === null ? '–' : threeDigits(value);
-  if (page.isFiltered()) return drawRowLoad(page, format);
+  const ended = time.succeeded.map((value, i) => value + time.failed[i]);
+  return draw(page, 'requests', overTime(page, countScale(), [
+    series('all /s', 'blue', threeDigits), series('failed /s', 'red', threeDigits),
+  ]), [middles(time), perSecond(time, ended), perSecond(time, time.failed)]);
+}
+
+/** Users and starts are only known for the whole run, whichever row is chosen. */
+function drawUsers(page) {
+  const time = page.data.time;
+  const format = (value) => value === null ? '–' : count(value);
+  return draw(page, 'users', overTime(page, countScale(), [series('active', 'green', format)]),
+    [middles(time), time.inFlight]);
+}
+
+function drawLoad(page) {
+  const time = page.data.time;
   return draw(page, 'load', overTime(page, countScale(), [
-    series('in flight', 'grey', format),
-    series('target /s', 'orange', format, { dash: [6, 4] }),
-    series('started /s', 'blue', format),
-    series('dropped /s', 'red', format),
+    series('target /s', 'orange', threeDigits, { dash: [6, 4] }),
+    series('started /s', 'blue', threeDigits),
+    series('dropped /s', 'red', threeDigits),
   ]), [
-    middles(time), time.inFlight, perSecond(time, time.target), perSecond(time, time.started),
+    middles(time), perSecond(time, time.target), perSecond(time, time.started),
     perSecond(time, time.dropped).map((value) => value || null),
   ]);
 }
 
-/** Starts are only known for the whole run, so a row shows what ended. */
-function drawRowLoad(page, format) {
-  const time = page.time;
-  const ended = time.succeeded.map((value, i) => value + time.failed[i]);
-  return draw(page, 'load', overTime(page, countScale(), [
-    series('finished /s', 'blue', format), series('succeeded /s', 'green', format, { dash: [6, 4] }),
-  ]), [middles(time), perSecond(time, ended), perSecond(time, time.succeeded)]);
-}
-
 /** Tells whether the charts show a step, which has only a service time. */
-const isStep = (page) => page.isFiltered() && page.data.rows[page.row].step !== '';
+const isStep = (page) => page.isFiltered() && !hasResponseTimes(page.data.rows[page.row]);
 
 const timeKind = (page) => isStep(page) ? 'service' : 'response';
 
 function drawLatency(page) {
   const time = page.time;
-  const lines = isStep(page) ? 4 : 5;
+  const lines = page.isFiltered() && !isStep(page) ? 5 : 4;
   return draw(page, 'latency', overTime(page, latencyScale(), [
     series(timeKind(page) + ' max', 'grey', threeDigits, { dash: [1, 3] }),
     series('p99', 'red', threeDigits),
@@ -210,18 +214,19 @@ function drawLatency(page) {
     series('p50', 'blue', threeDigits),
     series('service p99', 'green', threeDigits, { dash: [6, 4] }),
   ].slice(0, lines)), [
-    middles(time), inMillis(time.response100), inMillis(time.response99), inMillis(time.response95),
-    inMillis(time.response50), inMillis(time.service99),
-  ].slice(0, lines + 1));
+    middles(time),
+    ...[time.response100, time.response99, time.response95, time.response50, time.service99].slice(0, lines).map(inMillis),
+  ]);
 }
 
 function drawErrors(page) {
   const time = page.time;
-  const format = (value) => value === null ? '–' : threeDigits(value);
   const bars = { paths: uPlot.paths.bars({ size: [1, 100] }), fill: ink('red'), width: 0 };
-  const counts = time.dropped ? [time.failed, time.dropped] : [time.failed];
+  const counts = page.isFiltered() ? [time.failed] : [time.failed, time.failedIterations, time.dropped];
   return draw(page, 'errors', overTime(page, countScale(), [
-    series('failed /s', 'red', format, bars), series('dropped /s', 'purple', format),
+    series(page.isFiltered() ? 'failed /s' : 'failed requests /s', 'red', threeDigits, bars),
+    series('failed iterations /s', 'grey', threeDigits, { dash: [6, 4] }),
+    series('dropped /s', 'purple', threeDigits),
   ].slice(0, counts.length)), [middles(time), ...counts.map((each) => perSecond(time, each))]);
 }
 

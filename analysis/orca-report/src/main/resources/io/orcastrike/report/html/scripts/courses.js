@@ -24,24 +24,31 @@ class Courses {
 
   /** What was measured in blocks, row by row. */
   sums(first, last) {
-    const sums = this.rows.map(() => ({
-      count: 0, failed: 0, response: new Times(), service: new Times(),
-    }));
-    for (const series of this.series) {
-      const sum = sums[series.row];
-      for (const block of blocksOf(series, this.rows[series.row])) {
-        if (block.place < first || block.place > last) continue;
-        sum.count += block.count;
-        if (series.outcome === 'FAILED') sum.failed += block.count;
-        if (series.outcome === 'SUCCEEDED') {
+    return this.rows.map((_, row) => {
+      const sum = { count: 0, failed: 0, response: new Times(), service: new Times() };
+      for (const series of this.seriesOf(row)) {
+        for (const block of blocksOf(series, this.rows[row])) {
+          if (block.place < first || block.place > last) continue;
+          sum.count += block.count;
+          if (series.outcome === 'FAILED') sum.failed += block.count;
           sum.response.addBuckets(block.response);
           sum.service.addBuckets(block.service);
         }
       }
-    }
-    return sums;
+      return sum;
+    });
+  }
+
+  /** The series of a row. The run's requests are those of all scenarios. */
+  seriesOf(row) {
+    const isTotal = isRunsRequests(this.rows[row]);
+    return this.series.filter((one) => isTotal ? this.rows[one.row].kind === 'ALL_REQUESTS' : one.row === row);
   }
 }
+
+const isRunsRequests = (row) => row.kind === 'ALL_REQUESTS' && row.scenario === '';
+
+const hasResponseTimes = (row) => row.kind === 'ITERATION' || row.kind === 'ALL_REQUESTS';
 
 /** Reads the blocks of a series once. */
 function blocksOf(series, row) {
@@ -54,7 +61,7 @@ function blocksOf(series, row) {
       blocks.push({ place, count: reader.number(), response: [], service: [] });
       continue;
     }
-    const response = row.step === '' ? reader.buckets() : [];
+    const response = hasResponseTimes(row) ? reader.buckets() : [];
     const service = reader.buckets();
     let number = 0;
     for (let i = 1; i < service.length; i += 2) number += service[i];

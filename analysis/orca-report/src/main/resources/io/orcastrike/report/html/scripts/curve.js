@@ -2,11 +2,17 @@
 
 const A_DECADE = 20;
 
-/** Response and service of a row, or of all iterations together (null). */
+/** Tells whether a row holds requests: those of the run, or the iterations of a scenario without steps. */
+function countsAsRequests(rows, row) {
+  return isRunsRequests(row) || (row.kind === 'ITERATION'
+    && !rows.some((other) => other.scenario === row.scenario && other.kind === 'REQUEST'));
+}
+
+/** Response and service of a row, or of all requests together (null). */
 function chosen(courses, sums, row) {
   const both = { response: new Times(), service: new Times() };
   sums.forEach((sum, i) => {
-    if (row === null ? courses.rows[i].step === '' : i === row) {
+    if (row === null ? countsAsRequests(courses.rows, courses.rows[i]) : i === row) {
       both.response.plus(sum.response);
       both.service.plus(sum.service);
     }
@@ -16,8 +22,8 @@ function chosen(courses, sums, row) {
 
 /** The row of another run that has the same names. */
 function same(rows, wanted) {
-  return rows.findIndex((row) => row.workload === wanted.workload
-    && row.scenario === wanted.scenario && row.step === wanted.step);
+  const names = ['workload', 'scenario', 'kind', 'parent', 'step'];
+  return rows.findIndex((row) => names.every((name) => row[name] === wanted[name]));
 }
 
 function curveLines(page) {

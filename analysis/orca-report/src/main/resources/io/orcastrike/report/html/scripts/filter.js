@@ -16,7 +16,7 @@ function fillFilter(page) {
   if (!select || select.rows === JSON.stringify(rows)) return;
   select.rows = JSON.stringify(rows);
   const phases = element('optgroup', '', { label: 'phases' });
-  select.replaceChildren(element('option', 'all iterations', { value: '' }));
+  select.replaceChildren(element('option', 'whole test', { value: '' }));
   rows.forEach((row, i) => {
     (row.isPhase ? phases : select).append(element('option', rowName(rows, row), { value: i }));
   });
@@ -26,7 +26,8 @@ function fillFilter(page) {
 
 function rowName(rows, row) {
   const isShared = rows.some((other) => other.scenario === row.scenario && other.workload !== row.workload);
-  return [isShared ? row.workload : '', row.scenario, row.step].filter((name) => name).join(' › ');
+  return [isShared ? row.workload : '', row.scenario, row.kind === 'PHASE' ? '' : row.parent, row.step]
+    .filter((name) => name).join(' › ');
 }
 
 /** Says in the charts' titles what they show. */
@@ -36,8 +37,8 @@ function showFilter(page) {
   if (page.row === null) return;
   const name = rowName(page.data.rows, page.data.rows[page.row]);
   document.querySelectorAll('figure[data-chart] h3').forEach((title) => {
-    const applies = page.isFiltered() || title.closest('#chart-curve');
-    title.after(element('span', applies ? name : 'all iterations', { class: 'only', dir: 'auto' }));
+    const applies = title.closest('#chart-curve') || (page.isFiltered() && !title.closest('#chart-users, #chart-load'));
+    title.after(element('span', applies ? name : 'whole test', { class: 'only', dir: 'auto' }));
   });
 }
 
@@ -46,14 +47,14 @@ function spansOf(courses, row) {
   const { from, to } = courses.grid;
   const span = (from, to) => ({ from, to, succeeded: 0, failed: 0, response: new Times(), service: new Times() });
   const spans = from.map((_, place) => span(from[place], to[place]));
-  for (const series of courses.series.filter((one) => one.row === row)) {
+  for (const series of courses.seriesOf(row)) {
     for (const block of blocksOf(series, courses.rows[row])) {
       const its = spans[block.place];
       if (series.outcome === 'FAILED') its.failed += block.count;
       if (series.outcome !== 'SUCCEEDED') continue;
       its.succeeded += block.count;
       its.service.addBuckets(block.service);
-      its.response.addBuckets(courses.rows[row].step === '' ? block.response : block.service);
+      its.response.addBuckets(hasResponseTimes(courses.rows[row]) ? block.response : block.service);
     }
   }
   return spans.flatMap((its, i) => i > 0 && to[i - 1] < its.from ? [span(to[i - 1], its.from), its] : [its]);

@@ -1,4 +1,4 @@
-// How many iterations took how long, over time: the darker, the more.
+// How many requests took how long, over time: the darker, the more.
 
 function drawHeat(page) {
   const heat = page.heat;
@@ -24,7 +24,8 @@ function drawHeat(page) {
 function drawShades(page, plot) {
   const key = plot.root.querySelector('.shades') || plot.root.appendChild(element('p', '', { class: 'shades' }));
   key.hidden = page.heat.most < 2;
-  const what = isStep(page) ? 'calls' : 'iterations';
+  const what = page.isFiltered() && page.data.rows[page.row].kind === 'ITERATION' ? 'iterations'
+    : isStep(page) ? 'calls' : 'requests';
   key.replaceChildren(what + ' per cell: 1', element('span', ''), count(page.heat.most));
 }
 

@@ -78,6 +78,12 @@ class Times {
   }
 
   /** In microseconds; null without values. */
+  mean() {
+    if (this.total === 0) return null;
+    return [...this.counts].reduce((sum, [index, number]) => sum + middle(index) * number, 0) / this.total;
+  }
+
+  /** In microseconds; null without values. */
   percentile(percent) {
     if (this.total === 0) return null;
     if (!this.sorted) this.sorted = [...this.counts].sort((a, b) => a[0] - b[0]);

@@ -1,8 +1,8 @@
 // Starts the page: what is shown, and what draws it.
 
 const DRAWN = {
-  load: drawLoad, latency: drawLatency, heat: drawHeat, curve: drawCurve,
-  throughput: drawThroughput, errors: drawErrors,
+  requests: drawRequests, errors: drawErrors, latency: drawLatency, users: drawUsers,
+  heat: drawHeat, curve: drawCurve, throughput: drawThroughput, load: drawLoad,
 };
 
 class Page {
@@ -27,7 +27,7 @@ class Page {
     this.filter();
   }
 
-  /** Computes what the charts over time show: the chosen row, or all iterations. */
+  /** Computes what the charts over time show: the chosen row, or all requests. */
   filter() {
     const spans = this.isFiltered() ? spansOf(this.courses, this.row) : null;
     this.time = spans ? timeOf(spans) : this.data.time;

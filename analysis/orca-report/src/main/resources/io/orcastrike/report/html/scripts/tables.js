@@ -42,7 +42,7 @@ function sort(table, column, order) {
 
 /** What has no figure stands last either way. */
 function compare(a, b, isNumber, sign) {
-  if (!isNumber) return sign * a.textContent.localeCompare(b.textContent);
+  if (!isNumber) return sign * a.textContent.trim().localeCompare(b.textContent.trim());
   const [one, other] = [a, b].map((cell) => cell.dataset.v === undefined ? NaN : Number(cell.dataset.v));
   if (isNaN(one) || isNaN(other)) return isNaN(one) - isNaN(other);
   return sign * (one - other);
@@ -82,14 +82,13 @@ function fillSteps(page) {
     }
     const sum = page.sums[Number(line.dataset.row)];
     const times = line.dataset.time === 'RESPONSE' ? sum.response : sum.service;
-    const rate = sum.count / Math.max(1, seconds);
-    const errors = sum.count === 0 ? 0 : sum.failed / sum.count;
+    const rate = sum.count === 0 ? null : sum.service.total / Math.max(1, seconds);
+    const errors = sum.count === 0 ? null : sum.failed / sum.count;
     setCell(cells[FIRST_FIGURE], count(sum.count), sum.count);
     setCell(cells[FIRST_FIGURE + 1], threeDigits(rate), rate);
-    setCell(cells[FIRST_FIGURE + 2], percentNumber(errors), errors);
+    setCell(cells[FIRST_FIGURE + 2], percentNumber(errors ?? NaN), errors);
     markErrors(cells[FIRST_FIGURE + 2]);
-    PERCENTS.forEach((percent, i) => {
-      const micros = times.percentile(percent);
+    [times.mean(), ...PERCENTS.map((percent) => times.percentile(percent))].forEach((micros, i) => {
       setCell(cells[FIRST_FIGURE + 3 + i], millis(micros), micros === null ? null : micros / 1000);
     });
   });

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PackedTimeSeriesTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
-  private static final List<StepSummary> ROWS = StepSummary.of(REPORT.series());
+  private static final List<StepSummary> ROWS = StepSummary.of(REPORT.series(), REPORT.rates());
 
   @Test
   void keepsBlocksOfShortRun() {
