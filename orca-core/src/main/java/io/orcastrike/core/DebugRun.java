@@ -33,6 +33,7 @@ import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -115,6 +115,20 @@ class RunPlanTest {
   }
 
   @Test
+  void countsDownTheWaitForJourneysAndShortensItOnStop() {
+    RunPlan plan =
+        Plans.runPlan(
+            Plan.named("plan")
+                .load("arrivals", arrivalRate(perSecond(1)).hold(Duration.ofMinutes(1)))
+                .scenario("s", iteration -> {})
+                .build());
+    Duration now = Duration.ofMinutes(2);
+
+    assertThat(plan.graceLeft(now, Optional.empty())).hasMinutes(9);
+    assertThat(plan.graceLeft(now, Optional.of(now.minusSeconds(10)))).hasSeconds(20);
+  }
+
+  @Test
   void reportsPeakRateOfFirstSeconds() {
     Plan plan =
         Plan.named("plan")

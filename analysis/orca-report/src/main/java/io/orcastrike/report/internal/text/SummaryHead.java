@@ -18,6 +18,7 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 
 /** The top of the summary: verdict, validity and where the time went. */
 record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
