@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -61,7 +62,7 @@ public final class ComparisonTables {
   }
 
   private static String step(SeriesKey key) {
-    return key.kind() == SeriesKey.Kind.ALL_REQUESTS ? "all requests" : key.step();
+    return StepSummary.Key.of(key).name();
   }
 
   /** Returns what differs in the setup of the runs. */
