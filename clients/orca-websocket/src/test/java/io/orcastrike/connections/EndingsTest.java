@@ -76,7 +76,7 @@ class EndingsTest {
       # The run ends it.
       keep; keep wait+MESSAGE          | all       | succeeds    | 1 0 0 | goodbye
       open hold+STOP                   | all       | succeeds    | 1 0 0 | goodbye
-      open wait+STOP                   | all       | unfinished  | 1 0 0 | goodbye
+      open wait+STOP                   | all       | stuck       | 1 0 0 | goodbye
       open pause+STOP                  | all       | interrupted | 1 0 0 | goodbye
       """;
 
@@ -140,9 +140,8 @@ class EndingsTest {
     Totals totals = report.totals();
     List<String> all = new ArrayList<>(script.thrown);
     report.errors().stream()
-        .map(group -> group.key().type())
-        .filter("unfinished"::equals)
-        .forEach(all::add);
+        .filter(group -> group.key().type().endsWith("StuckException"))
+        .forEach(group -> all.add("stuck"));
     all.addAll(Collections.nCopies((int) totals.failed() - all.size(), "end fails"));
     all.addAll(Collections.nCopies((int) totals.interrupted(), "interrupted"));
     return all.isEmpty() ? "succeeds" : String.join(", ", all);

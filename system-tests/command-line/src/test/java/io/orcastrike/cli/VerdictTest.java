@@ -116,14 +116,14 @@ class VerdictTest {
   }
 
   @Test
-  void failsIterationsThatPollFarLongerThanAnySuccessTook() throws Exception {
+  void doesNotFailUsersWhoLoopForEver() throws Exception {
     int exit =
         run(
             "users(2).hold(ofSeconds(2)).grace(ZERO)",
-            "while (it.number() >= 4) it.pause(ofMillis(100));",
+            "while (true) { it.step(\"call\", () -> {}); it.pause(ofMillis(100)); }",
             ".threshold(errorRate().below(0.01))");
 
-    assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).startsWith("FAILED").contains("failed 2", "never finished");
+    assertThat(exit).isZero();
+    assertThat(console.out()).startsWith("PASSED").contains("interrupted 2");
   }
 }

@@ -159,7 +159,7 @@ class LocalRunEndingTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .contains("1 iterations of workload \"load\" did not stop when interrupted");
-    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.totals().interrupted()).isEqualTo(1);
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.complete()).isTrue();
     Threads.assertGoneToo("orca-", folder, before);

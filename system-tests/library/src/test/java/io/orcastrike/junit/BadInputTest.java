@@ -67,10 +67,8 @@ class BadInputTest {
         LoadTestRunner.run(Truth.runAnywhere(plan(load, it -> never.await()).build()));
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
-    assertThat(report).hasError("still running at the end of the grace period");
-    // Without a step or a success to compare with, only the oldest are known to have failed.
-    assertThat(report).failed().isPositive();
-    assertThat(report.totals().failed() + report.totals().interrupted()).isEqualTo(50);
+    assertThat(report).hasError("no response in the time allowed after the load");
+    assertThat(report).failed().isEqualTo(50);
     assertThat(report.elapsed()).isBetween(Duration.ofMillis(1_500), Duration.ofSeconds(4));
     Distribution cut =
         report.series().stream()
@@ -89,7 +87,7 @@ class BadInputTest {
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
-    assertThat(report).hasError("no response within the grace period");
+    assertThat(report).hasError("no response in the time allowed after the load");
     assertThat(report).failed().isEqualTo(50);
   }
 

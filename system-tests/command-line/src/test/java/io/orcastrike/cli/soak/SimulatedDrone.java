@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -40,7 +41,7 @@ final class SimulatedDrone {
     WriteRecorder writes =
         new WriteRecorder(WriteIds.of(run, List.of(Ledger.named("orders"))), index);
     recorder = new MetricsRecorder(0, Set.of(), new ErrorReader("", text -> text), writes);
-    scenario = recorder.scenario("shoppers", "shop");
+    scenario = recorder.scenario("shoppers", "shop", new MeasuredPeriod(0, Long.MAX_VALUE));
     random = new SplittableRandom(index);
   }
 
@@ -71,15 +72,19 @@ final class SimulatedDrone {
 
   private void end(long number, long at, long stalled) {
     long total = 0;
+    ScenarioRecorder.Step previous = null;
     for (String step : steps) {
       long took =
           (long) (15e6 * Math.exp(0.7 * random.nextGaussian())) + (total == 0 ? stalled : 0);
-      scenario.step(step, SUCCEEDED, false, at, took);
+      previous = scenario.step(null, step, previous);
+      scenario.recordRequest(
+          previous, new ScenarioRecorder.Call(SUCCEEDED, Math.max(0, at - took), at, took), 0);
       total += took;
     }
     boolean fails = number % FAIL_EVERY == FAIL_EVERY - 1;
     if (fails) {
-      scenario.error("", new IOException("order " + number + " was rejected"), "", number, number);
+      scenario.error(
+          null, new IOException("order " + number + " was rejected"), "", number, number);
     }
     scenario.ended(fails ? FAILED : SUCCEEDED, false, at, total, total, 0);
     if (number % SoakPlan.WRITE_EVERY == 0) {

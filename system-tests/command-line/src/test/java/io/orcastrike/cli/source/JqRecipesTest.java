@@ -17,6 +17,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.CostResultData;
@@ -65,7 +66,8 @@ class JqRecipesTest {
   void passesOnlyIfStepsWereMeasuredAndFast() throws Exception {
     jq(2, passed(step(millis(120))), 0);
     jq(2, passed(step(millis(120)), step(millis(600))), 1);
-    jq(2, passed(step(millis(120)), step("pay > connect", millis(600))), 0);
+    jq(2, passed(step(millis(120)), step(Kind.PHASE, "pay", "pay > connect", millis(600))), 0);
+    jq(2, passed(step(millis(120)), step(Kind.GROUP, "", "buy", millis(600))), 0);
     jq(2, passed(step(Distribution.EMPTY)), 1);
     jq(2, passed(), 1);
     jq(2, SampleReports.neverBegan(), 1);
@@ -153,11 +155,12 @@ class JqRecipesTest {
   }
 
   private static SeriesStats step(Distribution times) {
-    return step("pay", times);
+    return step(Kind.REQUEST, "", "pay", times);
   }
 
-  private static SeriesStats step(String name, Distribution times) {
-    SeriesKey key = new SeriesKey("buyers", "buy", name, IterationOutcome.SUCCEEDED, false);
+  private static SeriesStats step(Kind kind, String parent, String name, Distribution times) {
+    SeriesKey key =
+        new SeriesKey("buyers", "buy", kind, parent, name, IterationOutcome.SUCCEEDED, false);
     return new SeriesStatsData(key, Distribution.EMPTY, times, 0);
   }
 
