@@ -201,8 +201,9 @@ class MistakesTest {
     Orca.Builder run = new Script().plan(parameters -> plan).run();
     List<String> texts =
         List.of(
-            "step \"pay\" was not recorded (steps: \"catalog\")",
-            "step \"catalogue\" was not recorded (steps: \"catalog\", \"pay\")",
+            "step \"pay\" was not recorded (steps: \"catalog\", \"catalog > connect\")",
+            "step \"catalogue\" was not recorded (steps: \"catalog\", \"pay\", \"catalog >"
+                + " connect\")",
             "check \"catalog\" was not recorded (checks: \"ok\")",
             "counter \"error\" was not recorded (counters: \"errors\")",
             "distribution \"buy\" was not recorded (distributions: none); for the scenario's time,"
