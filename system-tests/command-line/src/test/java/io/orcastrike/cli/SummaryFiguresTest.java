@@ -51,7 +51,9 @@ class SummaryFiguresTest {
           } catch (java.io.IOException retry) {
           }
         }
-        """);
+        """,
+        "",
+        ".threshold(Metric.errorRate().step(\"pay\").below(0.8))");
 
     // 60 errors in 20 iterations, which made 80 calls.
     assertThat(console.out()).startsWith("PASSED").containsPattern("(?m)^ +60 +75% ");
@@ -96,6 +98,10 @@ class SummaryFiguresTest {
   }
 
   private void run(String load, String body, String members) throws IOException {
+    run(load, body, members, "");
+  }
+
+  private void run(String load, String body, String members, String thresholds) throws IOException {
     Files.writeString(
         folder.resolve("Figures.java"),
         """
@@ -107,12 +113,12 @@ class SummaryFiguresTest {
 
         public final class Figures implements LoadTest {
           public Plan plan(Parameters parameters) {
-            return Plan.named("figures").load("buyers", %s).scenario("buy", it -> { %s }).build();
+            return Plan.named("figures").load("buyers", %s).scenario("buy", it -> { %s })%s.build();
           }
           %s
         }
         """
-            .formatted(load, body, members));
+            .formatted(load, body, thresholds, members));
     int exit = console.run("run", "Figures.java", "--max-lag", "1m", "--out", "out");
     assertThat(exit).as("%s%s", console.out(), console.err()).isZero();
   }
