@@ -42,6 +42,8 @@ public final class Http implements AutoCloseable {
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
 
+  private volatile boolean closed;
+
   private final BoundedCache<Route.Key, Route> routes;
 
   /** The access tokens that all users share. */
@@ -126,6 +128,7 @@ public final class Http implements AutoCloseable {
   /** Closes all connections. Waiting or reading threads get an exception. */
   @Override
   public void close() {
+    closed = true;
     wire.close();
   }
 
@@ -156,6 +159,10 @@ public final class Http implements AutoCloseable {
 
   AccessToken token(OAuth.TokenKey key) {
     return tokens.of(key);
+  }
+
+  boolean isClosed() {
+    return closed;
   }
 
   Connections connections() {

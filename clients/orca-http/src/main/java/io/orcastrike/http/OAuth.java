@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +191,9 @@ public final class OAuth {
       reply = received;
       json = new DecodedBody(received, "POST " + shown()).keep(MAX_BYTES).bytes();
     } catch (IOException e) {
+      if (http.isClosed()) {
+        throw new CancellationException("the HTTP client is closed");
+      }
       throw new IOException("token endpoint %s failed: %s".formatted(shown(), e.getMessage()), e);
     }
     String token = reply.status() / 100 == 2 ? accessToken(json) : null;

@@ -345,8 +345,14 @@ class AccessTokenTest {
 
       assertThatThrownBy(() -> impatient.user(it).step("api").bearer(token).get("/a"))
           .hasMessage("wait for token endpoint %s timed out after 200 ms", url);
-      assertThat(it.failedSteps()).containsExactly("api");
       assertThat(target.asked()).isEmpty();
+
+      http.close();
+      assertThatThrownBy(() -> token.current(it, Timeouts.standard(), System.nanoTime()))
+          .hasMessage("the HTTP client is closed");
+      assertThat(it.failedSteps())
+          .as("without the request that closing ended")
+          .containsExactly("api");
     }
   }
 }

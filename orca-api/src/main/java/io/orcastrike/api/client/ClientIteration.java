@@ -28,7 +28,9 @@ public interface ClientIteration {
    * Runs a request that other iterations may wait for too, such as that for an access token. It may
    * run on any thread, is inside no step, and is recorded even if this iteration has ended.
    *
-   * @throws Exception what the action threw, after counting the request as failed
+   * @throws Exception what the action threw, after counting the request as failed. A {@link
+   *     java.util.concurrent.CancellationException} means that the client has given the request up,
+   *     as at the end of a run, and nothing is recorded
    */
   <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action) throws Exception;
 

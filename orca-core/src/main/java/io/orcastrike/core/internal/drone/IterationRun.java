@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -405,18 +406,24 @@ public final class IterationRun implements Iteration, ClientIteration {
     checkName("step", name);
     ScenarioRecorder.Step step = trail.detached(name);
     long begin = workload.clock().nanos();
-    Throwable failure = null;
     try {
-      return action.call();
-    } catch (Throwable e) {
-      failure = e;
+      T result = action.call();
+      recordShared(name, step, begin, null);
+      return result;
+    } catch (CancellationException e) {
       throw e;
-    } finally {
-      Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
-      recorder.recordRequest(step, call, 0);
-      recordError(step, failure, "");
-      report(name, call, failure, false);
+    } catch (Throwable e) {
+      recordShared(name, step, begin, e);
+      throw e;
     }
+  }
+
+  private void recordShared(
+      String name, ScenarioRecorder.Step step, long begin, @Nullable Throwable failure) {
+    Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
+    recorder.recordRequest(step, call, 0);
+    recordError(step, failure, "");
+    report(name, call, failure, false);
   }
 
   @Override
