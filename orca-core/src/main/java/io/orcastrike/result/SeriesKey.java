@@ -41,8 +41,8 @@ public record SeriesKey(
      */
     ALL_REQUESTS,
     /**
-     * A step without steps inside it. A call of a group is recorded as a request too if the group
-     * failed although no step inside it caused that.
+     * A step without steps inside it. A call of a group is recorded as a request instead if the
+     * group failed although no step inside it caused that.
      */
     REQUEST,
     /** A step around others, or a poll. */

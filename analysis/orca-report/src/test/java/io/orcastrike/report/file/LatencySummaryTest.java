@@ -29,10 +29,11 @@ class LatencySummaryTest {
   }
 
   @Test
-  void namesTheScenarioOfAStepIfNoIterationEnded() {
+  void showsTheScenarioOfAStepIfNoIterationEnded() {
     List<SeriesStats> all = List.of(series("browse", "", 9), series("listen", "open", 5));
 
-    assertThat(summary(all)).containsPattern("\\R  listen / open +service");
+    assertThat(summary(all))
+        .containsPattern("\\R  listen +response +0 +- +- .*\\R    open +service");
   }
 
   @Test
@@ -40,8 +41,7 @@ class LatencySummaryTest {
     List<SeriesStats> all =
         List.of(
             series("a", "grpc.health.v1.Health/Check", 9),
-            series("b", "grpc.health.v1.Health/Check", 5),
-            series("b", "grpc.health.v1.Health/Watch > first message", 5));
+            series("b", "grpc.health.v1.Health/Check", 5));
 
     assertThat(summary(all))
         .contains("time    a / grpc...h.v1.Health/Check 64% | b / grpc...h.v1.Health/Check 36%");

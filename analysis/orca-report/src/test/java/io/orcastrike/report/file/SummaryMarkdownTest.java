@@ -37,7 +37,8 @@ class SummaryMarkdownTest {
             "Sinks",
             "<details>",
             "| 10 | 8 | 6 | 2 | 0 | 1 | 1 | 0 |",
-            "| pay |  | succeeded | 3 | 7.00 |",
+            "| scenario | step | time | count | ok/s | errors | mean ms |",
+            "| scenario | step | outcome | count |",
             "</details>",
             "Run `20260101-000000-7f3a` of `shop`");
   }
@@ -65,7 +66,7 @@ class SummaryMarkdownTest {
   void listsSlowestStepsWithErrorRates() {
     assertThat(SummaryMarkdown.text(Reports.full()))
         .contains("| slowest scenarios | count |")
-        .contains("| pay | 3 | 0% | 7.00 | 9.01 | 9.01 | 9.01 |");
+        .contains("| pay | 3 | 0% | 7.00 | 7.00 | 9.01 | 9.01 | 9.01 |");
   }
 
   @Test

@@ -15,6 +15,6 @@ class HeatMapTest {
         new StaticCharts(ChartTimeline.of(MadeUpRun.of(30, List.of("browse"), 1, 5, 1)));
 
     assertThat(charts.heat(new HeatMap(List.of(), 110_000, 130_000, 1_200)).toString())
-        .contains(">100<", ">200<", "solid: 1,200 iterations");
+        .contains(">100<", ">200<", "solid: 1,200 requests");
   }
 }

@@ -14,6 +14,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class TimeBreakdownTest {
   @Test

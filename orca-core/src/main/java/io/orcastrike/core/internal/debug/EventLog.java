@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.debug;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.drone.IterationListener;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class EventLog implements IterationListener {
      */
     final List<IterationEvent> held = new ArrayList<>();
 
+    /** How many steps have ended inside it, at any depth. */
+    int inside;
+
     boolean hasInnerSteps;
 
     OpenStep(@Nullable OpenStep around) {
@@ -76,7 +80,14 @@ final class EventLog implements IterationListener {
   public synchronized void stepEnded(String name, Duration took, @Nullable Throwable failure) {
     OpenStep step = Objects.requireNonNull(current());
     open.compute(Thread.currentThread(), (thread, ended) -> step.around);
-    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), step.note, false));
+    if (step.around != null) {
+      step.around.inside += step.inside + 1;
+    }
+    String note =
+        step.note.isEmpty() && step.inside > 0
+            ? "group of the %s above".formatted(Formats.plural(step.inside, "step"))
+            : step.note;
+    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), note, false));
     events.addAll(step.held);
   }
 

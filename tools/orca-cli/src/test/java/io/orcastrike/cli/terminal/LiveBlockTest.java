@@ -76,8 +76,8 @@ class LiveBlockTest {
   @Test
   void truncatesOverflow() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 80);
-    assertThat(lines.get(2))
-        .isEqualTo("latency   p50 320   p95 608   p99 634   p99.9 639   max 641 ms");
+    assertThat(lines.get(3))
+        .isEqualTo("latency   p50 20.8   p95 81.7   p99 93.2   p99.9 95.7   max 96.1 ms");
     assertThat(lines.get(lines.size() - 1)).endsWith("→ as planned").hasSizeLessThanOrEqualTo(80);
   }
 

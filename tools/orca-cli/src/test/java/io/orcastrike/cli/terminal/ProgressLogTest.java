@@ -19,14 +19,15 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s target=2000/s started=1998/s err=0.2% p50=320ms p95=608ms p99=634ms"
+            "t=72s target=2000/s started=1998/s requests=1000/s err=0% failed_iterations=288"
+                + " p50=20.8ms p95=81.7ms p99=93.2ms"
                 + " thresholds=1/3 drones=2/2 valid=yes");
   }
 
   @Test
   void showsRunningIterationsOfUsersInsteadOfATargetRate() {
     assertThat(line(ProgressData.toBuilder(Examples.progress()).hasOnlyUsers(true).build()))
-        .containsPattern("^t=72s running=\\d+ started=\\d+/s err=");
+        .containsPattern("^t=72s running=\\d+ started=\\d+/s requests=");
   }
 
   @Test

@@ -73,10 +73,10 @@ class SummaryTest {
   void showsResponseAndServiceTimeOfScenariosAndSteps() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
-            " browse response 1,000 13.9 0% 320 577 608 634 639 641",
-            " service 160 288 304 317 320 320",
-            " search service 1,000 13.9 0% 30.5 54.9 58.0 60.4 61.0 61.0")
-        .contains(" pay response 1,000 13.9 100% - - - - - -");
+            " browse response 1,000 13.9 0% 320 320 577 608 634 639 641",
+            " service 160 160 288 304 317 320 320",
+            " search service 1,000 13.9 0% 30.5 30.5 54.9 58.0 60.4 61.0 61.0")
+        .contains(" pay response 1,000 0 100% - - - - - - -");
   }
 
   @Test

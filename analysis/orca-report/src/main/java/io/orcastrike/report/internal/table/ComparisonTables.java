@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -44,7 +43,7 @@ public final class ComparisonTables {
   public static Table<Change> changes(List<Change> changes) {
     return Table.of(changes)
         .name("scenario", change -> change.key().scenario())
-        .name("step", change -> StepSummary.Key.of(change.key()).name())
+        .name("step", change -> change.key().step())
         .text("figure", Change::figure)
         .column("before", Kind.NUMBER, change -> figure(change.before(), change.kind()))
         .column("after", Kind.NUMBER, change -> figure(change.after(), change.kind()))

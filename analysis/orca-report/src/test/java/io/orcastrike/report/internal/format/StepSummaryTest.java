@@ -19,6 +19,7 @@ import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class StepSummaryTest {
   private static final Rates TEN_SECONDS = new RatesData(10, Map.of("load", 10.0), 0, 0, 0, 0);
