@@ -89,7 +89,7 @@ class FailedCallTest {
     assertThat(it.events())
         .filteredOn(event -> event instanceof IterationEvent.Step step && !step.phase())
         .extracting(event -> ((IterationEvent.Step) event).note())
-        .containsExactly("200 " + target.url() + "/new?a=1", "");
+        .containsExactly("200 " + target.url() + "/new?a=1", "group of the step above");
   }
 
   @Test

@@ -62,7 +62,8 @@ final class LiveSections {
         .waiting()
         .map(
             waiting ->
-                "The load has ended. Orca is %s. Press Stop to end sooner.".formatted(waiting))
+                "The load has ended. Orca is %s to finish. Press Stop to end sooner."
+                    .formatted(waiting))
         .ifPresent(text -> html.element("p", text, "id", "waiting"));
     if (isVerifying()) {
       html.element("p", "The load has ended. Orca is verifying what the target has stored.");

@@ -62,7 +62,7 @@ class DiagnosisInBrowserTest {
   void filtersTheChartsByStep() throws Exception {
     open();
     browser.run(
-        "const of = document.getElementById('filter'); of.value = '3'; of.dispatchEvent(new"
+        "const of = document.getElementById('filter'); of.value = '2'; of.dispatchEvent(new"
             + " Event('change'))");
     point("latency", 31.5 / 60);
     browser.await("document.querySelector('#chart-latency .u-value').textContent === '00:31'");

@@ -52,7 +52,7 @@ class LivePageInBrowserTest {
     tell(5);
     assertThat(browser.text("#line")).isEqualTo("live");
     assertThat(browser.text("#state")).isEqualTo("RUNNING");
-    browser.await("document.querySelectorAll('figure canvas').length === 6");
+    browser.await("document.querySelectorAll('figure canvas').length === 8");
     tell(9);
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
     assertThat(browser.text("#steps-table tbody tr")).startsWith("all requestsresponse");

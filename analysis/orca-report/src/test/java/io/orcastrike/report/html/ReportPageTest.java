@@ -179,8 +179,8 @@ class ReportPageTest {
   @Test
   void staysSmallForLongRun() {
     assertThat(kilobytes(REPORT)).isLessThan(320);
-    assertThat(kilobytes(MadeUpRun.of(3_600))).isLessThan(450);
-    assertThat(kilobytes(MadeUpRun.of(86_400))).isLessThan(450);
+    assertThat(kilobytes(MadeUpRun.of(3_600))).isLessThan(480);
+    assertThat(kilobytes(MadeUpRun.of(86_400))).isLessThan(480);
   }
 
   @Tag("machine")

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.debug;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.drone.IterationListener;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
@@ -85,7 +84,7 @@ final class EventLog implements IterationListener {
     }
     String note =
         step.note.isEmpty() && step.inside > 0
-            ? "group of the %s above".formatted(Formats.plural(step.inside, "step"))
+            ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
             : step.note;
     events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), note, false));
     events.addAll(step.held);

@@ -111,7 +111,8 @@ public final class LiveBlock {
     }
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("ended")
-          .add(now.waiting().map("; %s (Ctrl-C to stop)"::formatted).orElse(""))
+          .add(now.waiting().map(waiting -> "; " + waiting).orElse(""))
+          .add(now.waiting().isPresent() ? " (Ctrl-C to stop)" : "", TextStyle.DIM)
           .toString();
     }
     if (!progress.hasOnlyUsers()) {

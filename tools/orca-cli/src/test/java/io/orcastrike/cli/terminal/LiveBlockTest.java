@@ -37,8 +37,7 @@ class LiveBlockTest {
   @Test
   void saysWhatItWaitsForAfterTheLoad() {
     assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).get(1))
-        .isEqualTo(
-            "load      ended; waiting up to 09:54 for 412 running iterations (Ctrl-C to stop)");
+        .isEqualTo("load      ended; waiting up to 09:54 for 412 iterations (Ctrl-C to stop)");
   }
 
   @Test

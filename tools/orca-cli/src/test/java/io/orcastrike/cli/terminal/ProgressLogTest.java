@@ -52,8 +52,7 @@ class ProgressLogTest {
     assertThat(lines).hasSize(2);
     assertThat(lines.getFirst())
         .isEqualTo(
-            "t=306s state=finishing: waiting up to 09:54 for 412 running iterations (Ctrl-C to"
-                + " stop)");
+            "t=306s state=finishing: waiting up to 09:54 for 412 iterations (Ctrl-C to" + " stop)");
     assertThat(lines.getLast())
         .startsWith("t=306s state=finishing running=412 max_wait=594s requests=");
   }

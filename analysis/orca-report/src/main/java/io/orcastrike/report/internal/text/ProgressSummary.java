@@ -96,8 +96,7 @@ public record ProgressSummary(Progress progress) {
             left ->
                 "waiting up to %s for %s"
                     .formatted(
-                        Formats.clock(left.toSeconds()),
-                        Formats.plural(inFlight(), "running iteration")));
+                        Formats.clock(left.toSeconds()), Formats.plural(inFlight(), "iteration")));
   }
 
   /** Returns the slowest steps, or scenarios where there are no steps. */
