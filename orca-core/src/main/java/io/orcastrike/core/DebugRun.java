@@ -229,7 +229,7 @@ public record DebugRun(
         StandaloneIteration iteration = StandaloneIteration.first(schedule, place, writes);
         ScenarioResult result = runOnce(test, schedule, iteration, warnings);
         results.add(result);
-        tooLong(result, schedule).map(test.mask()::apply).ifPresent(warnings::add);
+        tooLong(result, schedule).map(test.mask()).ifPresent(warnings::add);
         unsent.addAll(iteration.unsent().names(test.mask()));
       }
     }

@@ -64,7 +64,7 @@ class LivePageInBrowserTest {
     assertThat(browser.text("#again")).contains("orca run");
     assertThat(browser.isShown("#steering")).isFalse();
     assertThat((long) browser.run("return document.querySelectorAll('figure canvas').length"))
-        .isEqualTo(6);
+        .isEqualTo(8);
     assertThat(browser.complaints()).isEmpty();
   }
 
