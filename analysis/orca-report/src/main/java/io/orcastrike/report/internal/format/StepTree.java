@@ -1,6 +1,5 @@
 package io.orcastrike.report.internal.format;
 
-import io.orcastrike.report.internal.format.StepSummary.Key;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
@@ -22,10 +21,11 @@ import java.util.Set;
 final class StepTree {
   private final List<SeriesStats> all;
   private final Rates rates;
-  private final Map<Key, List<SeriesStats>> series = new HashMap<>();
+  private final Map<StepSummary.Key, List<SeriesStats>> series = new HashMap<>();
 
   /** By scenario and then by the name of their parent, the rows that are not yet placed. */
-  private final Map<Key, Map<String, Set<Key>>> scenarios = new LinkedHashMap<>();
+  private final Map<StepSummary.Key, Map<String, Set<StepSummary.Key>>> scenarios =
+      new LinkedHashMap<>();
 
   private final List<StepSummary> rows = new ArrayList<>();
 
@@ -34,7 +34,7 @@ final class StepTree {
     this.all = all;
     this.rates = rates;
     for (SeriesStats each : all) {
-      series.computeIfAbsent(Key.of(each.key()), any -> new ArrayList<>()).add(each);
+      series.computeIfAbsent(StepSummary.Key.of(each.key()), any -> new ArrayList<>()).add(each);
     }
   }
 
@@ -43,7 +43,7 @@ final class StepTree {
         series.keySet().stream().filter(key -> key.kind() == Kind.ALL_REQUESTS).count() > 1;
     all.stream()
         .filter(each -> !each.key().warmUp())
-        .map(each -> Key.of(each.key()))
+        .map(each -> StepSummary.Key.of(each.key()))
         .filter(key -> hasSeveral || key.kind() != Kind.ALL_REQUESTS)
         .forEach(this::note);
     StepSummary.allRequests(all, rates).ifPresent(rows::add);
@@ -51,27 +51,28 @@ final class StepTree {
     return List.copyOf(rows);
   }
 
-  private void note(Key key) {
-    Map<String, Set<Key>> children =
+  private void note(StepSummary.Key key) {
+    Map<String, Set<StepSummary.Key>> children =
         scenarios.computeIfAbsent(key.iterations(), any -> new LinkedHashMap<>());
     if (key.kind() != Kind.ITERATION) {
       children.computeIfAbsent(key.parent(), any -> new LinkedHashSet<>()).add(key);
     }
   }
 
-  private void addScenario(Key scenario, Map<String, Set<Key>> children) {
+  private void addScenario(StepSummary.Key scenario, Map<String, Set<StepSummary.Key>> children) {
     add(scenario, 0);
     addChildren("", 1, children);
     while (!children.isEmpty()) {
       String open = children.keySet().iterator().next();
-      add(new Key(scenario.workload(), scenario.scenario(), Kind.REQUEST, "", open), 1);
+      add(new StepSummary.Key(scenario.workload(), scenario.scenario(), Kind.REQUEST, "", open), 1);
       addChildren(open, 2, children);
     }
   }
 
   /** A series names only its parent, so a group that is used in two places has its steps once. */
-  private void addChildren(String parent, int depth, Map<String, Set<Key>> children) {
-    for (Key key : Objects.requireNonNullElse(children.remove(parent), Set.<Key>of())) {
+  private void addChildren(String parent, int depth, Map<String, Set<StepSummary.Key>> children) {
+    for (StepSummary.Key key :
+        Objects.requireNonNullElse(children.remove(parent), Set.<StepSummary.Key>of())) {
       add(key, depth);
       if (key.kind() == Kind.REQUEST) {
         addChildren(key.step(), depth + 1, children);
@@ -79,7 +80,7 @@ final class StepTree {
     }
   }
 
-  private void add(Key key, int depth) {
+  private void add(StepSummary.Key key, int depth) {
     rows.add(StepSummary.sum(key, depth, series.getOrDefault(key, List.of()), rates));
   }
 }
