@@ -37,8 +37,7 @@ class LiveBlockTest {
   @Test
   void saysWhatItWaitsForAfterTheLoad() {
     assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).get(1))
-        .isEqualTo(
-            "load      ended; waiting up to 09:54 for 412 running iterations (Ctrl-C to stop)");
+        .isEqualTo("load      ended; waiting up to 09:54 for 412 iterations (Ctrl-C to stop)");
   }
 
   @Test
@@ -76,8 +75,8 @@ class LiveBlockTest {
   @Test
   void truncatesOverflow() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 80);
-    assertThat(lines.get(2))
-        .isEqualTo("latency   p50 320   p95 608   p99 634   p99.9 639   max 641 ms");
+    assertThat(lines.get(3))
+        .isEqualTo("latency   p50 20.8   p95 81.7   p99 93.2   p99.9 95.7   max 96.1 ms");
     assertThat(lines.get(lines.size() - 1)).endsWith("→ as planned").hasSizeLessThanOrEqualTo(80);
   }
 

@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
