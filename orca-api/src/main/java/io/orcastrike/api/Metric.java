@@ -100,7 +100,7 @@ public sealed interface Metric {
    * Returns the share of failures, 0 to 1, over all scenarios. A limit holds both for iterations
    * and for all requests, so a failed request counts even if the test catches its exception. Steps
    * with a limit of their own are left out of the requests. Iterations that were interrupted count
-   * as not failed.
+   * as not failed. A scenario that loops without ever reaching its end is judged by its requests.
    */
   static ErrorRate errorRate() {
     return new ErrorRate(Selector.ALL);
@@ -173,9 +173,10 @@ public sealed interface Metric {
 
   /**
    * Returns the share of the users' time, 0 to 1, that a workload spent in iterations that failed,
-   * pauses included. A user who waits for a timeout starts nothing else, so the error rate alone
-   * understates a hang. A stall that takes 30% of the load counts too, even if its calls succeed in
-   * the end. Not available for an arrival rate, or in windows.
+   * pauses included, or in requests that failed if that is more. For a scenario that loops without
+   * ever reaching its end, only the requests count. A user who waits for a timeout starts nothing
+   * else, so the error rate alone understates a hang. A stall that takes 30% of the load counts
+   * too, even if its calls succeed in the end. Not available for an arrival rate, or in windows.
    */
   static FailedTime failedTime(String workload) {
     return new FailedTime(workload);

@@ -49,6 +49,7 @@ final class Polling {
   <T extends @Nullable Object> T run(
       Callable<T> attempt, Predicate<? super T> until, BooleanSupplier hasEnded) throws Exception {
     long begin = clock.nanos();
+    trail.timeout(timeout);
     for (long attempts = 1; ; attempts++) {
       if (hasEnded.getAsBoolean()) { // an attempt may swallow the interrupt; other threads get none
         throw new InterruptedException("the iteration has ended");

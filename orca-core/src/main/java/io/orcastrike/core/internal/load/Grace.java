@@ -25,6 +25,8 @@ public record Grace(long period, long perRequest, boolean isFirm) {
   /** Lets a client report its own timeout, which says more and which the test may catch. */
   private static final long AFTER_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
+  private static final int OVERDUE = 3;
+
   /** What becomes of an iteration that is still running. */
   public enum Decision {
     /** It may go on. */
@@ -54,6 +56,16 @@ public record Grace(long period, long perRequest, boolean isFirm) {
             .orElse(JOURNEY);
     long period = profile instanceof ArrivalRate ? USUAL + Math.min(spare, JOURNEY - USUAL) : USUAL;
     return new Grace(period, USUAL, bound.isPresent() && spare < JOURNEY);
+  }
+
+  /**
+   * Tells whether a poll has lasted so much longer than any that succeeded that its job looks lost.
+   * It then counts as a request without an answer.
+   *
+   * @param longestSuccess 0 if none has succeeded
+   */
+  public static boolean isOverdue(long polled, long longestSuccess) {
+    return longestSuccess > 0 && polled / OVERDUE > longestSuccess;
   }
 
   /** Returns the grace of a run that was stopped, which does not wait for journeys. */

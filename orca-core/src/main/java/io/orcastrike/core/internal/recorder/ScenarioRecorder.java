@@ -14,6 +14,7 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -57,6 +58,9 @@ public final class ScenarioRecorder {
   public final class Step {
     private final Place place;
     private final SeriesRecorder[] cells = new SeriesRecorder[KINDS * OUTCOMES * 2];
+
+    /** For how long the longest successful poll of this name lasted on this drone; 0 if none. */
+    final AtomicLong longestPoll = new AtomicLong();
 
     private Step(Place place) {
       this.place = place;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
@@ -65,6 +66,7 @@ public final class StepRecorder {
     private @Nullable Mark group;
     private boolean isCall;
     private boolean isPhase;
+    private boolean isPoll;
     private volatile boolean isGroup;
 
     /** When it last made progress, counted from its beginning. */
@@ -205,6 +207,7 @@ public final class StepRecorder {
     Mark mark = inGroup(name, open(), nanos);
     mark.isCall = kind == SeriesKey.Kind.REQUEST;
     if (kind == SeriesKey.Kind.GROUP) {
+      mark.isPoll = true;
       mark.isGroup = true;
     }
     open(mark);
@@ -244,6 +247,9 @@ public final class StepRecorder {
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
     add(mark);
+    if (mark.isPoll && call.outcome() == IterationOutcome.SUCCEEDED) {
+      mark.step.longestPoll.accumulateAndGet(call.end() - mark.begin, Math::max);
+    }
     if (mark.group != null) {
       mark.group.progressed(call.end());
     }
@@ -352,6 +358,14 @@ public final class StepRecorder {
   public String trace() {
     Mark mark = (Mark) OPEN.getAcquire(this);
     return mark == null ? trace : mark.trace;
+  }
+
+  /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
+  public Optional<Mark> overduePoll(long now) {
+    return Stream.iterate((Mark) OPEN.getAcquire(this), Objects::nonNull, mark -> mark.around)
+        .filter(
+            mark -> mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestPoll.get()))
+        .findFirst();
   }
 
   /**

@@ -31,9 +31,7 @@ record DefaultThresholds(Plan plan) {
    */
   static final double MAX_SHARE = 0.05;
 
-  /**
-   * The limit per scenario if there is an overall error threshold, which can miss a rare scenario.
-   */
+  /** The limit for a scenario or step whose failures a limit on more of them can miss. */
   private static final double MAX_UNSEEN = 0.3;
 
   /** The share of the users' time that may go to failures, or of their paced starts to drops. */
@@ -95,6 +93,15 @@ record DefaultThresholds(Plan plan) {
     return hasErrorLimit(
         of ->
             of.covers(scenario) && of.step().isEmpty() && of.scope() != Selector.Scope.ITERATIONS);
+  }
+
+  /** Tells whether the plan lets a request fail so often that its failures may fill the time. */
+  boolean allowsErrors(SeriesKey request) {
+    return bound(
+                metric ->
+                    metric instanceof Metric.ErrorRate rate && Selection.covers(rate.of(), request))
+            .orElse(0)
+        >= MAX_LOST_TIME;
   }
 
   private boolean hasErrorLimit(Predicate<Selector> selected) {
@@ -215,13 +222,17 @@ record DefaultThresholds(Plan plan) {
         || (of.equals(Selector.ALL) && scenarios().size() > 1 && onTime.holdingFor().isZero());
   }
 
-  /** Returns the default on a step's error rate. It counts from three failures on. */
+  /**
+   * Returns the default on a step's error rate. It counts from three failures on. In a plan that
+   * expects more errors than usual, it only catches a step that never works.
+   */
   Optional<Threshold> step(String scenario, String step) {
+    double allowed = allowedErrors(of -> of.covers(scenario));
     return hasErrorLimit(scenario, step)
         ? Optional.empty()
         : below(
             Metric.errorRate(scenario).step(step),
-            Math.max(NEARLY_ALWAYS, allowedErrors(of -> of.covers(scenario))));
+            allowed > MAX_SHARE ? Math.max(NEARLY_ALWAYS, allowed) : MAX_UNSEEN);
   }
 
   /**

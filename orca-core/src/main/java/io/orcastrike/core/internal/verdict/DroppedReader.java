@@ -27,6 +27,15 @@ record DroppedReader(Optional<String> workload) implements MetricReader {
     return sample;
   }
 
+  /** Users whose iterations all began in the warm-up had none due later, and so none dropped. */
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    boolean wasMeasured =
+        run.whole().count(key -> !key.warmUp() && workload.map(key.workload()::equals).orElse(true))
+            > 0;
+    return seconds.total == 0 && wasMeasured ? Sample.of(0, 1).add(seconds) : seconds;
+  }
+
   @Override
   public Optional<MetricReading> read(Sample sample, long missing) {
     // An iteration can be dropped in a later second than it was due.

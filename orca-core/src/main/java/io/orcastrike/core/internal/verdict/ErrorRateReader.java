@@ -11,6 +11,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Totals;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -40,12 +41,44 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused = Math.min(failed, lag.timeouts(of));
+      sample.premature =
+          of.scope() == Selector.Scope.ITERATIONS && areMostOnTheirWay(plan, second) ? failed : 0;
       // Requests that never got an answer are not a passing breach, although they end together.
       if (breaches.isPresent() && !counts.hasStuck()) {
         breaches.get().add(second.number(), Sample.of(failed, failed));
       }
     }
     return sample;
+  }
+
+  /**
+   * Journeys that fail end before those that succeed. So until as many have succeeded as are
+   * running, windows and the run so far are judged by requests.
+   */
+  private boolean areMostOnTheirWay(RunPlan plan, Second second) {
+    Totals load = second.whole().totals(Selection.workloadNames(plan, of), true);
+    return second.counts().oldestMicros() >= 1_000_000
+        && load.succeeded() < load.started() - load.ended();
+  }
+
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    Sample whole = new Sample().add(seconds);
+    whole.premature =
+        (double)
+            run.whole()
+                .count(
+                    key ->
+                        key.isIteration()
+                            && key.outcome() == IterationOutcome.FAILED
+                            && counts(key)
+                            && run.hasOnlyRequests(key.workload(), key.scenario()));
+    return whole;
+  }
+
+  @Override
+  public Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
+    return read(Sample.of((long) sample.count, sample.total), 0);
   }
 
   /** An iteration that lasted until it was interrupted counts, even if it began in the warm-up. */
@@ -64,9 +97,10 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
       return Optional.empty();
     }
     double known = 1 - sample.unknown(missing);
-    double rate = sample.count / sample.total;
-    double low = Math.max(0, sample.count - sample.excused) / sample.total * known;
-    return Optional.of(new MetricReading(rate, low, rate * known + (1 - known), sample.count));
+    double failed = Math.max(0, sample.count - sample.premature);
+    double rate = failed / sample.total;
+    double low = Math.max(0, failed - sample.excused) / sample.total * known;
+    return Optional.of(new MetricReading(rate, low, rate * known + (1 - known), failed));
   }
 
   @Override

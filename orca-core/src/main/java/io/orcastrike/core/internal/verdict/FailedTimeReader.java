@@ -7,21 +7,34 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads the share of a workload's user time that was spent in iterations that failed. */
+/**
+ * Reads the share of a workload's user time that was spent in iterations that failed or, where that
+ * is more, in requests that failed.
+ */
 final class FailedTimeReader implements MetricReader {
   /** A stall that takes this share of the load is a hang, even if the target answers in the end. */
   private static final double HANG = 0.3;
 
   private final String workload;
   private final StallDetector stalls;
-  private long failures;
+  private final Predicate<SeriesKey> isLeftOut;
 
-  FailedTimeReader(String workload, StallDetector stalls) {
+  /** By scenario, the seconds in its failed iterations. */
+  private final Map<String, Sample> iterations = new HashMap<>();
+
+  /** By scenario, the seconds in its failed requests. */
+  private final Map<String, Sample> requests = new HashMap<>();
+
+  FailedTimeReader(String workload, StallDetector stalls, Predicate<SeriesKey> isLeftOut) {
+    this.isLeftOut = isLeftOut;
     this.stalls = stalls;
     this.workload = workload;
   }
@@ -32,7 +45,8 @@ final class FailedTimeReader implements MetricReader {
     Schedule schedule = Selection.workload(plan, workload);
     double middle = second.number() + 0.5;
     double afterLoad = Math.max(0, middle - schedule.end() / 1e9);
-    Sample sample = new Sample();
+    Sample inIterations = new Sample();
+    Sample inRequests = new Sample();
     for (SeriesStats series : second.counts().series(this::isFailure)) {
       double micros =
           series.service().mean() + (double) series.pausedMicros() / Math.max(1, series.count());
@@ -41,27 +55,38 @@ final class FailedTimeReader implements MetricReader {
       double latest = series.key().warmUp() ? middle : second.end();
       double measured = Math.min(micros / 1e6, latest - Selection.warmUpEnd(schedule));
       double seconds = Math.max(0, measured - afterLoad);
-      sample.count += seconds * series.count();
+      Sample lost = new Sample();
+      lost.size = series.count();
+      lost.count = seconds * series.count();
       long delay = lag.delay(Selection.of(series.key()), series.service().max());
       double doubtful =
           second.counts().hasStuck()
               ? seconds * Math.min(series.count(), lag.timeouts(Selection.of(series.key())))
               : 0;
-      sample.excused += Math.max(doubtful, Math.min(seconds, delay / 1e6) * series.count());
-      failures += series.count();
+      lost.excused = Math.max(doubtful, Math.min(seconds, delay / 1e6) * series.count());
+      boolean isIteration = series.key().isIteration();
+      (isIteration ? iterations : requests).merge(series.key().scenario(), lost, Sample::add);
+      (isIteration ? inIterations : inRequests).add(lost);
     }
-    return sample;
+    return longer(inIterations, inRequests);
+  }
+
+  private static Sample longer(Sample one, Sample other) {
+    return one.count >= other.count ? one : other;
   }
 
   private boolean isFailure(SeriesKey key) {
-    return key.isIteration()
+    return (key.isIteration() || (key.kind() == SeriesKey.Kind.REQUEST && !isLeftOut.test(key)))
         && key.outcome() == IterationOutcome.FAILED
         && key.workload().equals(workload);
   }
 
   @Override
   public Sample whole(Sample seconds, Measurements run) {
-    Sample whole = new Sample().add(seconds);
+    Map<String, Sample> scenarios = new HashMap<>(iterations);
+    scenarios.keySet().removeIf(scenario -> run.hasOnlyRequests(workload, scenario));
+    requests.forEach((scenario, lost) -> scenarios.merge(scenario, lost, FailedTimeReader::longer));
+    Sample whole = Sample.sum(scenarios.values().stream());
     Schedule schedule = Selection.workload(run.plan(), workload);
     whole.total = run.userSeconds(schedule);
     double stalled = stalls.seconds(run, schedule) / run.seconds(schedule);
@@ -81,7 +106,7 @@ final class FailedTimeReader implements MetricReader {
                 share,
                 Math.min(1, (sample.count - sample.excused) / sample.total),
                 share,
-                failures));
+                (double) sample.size));
   }
 
   @Override

@@ -29,6 +29,9 @@ final class Sample {
   /** The part of the count that the drones may have caused; for a mean, the part of the sum. */
   double excused;
 
+  /** The part of a count of failed iterations that says nothing about the others. */
+  double premature;
+
   /** How many of the values beyond the bound are tolerated. */
   double tolerated;
 
@@ -80,6 +83,7 @@ final class Sample {
     count += other.count;
     total += other.total;
     excused += other.excused;
+    premature += other.premature;
     tolerated += other.tolerated;
     planned += other.planned;
     overflow += other.overflow;

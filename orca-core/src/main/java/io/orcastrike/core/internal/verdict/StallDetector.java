@@ -30,12 +30,10 @@ final class StallDetector {
   private final Map<String, Integer> lastFinished = new HashMap<>();
   private final Map<String, Stall> longest = new LinkedHashMap<>();
 
-  /** A time in which nothing finished, and a step that ran throughout it, with its time. */
+  /** A time in which nothing finished, and a request that ran throughout it, with its time. */
   private record Stall(SeriesKey step, int from, int to, long micros) {
     static final Comparator<Stall> LONGEST =
-        Comparator.comparingInt(Stall::seconds)
-            .thenComparing(stall -> stall.step.kind() == SeriesKey.Kind.REQUEST)
-            .thenComparingLong(Stall::micros);
+        Comparator.comparingInt(Stall::seconds).thenComparingLong(Stall::micros);
 
     int seconds() {
       return to - from;
@@ -55,7 +53,7 @@ final class StallDetector {
               second.number(),
               series.maxMicros());
       if (stall.seconds() >= MIN_SECONDS
-          && key.isStep()
+          && key.kind() == SeriesKey.Kind.REQUEST
           && !key.warmUp()
           && lag.stalledDuring(series.maxMicros()) < series.maxMicros() / 2) {
         longest.merge(key.workload(), stall, BinaryOperator.maxBy(Stall.LONGEST));

@@ -70,7 +70,10 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case Metric.LostConnections lost -> bySecond.apply(reader(threshold, lost, origin));
       case Metric.CheckRate checkRate -> bySecond.apply(new CheckRateReader(checkRate.check()));
       case Metric.Dropped dropped -> bySecond.apply(new DroppedReader(dropped.workload()));
-      case Metric.FailedTime time -> bySecond.apply(new FailedTimeReader(time.workload(), stalls));
+      case Metric.FailedTime time ->
+          bySecond.apply(
+              new FailedTimeReader(
+                  time.workload(), stalls, new DefaultThresholds(plan)::allowsErrors));
       case Metric.Slowdown slowdown -> bySecond.apply(reader(slowdown, origin));
       case Metric.Throughput rate ->
           of(threshold, origin, rate.of(), of -> new TotalReader(threshold, slowdowns, of));

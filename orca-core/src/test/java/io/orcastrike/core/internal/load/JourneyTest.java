@@ -221,6 +221,33 @@ class JourneyTest {
             "REQUEST checkout/pay FAILED 1");
   }
 
+  @Test
+  void failsAPollThatIsCutOffAfterFarLongerThanAnyThatSucceeded() {
+    assertThat(pollingAfterAJobOf(1_000)).contains("ITERATION / FAILED 1", "REQUEST /job FAILED 1");
+    assertThat(pollingAfterAJobOf(2_000)).contains("ITERATION / INTERRUPTED 1");
+  }
+
+  /** One job is done after this time. The next is still not when the run ends, after 6 s. */
+  private static List<String> pollingAfterAJobOf(long millis) {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                ONE.grace(ofSeconds(5)),
+                it -> {
+                  AtomicInteger attempts = new AtomicInteger();
+                  it.poll(
+                      "job",
+                      ofMillis(millis),
+                      ofMinutes(5),
+                      attempts::incrementAndGet,
+                      n -> n == 2);
+                  it.poll("job", ofMinutes(1), ofMinutes(5), () -> 1, n -> false);
+                }));
+    awaitPause(bench.at(0), millis);
+    awaitPause(bench.at(1_000).until(bench.load::isStopped).at(millis), millis + 60_000);
+    return texts(bench.at(6_000).ended());
+  }
+
   /** Returns a load that has just ended, whose visitor is thinking within a group. */
   private static Bench thinking(ArrivalRate load, Duration time) {
     Bench bench =

@@ -106,6 +106,36 @@ class DefaultThresholdsTest {
     assertThat(timeouts(5, Metric.errorRate().below(0.3)).verdict()).isEqualTo(Verdict.PASSED);
   }
 
+  @Test
+  void countsTheTimeOfTimeoutsThatTheTestCatches() {
+    ScriptedRun run =
+        ScriptedRun.of(USERS)
+            .seconds(9, s -> s.iterations(100, 0, 10).requests("page", 100, 0, 10))
+            .second(s -> s.iterations(5, 0, 5_000).requests("page", 0, 5, 5_000));
+
+    assertThat(run.report().reasons())
+        .map(Notice::toString)
+        .contains("threshold failed: failedTime(load) was 25% (default limit 20%)");
+  }
+
+  /** Ten users loop, and four of them fail in the last second. */
+  private static ScriptedRun looping(int failedRequests) {
+    return ScriptedRun.of(USERS)
+        .seconds(9, s -> s.requests("page", 100, 0, 10))
+        .second(s -> s.iterations(0, 4, 9_500).requests("page", 100, failedRequests, 10))
+        .second(s -> s.interrupted(10, 10_000));
+  }
+
+  @Test
+  void judgesAnEndlessLoopByItsRequests() {
+    assertThat(looping(4).verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void failsAnEndlessLoopThatFailsOutsideOfItsRequests() {
+    assertThat(looping(0).verdict()).isEqualTo(Verdict.FAILED);
+  }
+
   private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {
     return ScriptedRun.of(USERS, thresholds)
         .second(
@@ -122,15 +152,23 @@ class DefaultThresholdsTest {
     assertThat(payments(1, 99).report().reasons())
         .map(Notice::toString)
         .containsExactly(
-            "threshold failed: errorRate(a, step pay) was 99% (default limit 98%); step \"pay\" of"
+            "threshold failed: errorRate(a, step pay) was 99% (default limit 30%); step \"pay\" of"
                 + " \"a\" failed 99 of 100 times");
   }
 
   @Test
-  void onlyWarnsAboutMostlyFailingStep() {
-    assertThat(payments(5, 5).report().warnings()).isEmpty();
-    assertThat(payments(4, 6).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(payments(4, 6).report().warnings())
+  void failsStepWhoseFailuresAreFewAmongAllRequests() {
+    assertThat(payments(8, 3).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(payments(6, 4).verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void onlyWarnsAboutMostlyFailingStepIfThePlanExpectsErrors() {
+    Threshold lenient = Metric.errorRate().below(0.1);
+
+    assertThat(payments(5, 5, lenient).report().warnings()).isEmpty();
+    assertThat(payments(4, 6, lenient).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(payments(4, 6, lenient).report().warnings())
         .map(Notice::toString)
         .containsExactly("step \"pay\" of \"a\" failed 6 of 10 times");
   }

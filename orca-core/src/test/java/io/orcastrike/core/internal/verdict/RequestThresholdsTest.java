@@ -75,6 +75,16 @@ class RequestThresholdsTest {
   }
 
   @Test
+  void doesNotAbortBecauseTheFirstJourneysToEndAreThoseThatFailed() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.errorRate().below(0.05).abort())
+            .seconds(8, s -> s.load(10, 10, 0).requests("page", 100, 0, 10))
+            .second(s -> s.iterations(0, 3, 500).requests("page", 100, 3, 10).oldest(9_000));
+
+    assertThat(run.aborts()).isFalse();
+  }
+
+  @Test
   void countsDroppedArrivalsAsSlowRequests() {
     ScriptedRun run =
         ScriptedRun.of(LOAD, Metric.p95().allRequests().below(ofMillis(300)))
