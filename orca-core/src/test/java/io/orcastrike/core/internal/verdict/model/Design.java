@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * The load of a modelled test: its workloads, and what their scenarios do. Times are in seconds.
  *
  * @param seconds how long the load lasts at most
+ * @param grace for about how long iterations go on after it
  */
 record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) {
   /** A workload. */
@@ -33,8 +34,18 @@ record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) 
     }
   }
 
-  /** A scenario: it goes through its steps between one and {@code rounds} times. */
-  record Visit(String name, int weight, int rounds, List<Step> steps) {
+  /**
+   * A scenario: it goes through its steps between one and {@code rounds} times.
+   *
+   * @param leaving the share of the visitors who leave after each step
+   * @param isEndless whether it begins again for ever
+   */
+  record Visit(
+      String name, int weight, int rounds, List<Step> steps, double leaving, boolean isEndless) {
+    Visit(String name, int weight, int rounds, List<Step> steps) {
+      this(name, weight, rounds, steps, 0, false);
+    }
+
     /** Returns how long it takes at most, with a healthy target. */
     double longest() {
       return rounds
@@ -49,6 +60,11 @@ record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) 
   record Step(String name, Kind kind, double seconds, double share, double pause) {
     String check() {
       return name + "-check";
+    }
+
+    /** Returns the name of the group around its calls, if it is polled. */
+    String poll() {
+      return name + "-poll";
     }
   }
 
@@ -176,6 +192,11 @@ record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) 
 
   Stream<Visit> visits() {
     return loads.stream().flatMap(load -> load.visits.stream());
+  }
+
+  /** Returns the timeout of polls, which is too long to help during the load. */
+  double pollTimeout() {
+    return Math.max(seconds + 30, visits().mapToDouble(Visit::longest).max().orElseThrow());
   }
 
   /** Returns how long the load lasts after the warm-up. */

@@ -8,7 +8,8 @@ import java.util.Set;
  * @param steps the steps that it strikes
  * @param culprit what a reason must name; empty if the whole target is broken
  * @param period if it flaps: it strikes in the first 60% of each period; otherwise 0
- * @param amount the length of a timeout or slow call, or the share of the rate that is served
+ * @param amount the length of a timeout or slow call, the share that fails or is served, or the
+ *     answers per second
  */
 record Fault(
     Type type,
@@ -23,6 +24,8 @@ record Fault(
   enum Type {
     /** Calls fail at once. */
     OUTAGE,
+    /** A share of the calls fail. */
+    ERRORS,
     /** Calls fail after a long time. */
     TIMEOUTS,
     /** Calls are never answered. */
@@ -36,7 +39,9 @@ record Fault(
     /** Answers have the wrong content. */
     WRONG_ANSWERS,
     /** Calls queue for a server that is too slow. */
-    OVERLOAD
+    OVERLOAD,
+    /** Calls queue for a server with a fixed number of answers per second. */
+    SATURATION
   }
 
   boolean strikes(Design.Step step, double time) {

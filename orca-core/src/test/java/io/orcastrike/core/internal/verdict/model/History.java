@@ -14,15 +14,30 @@ import java.util.stream.Stream;
  * @param end when the last iteration ended or was cut off
  */
 record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, double end) {
-  /** A call of a step. One that was never answered ends when it was cut off. */
+  /**
+   * A call of a step, or a whole poll. One that was never answered ends when it was given up or cut
+   * off.
+   */
   record Call(
       Design.Step step,
       double begin,
       double end,
-      boolean succeeded,
+      IterationOutcome outcome,
       boolean isRight,
       boolean struck,
       boolean answered) {
+    boolean succeeded() {
+      return outcome == IterationOutcome.SUCCEEDED;
+    }
+
+    boolean failed() {
+      return outcome == IterationOutcome.FAILED;
+    }
+
+    Call unanswered(double time, IterationOutcome cut) {
+      return new Call(step, begin, time, cut, isRight, struck, false);
+    }
+
     double seconds() {
       return end - begin;
     }
@@ -48,6 +63,10 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
     final double due;
     final double start;
     final List<Call> calls = new ArrayList<>();
+    final List<Call> polls = new ArrayList<>();
+
+    /** Whether the generator gave up on it after the load. */
+    boolean isStuck;
 
     /** By how much the generator started it late. */
     double lag;
@@ -73,6 +92,11 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
       return end - due - paused;
     }
 
+    /** Returns the calls that began after the warm-up. */
+    Stream<Call> measuredCalls() {
+      return calls.stream().filter(call -> !History.isWarmUp(load, call.begin));
+    }
+
     boolean wasStruck() {
       return calls.stream().anyMatch(Call::struck);
     }
@@ -89,7 +113,12 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
 
   /** Returns the calls after the warm-up. */
   Stream<Call> calls() {
-    return measured().flatMap(trip -> trip.calls.stream());
+    return trips.stream().flatMap(Trip::measuredCalls);
+  }
+
+  /** Tells whether a time is between the end of a workload's warm-up and the end of its load. */
+  boolean isDuringLoad(Design.Load load, double time) {
+    return !isWarmUp(load, time) && time <= stopped.get(load.name());
   }
 
   /** Returns how long a workload's load lasted after the warm-up. */

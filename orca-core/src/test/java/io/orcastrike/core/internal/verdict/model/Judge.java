@@ -9,9 +9,11 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,10 +39,19 @@ public final class Judge {
 
   /** Returns what is wrong with Orca's result for a seed; empty if nothing is. */
   public static Optional<String> check(long seed) {
-    ModelRun run = ModelRun.of(seed);
+    return check(ModelRun.of(seed), Judge::checkLaws);
+  }
+
+  /** Returns what is wrong with Orca's result for the journeys of a seed. */
+  public static Optional<String> checkJourneys(long seed) {
+    return check(Journeys.of(seed), Judge::checkLawsOfJourneys);
+  }
+
+  private static Optional<String> check(
+      ModelRun run, BiFunction<ModelRun, RunReport, Optional<String>> laws) {
     RunReport report = run.report();
     return check(run, report)
-        .or(() -> checkLaws(run, report))
+        .or(() -> laws.apply(run, report))
         .map(
             problem ->
                 "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
@@ -48,12 +59,9 @@ public final class Judge {
 
   /** Returns what is wrong with Orca's result for a seed if the plan has many thresholds. */
   static Optional<String> checkManyThresholds(long seed) {
-    ModelRun run = withManyThresholds(ModelRun.of(seed), new SplittableRandom(seed));
-    RunReport report = run.report();
-    return check(run, report)
-        .map(
-            problem ->
-                "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
+    return check(
+        withManyThresholds(ModelRun.of(seed), new SplittableRandom(seed)),
+        (run, report) -> Optional.empty());
   }
 
   /** Returns what is wrong with the slowdown of users whose target does not change. */
@@ -104,6 +112,7 @@ public final class Judge {
   private static Optional<String> check(ModelRun run, RunReport report) {
     return checkVerdict(run, report)
         .or(() -> checkFigures(run, report))
+        .or(() -> RequestLog.check(run, report))
         .or(
             () ->
                 checkText(
@@ -150,8 +159,7 @@ public final class Judge {
       long notFailed =
           run.history().measured().filter(trip -> trip.outcome != IterationOutcome.FAILED).count();
       double truth = notFailed / run.history().seconds(run.design().loads().getFirst());
-      // One straggler may count as failed.
-      if (Math.abs(report.rates().throughput() / truth - 1) > 1.5 / notFailed) {
+      if (Math.abs(report.rates().throughput() - truth) > 1e-4 * truth) {
         return Optional.of(
             "the throughput was %s, not %s".formatted(truth, report.rates().throughput()));
       }
@@ -166,14 +174,11 @@ public final class Judge {
       return Optional.empty();
     }
     return switch (random.nextInt(4)) {
-      case 0 -> {
-        int drones = run.design().drones() == 1 ? 2 : 1;
-        Verdict other = run.report(drones, Mistake.NONE).verdict();
-        yield problemIf(
-            other != report.verdict(), "with %s drones it is %s".formatted(drones, other));
-      }
+      case 0 -> checkOtherTeam(run, report);
       case 1 ->
-          run.family() == ModelRun.Family.BROKEN ? checkLongerFault(run, random) : Optional.empty();
+          run.family() == ModelRun.Family.BROKEN
+              ? checkLongerFault(run, random)
+              : checkRetriesCount(run);
       case 2 ->
           report.verdict() == Verdict.FAILED
               ? checkAddedThreshold(run, report, random)
@@ -181,6 +186,40 @@ public final class Judge {
       default ->
           run.family() == ModelRun.Family.BROKEN ? checkDisturbed(run, random) : Optional.empty();
     };
+  }
+
+  private static Optional<String> checkLawsOfJourneys(ModelRun run, RunReport report) {
+    RandomGenerator random = new SplittableRandom(run.seed());
+    boolean isQuiet = run.history().trips().stream().noneMatch(Limits::straggled);
+    if (run.family() == ModelRun.Family.HEALTHY
+        && isQuiet
+        && report.warnings().toString().contains("stalled")) {
+      return Optional.of("think time is called a stall");
+    }
+    if (run.family() == ModelRun.Family.DISTURBED || random.nextBoolean()) {
+      return Optional.empty();
+    }
+    if (random.nextBoolean()) {
+      return checkOtherTeam(run, report);
+    }
+    return run.family() == ModelRun.Family.BROKEN
+        ? checkDisturbed(run, random)
+        : checkRetriesCount(run);
+  }
+
+  private static Optional<String> checkOtherTeam(ModelRun run, RunReport report) {
+    int drones = run.design().drones() == 1 ? 2 : 1;
+    Verdict other = run.report(drones, Mistake.NONE).verdict();
+    return problemIf(other != report.verdict(), "with %s drones it is %s".formatted(drones, other));
+  }
+
+  /** Without a limit that allows them, a test's own retries are failed requests. */
+  private static Optional<String> checkRetriesCount(ModelRun run) {
+    long failed = run.history().calls().filter(History.Call::failed).count();
+    return problemIf(
+        failed > 0.1 * run.history().calls().count()
+            && run.withOnly(List.of()).report().verdict() != Verdict.FAILED,
+        "it does not fail without the limits for its retries");
   }
 
   /** A late generator must not hide a broken target. */

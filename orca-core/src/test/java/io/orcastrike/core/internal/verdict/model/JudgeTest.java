@@ -23,6 +23,16 @@ class JudgeTest {
     assertThat(Judge.check(seed)).isEmpty();
   }
 
+  static LongStream journeySeeds() {
+    return LongStream.range(0, 30 + RandomCases.times(10));
+  }
+
+  @ParameterizedTest
+  @MethodSource("journeySeeds")
+  void givesTheRightVerdictOnJourneys(long seed) {
+    assertThat(Judge.checkJourneys(seed)).isEmpty();
+  }
+
   static LongStream undisturbedSeeds() {
     return LongStream.range(0, RandomCases.times(20))
         .filter(seed -> ModelRun.familyOf(seed) != ModelRun.Family.DISTURBED);

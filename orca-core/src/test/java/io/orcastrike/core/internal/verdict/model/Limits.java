@@ -61,6 +61,7 @@ final class Limits {
   /** Tells whether a target without a fault is clearly healthy. */
   static boolean isHealthy(Design design, History history) {
     return history.measured().count() >= MIN_ITERATIONS
+        && stepsWork(history)
         && design.loads().stream().allMatch(load -> isHealthy(design, load, history))
         && design.visits().allMatch(visit -> isHealthy(visit, history, 0.025));
   }
@@ -87,30 +88,28 @@ final class Limits {
     List<History.Trip> trips = history.measured().filter(trip -> trip.visit == visit).toList();
     List<History.Trip> finished =
         trips.stream().filter(trip -> trip.outcome == IterationOutcome.SUCCEEDED).toList();
-    double slowest = finished.stream().mapToDouble(trip -> trip.end - trip.start).max().orElse(0);
+
     return trips.isEmpty()
         || (finished.size() * 2 > trips.size()
-            && trips.stream().filter(Limits::wentWrong).count() <= maxErrors * finished.size()
-            // A visit that is cut off when it is far older than any that finished looks like a lost
-            // job.
-            && trips.stream()
-                .noneMatch(
-                    trip ->
-                        trip.outcome == IterationOutcome.INTERRUPTED
-                            && !wentWrong(trip)
-                            && trip.end - trip.start > 2.9 * slowest)
-            && visit.steps().stream().allMatch(step -> sometimesSucceeds(step, trips)));
+            && trips.stream().filter(Limits::wentWrong).count() <= maxErrors * finished.size());
   }
 
-  /** A rare step whose few calls all failed by chance looks like one that never works. */
-  private static boolean sometimesSucceeds(Design.Step step, List<History.Trip> trips) {
-    List<History.Call> calls =
-        trips.stream()
-            .flatMap(trip -> trip.calls.stream())
-            .filter(call -> call.step() == step)
-            .toList();
-    return calls.size() < 3
-        || calls.stream().anyMatch(call -> call.succeeded() && call.answered() && call.isRight());
+  /** A rare step whose few calls mostly failed by chance looks like one that is broken. */
+  static boolean stepsWork(History history) {
+    return history
+        .calls()
+        .filter(call -> call.outcome() != IterationOutcome.INTERRUPTED)
+        .collect(Collectors.groupingBy(History.Call::step))
+        .entrySet()
+        .stream()
+        .allMatch(
+            each -> {
+              long wrong =
+                  each.getValue().stream().filter(call -> call.failed() || !call.isRight()).count();
+              return each.getKey().kind() == Design.Kind.RETRIED
+                  ? 2 * wrong <= each.getValue().size()
+                  : wrong < 3 || 3 * wrong <= each.getValue().size();
+            });
   }
 
   static boolean hold(ModelRun run) {
@@ -132,7 +131,8 @@ final class Limits {
             .orElse(0);
     double shortest = design.loads().stream().mapToDouble(history::seconds).min().orElseThrow();
     long holdingFor = run.thresholds().getFirst().holdingFor().toSeconds();
-    return last - run.fault().from() <= Math.min(holdingFor / 2.0, shortest / 10)
+    return stepsWork(history)
+        && last - run.fault().from() <= Math.min(holdingFor / 2.0, shortest / 10)
         && history.drops().size() == run.healthy().drops().size()
         && design.loads().stream().allMatch(load -> isHealthy(design, load, history))
         && design
@@ -169,7 +169,7 @@ final class Limits {
     boolean isThroughout = fault.from() == 0 && fault.period() == 0;
     return switch (fault.type()) {
       // A step that is caught, or whose retries outlast the fault, must fail throughout.
-      case OUTAGE, TIMEOUTS ->
+      case OUTAGE, ERRORS, TIMEOUTS ->
           isThroughout
               || (failsAThird(run)
                   && history
@@ -182,7 +182,7 @@ final class Limits {
       case HANG, WRONG_ANSWERS -> true;
       case LOST_JOBS -> history.measured().filter(History.Trip::wasStruck).count() >= MIN_STRUCK;
       case SLOW -> history.drops().size() >= MIN_STRUCK;
-      case OVERLOAD -> isTooSlow(run);
+      case OVERLOAD, SATURATION -> isTooSlow(run);
       case STALL ->
           design.loads().stream().anyMatch(Design.Load::hasArrivals)
               ? isTooSlow(run)
@@ -216,10 +216,9 @@ final class Limits {
       return onTime.stream().anyMatch(threshold -> isClearlyBroken(threshold, run));
     }
     Map<Design.Step, List<History.Call>> byStep =
-        run.history()
-            .measured()
+        run.history().trips().stream()
             .filter(trip -> trip.load.hasArrivals())
-            .flatMap(trip -> trip.calls.stream())
+            .flatMap(History.Trip::measuredCalls)
             .collect(Collectors.groupingBy(History.Call::step));
     return run.fault().period() == 0
         && byStep.values().stream().anyMatch(calls -> showsAQueue(run.fault(), calls));
@@ -246,7 +245,7 @@ final class Limits {
         >= trips.size();
   }
 
-  private static boolean isClearlyBroken(Threshold threshold, ModelRun run) {
+  static boolean isClearlyBroken(Threshold threshold, ModelRun run) {
     Metric.Latency latency = (Metric.Latency) threshold.metric();
     List<Thresholds.Value> values =
         Thresholds.times(run.history(), latency.of()).stream()
@@ -267,12 +266,12 @@ final class Limits {
   }
 
   /** A straggler that holds up the only user looks like a hang. */
-  private static boolean straggled(History.Trip trip) {
+  static boolean straggled(History.Trip trip) {
     return trip.calls.stream()
         .anyMatch(call -> !call.struck() && call.seconds() > 2 * call.step().seconds() + 1);
   }
 
-  private static boolean wentWrong(History.Trip trip) {
+  static boolean wentWrong(History.Trip trip) {
     return trip.outcome == IterationOutcome.FAILED || Thresholds.isHung(trip.calls.getLast());
   }
 

@@ -6,13 +6,12 @@ import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A mistake that is planted to show that the judge finds it. */
 public enum Mistake {
   NONE(ModelRun.Family.HEALTHY),
-  /** Every iteration that is cut off at the end counts as interrupted. */
-  UNFINISHED_NEVER_FAIL(ModelRun.Family.BROKEN),
+  /** Every iteration that is stuck at the end counts as interrupted. */
+  STUCK_NEVER_FAIL(ModelRun.Family.BROKEN),
   /** Every iteration that is cut off at the end counts as failed. */
   UNFINISHED_ALWAYS_FAIL(ModelRun.Family.HEALTHY),
   /** The drones do not notice that they are late. */
@@ -35,13 +34,14 @@ public enum Mistake {
     this.showsIn = showsIn;
   }
 
-  /** Returns how a drone records an unfinished iteration; null if it leaves that to the leader. */
-  @Nullable IterationOutcome outcomeOfUnfinished() {
-    return switch (this) {
-      case UNFINISHED_NEVER_FAIL -> IterationOutcome.INTERRUPTED;
-      case UNFINISHED_ALWAYS_FAIL -> IterationOutcome.FAILED;
-      default -> null;
-    };
+  /** Returns how a drone records an iteration. */
+  IterationOutcome outcomeOf(History.Trip trip) {
+    if (this == STUCK_NEVER_FAIL && trip.isStuck) {
+      return IterationOutcome.INTERRUPTED;
+    }
+    return this == UNFINISHED_ALWAYS_FAIL && trip.outcome == IterationOutcome.INTERRUPTED
+        ? IterationOutcome.FAILED
+        : trip.outcome;
   }
 
   /** Returns thresholds with which the real rules behave like the mistaken ones. */

@@ -29,7 +29,7 @@ public record ModelRun(
     DISTURBED
   }
 
-  private static final int MAX_DRAWS = 5_000;
+  static final int MAX_DRAWS = 5_000;
 
   /** Draws until a run lies within its family's {@link Limits}. */
   public static ModelRun of(long seed) {
@@ -89,6 +89,7 @@ public record ModelRun(
     for (int i = Design.pick(random, 0, 1, 2, 4); i > 0; i--) {
       source.any().ifPresent(thresholds::add);
     }
+    thresholds.addAll(source.forRetries());
     History history =
         fault == Fault.NONE
             ? healthy
@@ -140,7 +141,10 @@ public record ModelRun(
   }
 
   ModelRun with(Threshold added) {
-    List<Threshold> all = Stream.concat(thresholds.stream(), Stream.of(added)).toList();
+    return withOnly(Stream.concat(thresholds.stream(), Stream.of(added)).toList());
+  }
+
+  ModelRun withOnly(List<Threshold> all) {
     return new ModelRun(seed, family, design, quirks, all, fault, generator, history, healthy);
   }
 

@@ -141,7 +141,7 @@ final class Replay {
         .build();
   }
 
-  private static long nanos(double seconds) {
+  static long nanos(double seconds) {
     return Math.round(seconds * 1e9);
   }
 
@@ -150,7 +150,6 @@ final class Replay {
     private final int index;
     private final MetricsRecorder recorder =
         new MetricsRecorder(0, plan.thresholdNames(), text -> text);
-    private final Map<String, ScenarioRecorder> scenarios = new HashMap<>();
     private final PriorityQueue<Event> events =
         new PriorityQueue<>(Comparator.comparingDouble(Event::time));
     private final NavigableSet<History.Trip> running =
@@ -223,23 +222,27 @@ final class Replay {
     }
 
     private void schedule(History.Trip trip) {
-      ScenarioRecorder scenario =
-          scenarios.computeIfAbsent(
-              trip.visit.name(),
-              name ->
-                  recorder.scenario(
-                      trip.load.name(),
-                      name,
-                      new MeasuredPeriod(
-                          trip.load.profile().bounds().warmUp().toNanos(),
-                          nanos(history.stopped().get(trip.load.name())))));
+      MeasuredPeriod period =
+          new MeasuredPeriod(
+              trip.load.profile().bounds().warmUp().toNanos(),
+              nanos(history.stopped().get(trip.load.name())));
+      ScenarioRecorder scenario = recorder.scenario(trip.load.name(), trip.visit.name(), period);
       events.add(new Event(trip.start, () -> begin(trip)));
       for (History.Call call : trip.calls) {
-        if (call.answered()) {
+        if (call.outcome() != IterationOutcome.INTERRUPTED && isNoticed(call)) {
           events.add(new Event(call.end(), () -> record(scenario, trip, call)));
         }
       }
+      for (History.Call poll : trip.polls) {
+        if (isNoticed(poll)) {
+          events.add(new Event(poll.end(), () -> recordPoll(scenario, trip, poll)));
+        }
+      }
       events.add(new Event(trip.end, () -> end(scenario, trip)));
+    }
+
+    private boolean isNoticed(History.Call call) {
+      return call.answered() || mistake != Mistake.STUCK_NEVER_FAIL;
     }
 
     private void begin(History.Trip trip) {
@@ -253,54 +256,58 @@ final class Replay {
     }
 
     private void record(ScenarioRecorder scenario, History.Trip trip, History.Call call) {
-      ScenarioRecorder.Step step = scenario.step(null, call.step().name(), null);
-      scenario.recordRequest(
-          step,
-          new ScenarioRecorder.Call(
-              call.succeeded() ? IterationOutcome.SUCCEEDED : IterationOutcome.FAILED,
-              nanos(call.begin()),
-              nanos(call.end()),
-              nanos(call.seconds())),
-          0);
-      if (!call.succeeded()) {
+      ScenarioRecorder.Step group =
+          call.step().kind() == Design.Kind.POLLED
+              ? scenario.step(null, call.step().poll(), null)
+              : null;
+      ScenarioRecorder.Step step = scenario.step(group, call.step().name(), null);
+      double delay = call == trip.calls.getFirst() ? trip.start - trip.due : 0;
+      scenario.recordRequest(step, recorded(call), nanos(delay));
+      if (call.failed()) {
         scenario.error(step, Errors.REFUSED, "", trip.number, trip.owner);
         return;
       }
+      boolean warm = History.isWarmUp(trip.load, call.end());
       if (call.step().kind() == Design.Kind.CHECKED) {
         scenario.check(
-            call.step().check(),
-            call.isRight() || mistake == Mistake.CHECKS_ALWAYS_PASS,
-            trip.isWarmUp());
+            call.step().check(), call.isRight() || mistake == Mistake.CHECKS_ALWAYS_PASS, warm);
       }
-      if (!trip.isWarmUp() && call.step() == trip.visit.steps().getFirst()) {
+      if (!warm && call.step() == trip.visit.steps().getFirst()) {
         recorder.count(Thresholds.COUNTED, 1);
         recorder.value(Thresholds.SIZE, nanos(call.end()), 100 + trip.number % 100);
       }
     }
 
+    /** A poll without an answer is a group's own failure, which counts as a request. */
+    private void recordPoll(ScenarioRecorder scenario, History.Trip trip, History.Call poll) {
+      ScenarioRecorder.Step group = scenario.step(null, poll.step().poll(), null);
+      if (poll.answered()) {
+        scenario.recordGroup(group, recorded(poll));
+      } else {
+        scenario.recordRequest(group, recorded(poll), 0);
+        scenario.error(group, Errors.REFUSED, "", trip.number, trip.owner);
+      }
+    }
+
+    private static ScenarioRecorder.Call recorded(History.Call call) {
+      return new ScenarioRecorder.Call(
+          call.outcome(), nanos(call.begin()), nanos(call.end()), nanos(call.seconds()));
+    }
+
     private void end(ScenarioRecorder scenario, History.Trip trip) {
       running.remove(trip);
-      long response = nanos(trip.response());
-      long service = nanos(trip.end - trip.start - trip.paused);
-      IterationOutcome outcome =
-          trip.outcome == IterationOutcome.INTERRUPTED
-              ? mistake.outcomeOfUnfinished()
-              : trip.outcome;
-      if (outcome != null) {
-        scenario.ended(
-            outcome, trip.isWarmUp(), nanos(trip.end), response, service, nanos(trip.paused));
-        return;
-      }
-      History.Call last = trip.calls.getLast();
-      boolean isStuck =
-          !last.answered() && last.begin() <= TargetModel.graceStart(design, generator, index);
       scenario.ended(
-          isStuck ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED,
+          mistake.outcomeOf(trip),
           trip.isWarmUp(),
           nanos(trip.end),
-          response,
-          service,
+          nanos(trip.response()),
+          nanos(trip.end - trip.start - trip.paused),
           nanos(trip.paused));
+      if (trip.isStuck) {
+        scenario.stuck();
+      } else if (trip.outcome == IterationOutcome.INTERRUPTED) {
+        scenario.interrupted();
+      }
     }
   }
 

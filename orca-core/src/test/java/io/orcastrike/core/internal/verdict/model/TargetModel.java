@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import static io.orcastrike.core.internal.verdict.model.Replay.nanos;
+
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Users;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
 import io.orcastrike.result.IterationOutcome;
@@ -16,23 +19,32 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A discrete-event simulation of a load, its generator and its target, in virtual time. It knows
- * nothing of thresholds.
+ * nothing of thresholds. As on a drone, {@link Grace} ends what is left after the load.
  */
 final class TargetModel {
   private static final double NEVER = 1e9;
+
+  /** How often a drone looks at the iterations that run after the load. */
+  private static final double TICK = 0.1;
 
   private final Design design;
   private final Quirks quirks;
   private final Fault fault;
   private final Disturbance generator;
   private final long seed;
+  private final double pollTimeout;
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final List<History.Trip> trips = new ArrayList<>();
   private final List<History.Drop> drops = new ArrayList<>();
   private final Map<String, Double> stopped = new HashMap<>();
+
+  /** By drone and step, the longest poll that succeeded. */
+  private final Map<Map.Entry<Integer, Design.Step>, Double> longestPolls = new HashMap<>();
+
   private final RandomGenerator noise;
   private long order;
   private double now;
@@ -73,6 +85,7 @@ final class TargetModel {
     this.fault = fault;
     this.generator = generator;
     this.seed = seed;
+    this.pollTimeout = design.pollTimeout();
     this.noise = new SplittableRandom(seed);
   }
 
@@ -220,31 +233,46 @@ final class TargetModel {
     private final Runnable then;
     private final RandomGenerator random;
     private final Deque<Design.Step> steps = new ArrayDeque<>();
-    private final double cutOff;
+    private final int drone;
     private int attempt;
     private boolean jobIsLost;
+    private History.@Nullable Call poll;
 
     Walk(Driver driver, History.Trip trip, Runnable then) {
       this.driver = driver;
       this.trip = trip;
       this.then = then;
       this.random = new SplittableRandom(driver.schedule.seedOf(trip.number) ^ seed);
-      int drone = droneOf(trip.owner);
-      this.cutOff =
-          generator.thawed(drone, graceStart(design, generator, drone) + design.grace() + 0.005);
+      this.drone = droneOf(trip.owner);
       for (int round = 1 + random.nextInt(trip.visit.rounds()); round > 0; round--) {
-        trip.visit.steps().stream()
-            .filter(step -> random.nextDouble() < step.share())
-            .forEach(steps::add);
+        addRound();
       }
     }
 
+    private void addRound() {
+      trip.visit.steps().stream()
+          .filter(step -> random.nextDouble() < step.share())
+          .forEach(steps::add);
+    }
+
     void next() {
+      if (steps.isEmpty() && trip.visit.isEndless()) {
+        addRound();
+      }
       if (steps.isEmpty()) {
         end(IterationOutcome.SUCCEEDED);
         return;
       }
-      Design.Step step = steps.getFirst();
+      History.Call call = call(steps.getFirst());
+      if (call.step().kind() == Design.Kind.POLLED && attempt == 0) {
+        poll = call;
+      }
+      trip.calls.add(call);
+      waitUntil(call.end(), call, () -> answered(call));
+    }
+
+    /** Returns what the target does with a call. */
+    private History.Call call(Design.Step step) {
       boolean struck = fault.strikes(step, now);
       double seconds = step.seconds() * random.nextDouble(0.5, 1.5);
       boolean succeeds =
@@ -261,16 +289,21 @@ final class TargetModel {
       }
       if (struck) {
         seconds = faulty(seconds);
-        succeeds &= fault.type() != Fault.Type.OUTAGE && fault.type() != Fault.Type.TIMEOUTS;
+        succeeds &= survivesFault();
         jobIsLost |= fault.type() == Fault.Type.LOST_JOBS && attempt == 0;
       }
-      double end = generator.wakeUp(droneOf(trip.owner), now + seconds, noise);
+      double end = generator.wakeUp(drone, now + seconds, noise);
       succeeds &= end - now - seconds < Math.max(0.5, quirks.timeout * step.seconds());
-      trip.calls.add(
-          new History.Call(
-              step, now, Math.min(end, cutOff), succeeds, isRight, struck, end < cutOff));
-      boolean succeeded = succeeds;
-      resumeAt(end, () -> answered(step, succeeded));
+      IterationOutcome outcome = succeeds ? IterationOutcome.SUCCEEDED : IterationOutcome.FAILED;
+      return new History.Call(step, now, end, outcome, isRight, struck, true);
+    }
+
+    private boolean survivesFault() {
+      return switch (fault.type()) {
+        case OUTAGE, TIMEOUTS -> false;
+        case ERRORS -> random.nextDouble() >= fault.amount();
+        default -> true;
+      };
     }
 
     private double faulty(double seconds) {
@@ -280,37 +313,112 @@ final class TargetModel {
         case HANG -> NEVER;
         case STALL -> fault.endAfter(now) - now + seconds;
         case SLOW -> fault.amount() + seconds;
-        case LOST_JOBS, WRONG_ANSWERS -> seconds;
-        case OVERLOAD -> {
-          busyUntil = Math.max(busyUntil, now) + 1 / (fault.amount() * driver.callRate(trip.visit));
-          yield busyUntil - now + seconds;
-        }
+        case ERRORS, LOST_JOBS, WRONG_ANSWERS -> seconds;
+        case OVERLOAD -> queue(fault.amount() * driver.callRate(trip.visit)) + seconds;
+        case SATURATION -> queue(fault.amount()) + seconds;
       };
     }
 
-    private void answered(Design.Step step, boolean succeeded) {
+    private double queue(double perSecond) {
+      busyUntil = Math.max(busyUntil, now) + 1 / perSecond;
+      return busyUntil - now;
+    }
+
+    private void answered(History.Call call) {
+      Design.Step step = call.step();
       attempt++;
-      if (!succeeded && step.kind() == Design.Kind.RETRIED && attempt < 2) {
+      if (call.failed() && step.kind() == Design.Kind.RETRIED && attempt < 2) {
         next();
-      } else if (!succeeded && step.kind() != Design.Kind.CAUGHT) {
+      } else if (call.failed() && step.kind() != Design.Kind.CAUGHT) {
+        endPoll(IterationOutcome.FAILED, true);
         end(IterationOutcome.FAILED);
-      } else {
-        if (step.kind() != Design.Kind.POLLED || (attempt >= 1 + random.nextInt(3) && !jobIsLost)) {
-          steps.removeFirst();
-          attempt = 0;
+      } else if (poll == null || (attempt >= 1 + random.nextInt(3) && !jobIsLost)) {
+        endPoll(IterationOutcome.SUCCEEDED, true);
+        steps.removeFirst();
+        attempt = 0;
+        if (trip.visit.leaving() > 0 && random.nextDouble() < trip.visit.leaving()) {
+          steps.clear();
         }
-        double end =
-            step.pause() == 0
-                ? now
-                : generator.sleep(
-                    droneOf(trip.owner), now + step.pause() * random.nextDouble(0.5, 1), noise);
-        trip.paused += Math.min(end, cutOff) - now;
-        resumeAt(end, this::next);
+        double begin = now;
+        trip.paused += waitUntil(afterPause(step), null, this::next) - begin;
+      } else if (now - poll.begin() < pollTimeout) {
+        waitUntil(afterPause(step), null, this::next);
+      } else {
+        endPoll(IterationOutcome.FAILED, false);
+        end(IterationOutcome.FAILED);
       }
     }
 
-    private void resumeAt(double time, Runnable action) {
-      at(Math.min(time, cutOff), time < cutOff ? action : () -> end(IterationOutcome.INTERRUPTED));
+    private double afterPause(Design.Step step) {
+      return step.pause() == 0
+          ? now
+          : generator.sleep(drone, now + step.pause() * random.nextDouble(0.5, 1), noise);
+    }
+
+    private void endPoll(IterationOutcome outcome, boolean answered) {
+      if (poll != null) {
+        trip.polls.add(
+            new History.Call(poll.step(), poll.begin(), now, outcome, true, jobIsLost, answered));
+        if (outcome == IterationOutcome.SUCCEEDED) {
+          longestPolls.merge(Map.entry(drone, poll.step()), now - poll.begin(), Math::max);
+        }
+        poll = null;
+      }
+    }
+
+    /**
+     * Goes on at a time, unless the drone ends the iteration before. Returns when the wait ends.
+     *
+     * @param call null during a pause
+     */
+    private double waitUntil(double time, History.@Nullable Call call, Runnable action) {
+      Grace grace = driver.schedule.grace();
+      double loadEnd = generator.thawed(drone, design.seconds() + 0.005);
+      double tick = generator.thawed(drone, Math.max(now, loadEnd + grace.undisturbed() / 1e9));
+      for (; tick <= time; tick = generator.thawed(drone, tick + TICK)) {
+        History.Call awaited = isPollOverdue(tick) ? poll : call;
+        Grace.Decision decision =
+            awaited == null
+                ? grace.decide(nanos(tick - loadEnd))
+                : grace.decide(
+                    nanos(tick - loadEnd),
+                    nanos(tick - awaited.begin()),
+                    nanos(timeout(tick, awaited)));
+        if (decision != Grace.Decision.WAIT) {
+          at(tick, () -> cutOff(decision == Grace.Decision.STUCK, call != null));
+          return tick;
+        }
+      }
+      at(time, action);
+      return time;
+    }
+
+    private boolean isPollOverdue(double time) {
+      return poll != null
+          && Grace.isOverdue(
+              nanos(time - poll.begin()),
+              nanos(longestPolls.getOrDefault(Map.entry(drone, poll.step()), 0.0)));
+    }
+
+    private double timeout(double time, History.Call call) {
+      if (isPollOverdue(time)) {
+        return pollTimeout;
+      }
+      return call.struck() && fault.type() == Fault.Type.TIMEOUTS ? fault.amount() : 0;
+    }
+
+    private void cutOff(boolean isStuck, boolean isInCall) {
+      boolean isCallStuck = isStuck && isInCall && !isPollOverdue(now);
+      if (isInCall) {
+        IterationOutcome outcome =
+            isCallStuck ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED;
+        trip.calls.add(trip.calls.removeLast().unanswered(now, outcome));
+      }
+      if (isStuck) {
+        endPoll(IterationOutcome.FAILED, isCallStuck);
+      }
+      trip.isStuck = isStuck;
+      end(isStuck ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED);
     }
 
     private void end(IterationOutcome outcome) {
@@ -318,10 +426,5 @@ final class TargetModel {
       trip.end = now;
       then.run();
     }
-  }
-
-  /** Returns when a drone notices that the load has ended. */
-  static double graceStart(Design design, Disturbance generator, int drone) {
-    return generator.thawed(drone, design.seconds() + 0.005);
   }
 }

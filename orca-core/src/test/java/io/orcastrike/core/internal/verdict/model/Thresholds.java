@@ -1,5 +1,9 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Selector;
@@ -22,6 +26,9 @@ import java.util.stream.Stream;
 final class Thresholds {
   static final String COUNTED = "visits";
   static final String SIZE = "size";
+
+  /** The share of a retried step's calls that may fail. A quarter do. */
+  static final double RETRIES = 0.6;
 
   /** From this many values on, an outlier decides no percentile. */
   private static final int MIN_VALUES = 40;
@@ -74,6 +81,38 @@ final class Thresholds {
     };
   }
 
+  /** Returns a threshold on all requests or on each, if the healthy target has enough data. */
+  Optional<Threshold> onRequests() {
+    Optional<String> scenario =
+        Optional.of(Design.pickOf(random, design.visits().toList()).name())
+            .filter(name -> random.nextBoolean());
+    Selector all = new Selector(scenario, Selector.Scope.ALL_REQUESTS, Optional.empty());
+    Selector each = new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.empty());
+    return switch (random.nextInt(6)) {
+      case 0, 1 -> latency(all);
+      case 2 -> latency(each);
+      case 3 -> errorRate(all);
+      case 4 -> errorRate(each);
+      default -> throughput(all);
+    };
+  }
+
+  /** Returns the limits that allow the test's own retries. */
+  List<Threshold> forRetries() {
+    return healthy
+        .calls()
+        .map(History.Call::step)
+        .filter(step -> step.kind() == Design.Kind.RETRIED)
+        .distinct()
+        .map(
+            step ->
+                Metric.errorRate()
+                    .step(step.name())
+                    .atMost(RETRIES)
+                    .holdingFor(Duration.ofSeconds(holdingFor)))
+        .toList();
+  }
+
   Optional<Threshold> latency(Selector of) {
     double[] sorted =
         times(healthy, of).stream()
@@ -87,6 +126,9 @@ final class Thresholds {
     }
     double normal = sorted[sorted.length - 2];
     boolean hasOutlier = sorted[sorted.length - 1] > 1.5 * normal;
+    if (hasOutlier && of.scope() == Selector.Scope.EACH_REQUEST) {
+      return Optional.empty(); // it may be the only call of its name
+    }
     Statistic statistic =
         hasOutlier
             ? new Statistic.Percentile(Design.pick(random, 50, 90, 95))
@@ -101,10 +143,46 @@ final class Thresholds {
     return Optional.of(finish(new Metric.Latency(statistic, of, false).below(bound), window()));
   }
 
+  /** A limit on iterations holds for their requests too, except for those that are retried. */
   Optional<Threshold> errorRate(Selector of) {
     int window = window();
-    return share(times(healthy, of), window)
-        .map(bound -> finish(new Metric.ErrorRate(of).below(bound), window));
+    List<History.Call> calls =
+        calls(healthy, of)
+            .filter(call -> of.step().isPresent() || call.step().kind() != Design.Kind.RETRIED)
+            .toList();
+    List<Value> requests = calls.stream().map(Value::of).toList();
+    double worst =
+        switch (of.scope()) {
+          case STEP, ALL_REQUESTS -> worstShare(requests, window);
+          case ITERATIONS -> Math.max(worstShare(requests, window), worstOfIterations(of, window));
+          case EACH_REQUEST ->
+              calls.stream()
+                  .collect(groupingBy(History.Call::step, mapping(Value::of, toList())))
+                  .values()
+                  .stream()
+                  .mapToDouble(each -> worstShare(each, window))
+                  .max()
+                  .orElse(1);
+        };
+    return requests.size() < MIN_VALUES
+        ? Optional.empty()
+        : bound(worst).map(bound -> finish(new Metric.ErrorRate(of).below(bound), window));
+  }
+
+  /**
+   * A loop without an end can only fail, so a team looks at its requests. And while the first
+   * visitors are on their way, it does not take those who failed for all.
+   */
+  private double worstOfIterations(Selector of, int window) {
+    List<Value> all =
+        healthy
+            .measured()
+            .filter(trip -> of.covers(trip.visit.name()) && !trip.visit.isEndless())
+            .map(trip -> new Value(trip.end, 0, !Limits.wentWrong(trip)))
+            .toList();
+    double firstEnd = all.stream().filter(Value::succeeded).mapToDouble(Value::end).min().orElse(0);
+    List<Value> later = all.stream().filter(value -> value.end >= firstEnd).toList();
+    return Math.max(share(all), worstShare(later, window));
   }
 
   private Optional<Threshold> checkRate(Design.Step step) {
@@ -114,24 +192,24 @@ final class Thresholds {
             .calls()
             .filter(
                 call ->
-                    call.step() == step
-                        && step.kind() == Design.Kind.CHECKED
-                        && call.succeeded()
-                        && call.answered())
+                    call.step() == step && step.kind() == Design.Kind.CHECKED && call.succeeded())
             .map(call -> new Value(call.end(), 0, call.isRight()))
             .toList();
-    return share(checks, window)
-        .map(bound -> finish(Metric.checkRate(step.check()).above(1 - bound), window));
+    return checks.size() < MIN_VALUES
+        ? Optional.empty()
+        : bound(worstShare(checks, window))
+            .map(bound -> finish(Metric.checkRate(step.check()).above(1 - bound), window));
   }
 
-  /** Returns a bound of 1% to 10% that is twice the share of failures, in each window too. */
-  private Optional<Double> share(List<Value> values, int window) {
-    if (values.size() < MIN_VALUES) {
-      return Optional.empty();
-    }
+  private static double share(List<Value> values) {
+    return values.stream().mapToDouble(value -> value.succeeded ? 0 : 1).average().orElse(0);
+  }
+
+  /** Returns the share of failures, or that of a window if it is higher. */
+  private double worstShare(List<Value> values, int window) {
     long[] all = perSecond(values.stream());
     long[] failed = perSecond(values.stream().filter(value -> !value.succeeded));
-    double worst = (double) sum(failed, 0, all.length) / values.size();
+    double worst = share(values);
     for (int from = 0; from < all.length; from++) {
       // Without a window, a threshold may look at the run so far.
       int start = window == 0 ? 0 : from;
@@ -140,15 +218,20 @@ final class Thresholds {
         worst = Math.max(worst, (double) sum(failed, start, end) / sum(all, start, end));
       }
     }
-    double needed = 2 * worst;
+    return worst;
+  }
+
+  /** Returns a bound of 1% to 10% that is twice a share of failures. */
+  private Optional<Double> bound(double share) {
     return Stream.of(0.01, 0.02, 0.05, 0.1)
         .skip(random.nextInt(3))
-        .filter(bound -> bound > needed)
+        .filter(bound -> bound > 2 * share)
         .findFirst();
   }
 
   private Optional<Threshold> throughput(Selector of) {
-    List<Value> values = times(healthy, of);
+    List<Value> values =
+        of.scope() == Selector.Scope.ITERATIONS ? times(healthy, of) : duringLoad(healthy, of);
     double seconds = design.loads().stream().mapToDouble(healthy::seconds).max().orElseThrow();
     double shortest = design.loads().stream().mapToDouble(healthy::seconds).min().orElseThrow();
     long successes = values.stream().filter(Value::succeeded).count();
@@ -158,7 +241,10 @@ final class Thresholds {
     Metric.Throughput metric = new Metric.Throughput(of);
     int window = window();
     if (random.nextInt(5) == 0) {
-      return Optional.of(metric.below(Rate.perSecond(Math.ceil(3 * successes / shortest))));
+      // Iterations that are cut off count too, and may be most.
+      return design.visits().anyMatch(visit -> visit.longest() > design.measured())
+          ? Optional.empty()
+          : Optional.of(metric.below(Rate.perSecond(Math.ceil(3 * successes / shortest))));
     }
     if (window == 0) {
       return Optional.of(
@@ -167,7 +253,11 @@ final class Thresholds {
     // Windows must have a steady flow: after the first visits have ended, and before the load does.
     long[] ended = perSecond(values.stream().filter(Value::succeeded));
     double longest =
-        healthy.measured().mapToDouble(trip -> trip.end - trip.start).max().orElseThrow();
+        healthy.trips().stream()
+            .mapToDouble(
+                trip -> trip.visit.isEndless() ? trip.visit.longest() : trip.end - trip.start)
+            .max()
+            .orElseThrow();
     OptionalLong lowest =
         IntStream.rangeClosed(
                 design.warmUp() + (int) Math.min(longest, design.measured()),
@@ -208,21 +298,42 @@ final class Thresholds {
   }
 
   /** An iteration, call or check that ended. */
-  record Value(double end, double seconds, boolean succeeded) {}
+  record Value(double end, double seconds, boolean succeeded) {
+    static Value of(History.Call call) {
+      return new Value(call.end(), call.seconds(), call.succeeded());
+    }
+  }
+
+  /** Returns the selected calls that ended during the measured load, whenever they began. */
+  static List<Value> duringLoad(History history, Selector of) {
+    return history.trips().stream()
+        .filter(trip -> of.covers(trip.visit.name()))
+        .flatMap(
+            trip -> trip.calls.stream().filter(call -> history.isDuringLoad(trip.load, call.end())))
+        .filter(call -> isSelected(call, of))
+        .map(Value::of)
+        .toList();
+  }
+
+  private static Stream<History.Call> calls(History history, Selector of) {
+    return history.trips().stream()
+        .filter(trip -> of.covers(trip.visit.name()))
+        .flatMap(History.Trip::measuredCalls)
+        .filter(call -> isSelected(call, of) && (call.answered() || call.failed() || isHung(call)));
+  }
+
+  private static boolean isSelected(History.Call call, Selector of) {
+    return of.step().map(call.step().name()::equals).orElse(true);
+  }
 
   /** Returns the selected iterations or calls. One that hangs counts as failed. */
   static List<Value> times(History history, Selector of) {
-    Stream<History.Trip> trips = history.measured().filter(trip -> of.covers(trip.visit.name()));
-    if (of.step().isPresent()) {
-      return trips
-          .flatMap(trip -> trip.calls.stream())
-          .filter(
-              call ->
-                  call.step().name().equals(of.step().get()) && (call.answered() || isHung(call)))
-          .map(call -> new Value(call.end(), call.seconds(), call.succeeded() && call.answered()))
-          .toList();
+    if (of.scope() != Selector.Scope.ITERATIONS) {
+      return calls(history, of).map(Value::of).toList();
     }
-    return trips
+    return history
+        .measured()
+        .filter(trip -> of.covers(trip.visit.name()))
         .filter(
             trip -> trip.outcome != IterationOutcome.INTERRUPTED || isHung(trip.calls.getLast()))
         .map(

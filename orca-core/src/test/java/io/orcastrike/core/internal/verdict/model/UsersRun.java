@@ -205,7 +205,8 @@ record UsersRun(long seed, Design design, Span hold, Target target, Slowing slow
     double end = Math.min(start + seconds, design.seconds() + design.grace());
     History.Trip trip =
         new History.Trip(load(), load().visits().getFirst(), number, user, start, start);
-    trip.calls.add(new History.Call(step(), start, end, true, true, struck, true));
+    trip.calls.add(
+        new History.Call(step(), start, end, IterationOutcome.SUCCEEDED, true, struck, true));
     trip.paused = step().pause() * random.nextDouble(0.5, 1.5);
     trip.end = end + trip.paused;
     trip.outcome = IterationOutcome.SUCCEEDED;
