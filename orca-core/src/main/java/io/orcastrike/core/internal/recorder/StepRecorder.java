@@ -362,10 +362,12 @@ public final class StepRecorder {
 
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<Mark> overduePoll(long now) {
-    return Stream.iterate((Mark) OPEN.getAcquire(this), Objects::nonNull, mark -> mark.around)
-        .filter(
-            mark -> mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestPoll.get()))
-        .findFirst();
+    for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
+      if (mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestPoll.get())) {
+        return Optional.of(mark);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
