@@ -89,8 +89,15 @@ final class Limits {
     List<History.Trip> finished =
         trips.stream().filter(trip -> trip.outcome == IterationOutcome.SUCCEEDED).toList();
 
+    // In a rare scenario, one caught error is as great a share as one that fails its iteration.
+    List<History.Call> calls =
+        trips.stream()
+            .flatMap(History.Trip::measuredCalls)
+            .filter(call -> call.step().kind() != Design.Kind.RETRIED)
+            .toList();
     return trips.isEmpty()
-        || (finished.size() * 2 > trips.size()
+        || (calls.stream().filter(History.Call::failed).count() <= maxErrors * calls.size()
+            && finished.size() * 2 > trips.size()
             && trips.stream().filter(Limits::wentWrong).count() <= maxErrors * finished.size());
   }
 
