@@ -74,7 +74,8 @@ final class Thresholds {
               switch (random.nextInt(4)) {
                 case 0 -> finish(Metric.counter("never counted").below(1), window());
                 case 1 ->
-                    Metric.counter(COUNTED).above(Math.floor(healthy.measured().count() / 3.0));
+                    // All visitors may have passed the counter during the warm-up.
+                    Metric.counter(COUNTED).above(Math.ceil(healthy.measured().count() / 3.0) - 1);
                 case 2 -> finish(Metric.percentileOf(SIZE, 95).below(400), window());
                 default -> finish(Metric.meanOf(SIZE).above(50), window());
               });
