@@ -164,12 +164,9 @@ public final class IterationRun implements Iteration, ClientIteration {
    * @param isStopped whether the run was stopped early
    */
   void endIfOverdue(Grace grace, long now, long sinceLoad, boolean isStopped) {
-    Optional<StepRecorder.Mark> poll = trail.overduePoll(now);
-    Optional<StepRecorder.Mark> step = poll.or(trail::longestWaiting);
+    Optional<StepRecorder.Mark> step = trail.longestWaiting();
     OptionalLong since =
-        step.isEmpty()
-            ? busyWithoutSteps()
-            : OptionalLong.of(poll.isPresent() ? poll.get().begin() : step.get().waitingSince());
+        step.isPresent() ? OptionalLong.of(step.get().waitingSince()) : busyWithoutSteps();
     Grace.Decision decision =
         since.isEmpty()
             ? grace.decide(sinceLoad)

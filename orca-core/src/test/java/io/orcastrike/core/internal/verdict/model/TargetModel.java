@@ -376,16 +376,18 @@ final class TargetModel {
       double loadEnd = generator.thawed(drone, design.seconds() + 0.005);
       double tick = generator.thawed(drone, Math.max(now, loadEnd + grace.undisturbed() / 1e9));
       for (; tick <= time; tick = generator.thawed(drone, tick + TICK)) {
-        History.Call awaited = isPollOverdue(tick) ? poll : call;
+        long sinceLoad = nanos(tick - loadEnd);
         Grace.Decision decision =
-            awaited == null
-                ? grace.decide(nanos(tick - loadEnd))
-                : grace.decide(
-                    nanos(tick - loadEnd),
-                    nanos(tick - awaited.begin()),
-                    nanos(timeout(tick, awaited)));
+            call == null
+                ? grace.decide(sinceLoad)
+                : grace.decide(sinceLoad, nanos(tick - call.begin()), nanos(timeout(call)));
+        boolean isCallStuck = decision == Grace.Decision.STUCK;
+        if (!isCallStuck && poll != null && isOverdue(poll, tick)) {
+          decision = grace.decide(sinceLoad, nanos(tick - poll.begin()), nanos(pollTimeout));
+        }
         if (decision != Grace.Decision.WAIT) {
-          at(tick, () -> cutOff(decision == Grace.Decision.STUCK, call != null));
+          boolean isStuck = decision == Grace.Decision.STUCK;
+          at(tick, () -> cutOff(isStuck, call != null, isCallStuck));
           return tick;
         }
       }
@@ -393,22 +395,16 @@ final class TargetModel {
       return time;
     }
 
-    private boolean isPollOverdue(double time) {
-      return poll != null
-          && Grace.isOverdue(
-              nanos(time - poll.begin()),
-              nanos(longestPolls.getOrDefault(Map.entry(drone, poll.step()), 0.0)));
+    private boolean isOverdue(History.Call open, double time) {
+      double longest = longestPolls.getOrDefault(Map.entry(drone, open.step()), 0.0);
+      return Grace.isOverdue(nanos(time - open.begin()), nanos(longest));
     }
 
-    private double timeout(double time, History.Call call) {
-      if (isPollOverdue(time)) {
-        return pollTimeout;
-      }
+    private double timeout(History.Call call) {
       return call.struck() && fault.type() == Fault.Type.TIMEOUTS ? fault.amount() : 0;
     }
 
-    private void cutOff(boolean isStuck, boolean isInCall) {
-      boolean isCallStuck = isStuck && isInCall && !isPollOverdue(now);
+    private void cutOff(boolean isStuck, boolean isInCall, boolean isCallStuck) {
       if (isInCall) {
         IterationOutcome outcome =
             isCallStuck ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED;
