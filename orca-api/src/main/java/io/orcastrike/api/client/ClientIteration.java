@@ -28,14 +28,16 @@ public interface ClientIteration {
    * Runs a request that other iterations may wait for too, such as that for an access token. It may
    * run on any thread, is inside no step, and is recorded even if this iteration has ended.
    *
-   * @throws Exception what the action threw, after counting the request as failed
+   * @throws Exception what the action threw, after counting the request as failed. A {@link
+   *     java.util.concurrent.CancellationException} means that the client has given the request up,
+   *     as at the end of a run, and nothing is recorded
    */
   <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action) throws Exception;
 
   /**
    * Reports the timeout that the client applies to the calling thread's current step. After the
-   * load, the step does not count as stuck before that has passed. Outside of a step, it does
-   * nothing.
+   * load, the step does not count as stuck before that has passed. Of several, the longest counts.
+   * Outside of a step, it does nothing.
    */
   void stepTimeout(Duration timeout);
 

@@ -16,6 +16,7 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.load.Grace;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -174,6 +176,11 @@ public final class IterationRun implements Iteration, ClientIteration {
                 sinceLoad,
                 now - since.getAsLong(),
                 step.map(StepRecorder.Mark::timeout).orElse(0L));
+    Optional<StepRecorder.Mark> poll = trail.overduePoll(now);
+    if (decision != Grace.Decision.STUCK && poll.isPresent()) {
+      step = poll;
+      decision = grace.decide(sinceLoad, now - poll.get().begin(), poll.get().timeout());
+    }
     if (decision == Grace.Decision.WAIT && !wasStuck) {
       return;
     }
@@ -183,7 +190,7 @@ public final class IterationRun implements Iteration, ClientIteration {
         recordStuck(step.orElse(null), now);
       } else {
         record(IterationOutcome.INTERRUPTED, null);
-        if (!holds && !isStopped) {
+        if (!holds && !isStopped && !workload.schedule().endsJourneys()) {
           recorder.interrupted();
         }
       }
@@ -261,6 +268,14 @@ public final class IterationRun implements Iteration, ClientIteration {
     return workload.isWarmUp(holds ? workload.clock().nanos() : due);
   }
 
+  private boolean isJudged(IterationOutcome outcome, long end) {
+    Schedule schedule = workload.schedule();
+    if (outcome == IterationOutcome.INTERRUPTED && schedule.ignoresInterrupted()) {
+      return false;
+    }
+    return !(schedule.endsJourneys() ? workload.isWarmUp(end) : isWarmUp());
+  }
+
   private boolean isWarmingUp() {
     return workload.isWarmUp(workload.clock().nanos());
   }
@@ -271,9 +286,9 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   private void record(IterationOutcome outcome, @Nullable Throwable failure) {
     Times times = times();
-    recorder.ended(
-        outcome, isWarmUp(), times.end(), times.response(), times.service(), times.paused());
-    recordIfSlow(outcome, times);
+    boolean warm = !isJudged(outcome, times.end());
+    recorder.ended(outcome, warm, times.end(), times.response(), times.service(), times.paused());
+    recordIfSlow(outcome, warm, times);
     recordError(null, failure, trail.trace());
   }
 
@@ -287,8 +302,8 @@ public final class IterationRun implements Iteration, ClientIteration {
     return true;
   }
 
-  private void recordIfSlow(IterationOutcome outcome, Times times) {
-    if (recorder.isSlow(isWarmUp(), times.response())) {
+  private void recordIfSlow(IterationOutcome outcome, boolean warm, Times times) {
+    if (recorder.isSlow(warm, times.response())) {
       recorder.slow(
           number,
           user.number(),
@@ -396,18 +411,24 @@ public final class IterationRun implements Iteration, ClientIteration {
     checkName("step", name);
     ScenarioRecorder.Step step = trail.detached(name);
     long begin = workload.clock().nanos();
-    Throwable failure = null;
     try {
-      return action.call();
-    } catch (Throwable e) {
-      failure = e;
+      T result = action.call();
+      recordShared(name, step, begin, null);
+      return result;
+    } catch (CancellationException e) {
       throw e;
-    } finally {
-      Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
-      recorder.recordRequest(step, call, 0);
-      recordError(step, failure, "");
-      report(name, call, failure, false);
+    } catch (Throwable e) {
+      recordShared(name, step, begin, e);
+      throw e;
     }
+  }
+
+  private void recordShared(
+      String name, ScenarioRecorder.Step step, long begin, @Nullable Throwable failure) {
+    Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
+    recorder.recordRequest(step, call, 0);
+    recordError(step, failure, "");
+    report(name, call, failure, false);
   }
 
   @Override
