@@ -176,6 +176,11 @@ public final class IterationRun implements Iteration, ClientIteration {
                 sinceLoad,
                 now - since.getAsLong(),
                 step.map(StepRecorder.Mark::timeout).orElse(0L));
+    Optional<StepRecorder.Mark> poll = trail.overduePoll(now);
+    if (decision != Grace.Decision.STUCK && poll.isPresent()) {
+      step = poll;
+      decision = grace.decide(sinceLoad, now - poll.get().begin(), poll.get().timeout());
+    }
     if (decision == Grace.Decision.WAIT && !wasStuck) {
       return;
     }
