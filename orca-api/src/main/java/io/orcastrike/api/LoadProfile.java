@@ -37,15 +37,17 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
 
   /**
    * Returns a copy with a grace period for iterations still running when the load ends. Without
-   * one, arrivals get 10 minutes to finish, and users 30 s.
+   * one, users get 30 s. Arrivals get 10 minutes, but end at most 30 s after a {@linkplain
+   * #maxDuration maximum duration}.
    *
    * <p>After the load, a request without an answer fails after 30 s, or after its own timeout or
-   * this period if that is longer. With a period below 30 s, it fails if it takes all of it.
+   * this period if that is longer. With a period below 30 s, a request fails if it is unanswered
+   * for the whole period.
    */
   LoadProfile grace(Duration grace);
 
   /**
-   * Returns a copy with a warm-up period, which is reported but not evaluated. It has the
+   * Returns a copy with a warm-up period, which is reported but not evaluated. It covers the
    * iterations that were due during it, and the steps, checks and custom metrics that began during
    * it.
    */

@@ -96,8 +96,8 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold failed: errorRate was 50% (limit 10%); 50 of 100 iterations failed, most"
-                + " often in scenario \"scenario\": required: every other");
+            "threshold failed: errorRate was 50% (limit 10%); 50 of the run's 100 iterations"
+                + " failed, most often in scenario \"scenario\": required: every other");
     assertThat(trial.errorRate()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);
   }

@@ -167,19 +167,24 @@ public final class IterationRun implements Iteration, ClientIteration {
    */
   void endIfOverdue(Grace grace, long now, long sinceLoad, boolean isStopped) {
     Optional<StepRecorder.Mark> step = trail.longestWaiting();
-    OptionalLong since =
-        step.isPresent() ? OptionalLong.of(step.get().waitingSince()) : busyWithoutSteps();
     Grace.Decision decision =
-        since.isEmpty()
-            ? grace.decide(sinceLoad)
-            : grace.decide(
-                sinceLoad,
-                now - since.getAsLong(),
-                step.map(StepRecorder.Mark::timeout).orElse(0L));
+        step.map(
+                mark ->
+                    grace.decide(
+                        sinceLoad,
+                        now - mark.waitingSince(),
+                        mark.timeout(),
+                        mark.step().longestSuccess()))
+            .orElseGet(() -> decideOutsideOfSteps(grace, now, sinceLoad));
     Optional<StepRecorder.Mark> poll = trail.overduePoll(now);
     if (decision != Grace.Decision.STUCK && poll.isPresent()) {
       step = poll;
-      decision = grace.decide(sinceLoad, now - poll.get().begin(), poll.get().timeout());
+      decision =
+          grace.decide(
+              sinceLoad,
+              now - poll.get().begin(),
+              poll.get().timeout(),
+              poll.get().step().longestSuccess());
     }
     if (decision == Grace.Decision.WAIT && !wasStuck) {
       return;
@@ -199,8 +204,13 @@ public final class IterationRun implements Iteration, ClientIteration {
   }
 
   /** In a scenario without steps, the iteration itself is the request. */
-  private OptionalLong busyWithoutSteps() {
-    return recorder.hasSteps() ? OptionalLong.empty() : timer.busySince(start);
+  private Grace.Decision decideOutsideOfSteps(Grace grace, long now, long sinceLoad) {
+    OptionalLong since = timer.busySince(start);
+    return recorder
+        .withoutSteps()
+        .filter(whole -> since.isPresent())
+        .map(whole -> grace.decide(sinceLoad, now - since.getAsLong(), 0, whole.longestSuccess()))
+        .orElseGet(() -> grace.decide(sinceLoad));
   }
 
   private void recordStuck(StepRecorder.@Nullable Mark step, long now) {

@@ -25,23 +25,19 @@ final class OpenConnection implements ConnectionRecorder {
   private final String protocol;
   private final String sent;
   private final String received;
-
   private final @Nullable IterationListener listener;
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /** Counts the connection as opened. */
   OpenConnection(
       WorkloadRun workload, String protocol, long iteration, @Nullable IterationListener listener) {
-
     Arguments.checkName("protocol", protocol);
     this.workload = workload;
     this.recorder = workload.recorder(workload.schedule().scenarioOf(iteration));
     this.protocol = protocol;
-
     this.listener = listener;
     this.sent = protocol + " messages sent";
     this.received = protocol + " messages received";
-
     if (isWarmUp()) {
       workload.warmConnections().add(this);
     } else {

@@ -67,7 +67,6 @@ public final class RunResults {
    */
   public RunResults(
       Supplier<RunPlan> plan, List<String> names, Duration maxLag, Consumer<Interval> seconds) {
-
     RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
     TargetHistory target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
     RunAggregator.Listener listener =

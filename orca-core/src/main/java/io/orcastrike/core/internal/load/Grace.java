@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.load;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -13,12 +12,12 @@ import java.util.stream.Stream;
  *
  * <p>Immutable.
  *
- * @param period after which an iteration that is making progress is interrupted
+ * @param period after which an iteration is interrupted, once its current request has ended
  * @param perRequest after which a request without an answer is stuck, unless it has a longer
  *     timeout
- * @param isFirm whether the period also ends a request that has time left
+ * @param deadline after which every iteration has ended, even if its request had time left
  */
-public record Grace(long period, long perRequest, boolean isFirm) {
+public record Grace(long period, long perRequest, long deadline) {
   private static final long USUAL = Duration.ofSeconds(30).toNanos();
   private static final long JOURNEY = Duration.ofMinutes(10).toNanos();
 
@@ -40,57 +39,59 @@ public record Grace(long period, long perRequest, boolean isFirm) {
   /**
    * Returns the grace of a profile.
    *
-   * @param maxDuration of the run, which bounds the wait for journeys as well
+   * @param maxDuration of the run. After it, only the plan's grace period is left, or else 30 s
    */
   static Grace of(LoadProfile profile, Optional<Duration> maxDuration) {
-    Optional<Duration> bound =
-        Stream.concat(maxDuration.stream(), profile.bounds().maxDuration().stream())
-            .min(Comparator.naturalOrder());
-    if (profile.bounds().grace().isPresent()) {
-      long planned = profile.bounds().grace().get().toNanos();
-      return new Grace(planned, planned, planned < USUAL || bound.isPresent());
+    Optional<Long> planned = profile.bounds().grace().map(Duration::toNanos);
+    long perRequest = planned.orElse(USUAL);
+    if (perRequest < USUAL) {
+      return new Grace(perRequest, perRequest, perRequest);
     }
-    long spare =
-        bound
-            .map(max -> TimeUnit.NANOSECONDS.convert(max.minus(profile.duration())))
-            .orElse(JOURNEY);
-    long period = profile instanceof ArrivalRate ? USUAL + Math.min(spare, JOURNEY - USUAL) : USUAL;
-    return new Grace(period, USUAL, bound.isPresent() && spare < JOURNEY);
+    Grace unbounded =
+        patient(planned.orElse(profile instanceof ArrivalRate ? JOURNEY : USUAL), perRequest);
+    long deadline =
+        Stream.concat(maxDuration.stream(), profile.bounds().maxDuration().stream())
+            .mapToLong(
+                max ->
+                    TimeUnit.NANOSECONDS.convert(
+                        max.minus(profile.duration()).plusNanos(perRequest)))
+            .reduce(unbounded.deadline, Math::min);
+    return new Grace(Math.min(unbounded.period, deadline), perRequest, deadline);
   }
 
-  /**
-   * Tells whether a poll has lasted so much longer than any that succeeded that its job looks lost.
-   * It then counts as a request without an answer.
-   *
-   * @param longestSuccess 0 if none has succeeded
-   */
-  public static boolean isOverdue(long polled, long longestSuccess) {
-    return longestSuccess > 0 && polled / OVERDUE > longestSuccess;
+  /** Returns a grace whose last requests get all of their time. */
+  private static Grace patient(long period, long perRequest) {
+    return new Grace(period, perRequest, period + Math.max(perRequest, JOURNEY + AFTER_TIMEOUT));
   }
 
   /** Returns a grace that shows how long journeys are, however short the plan's own is. */
   Grace awaitingJourneys() {
-    return new Grace(Math.max(period, JOURNEY), Math.max(perRequest, USUAL), false);
+    return patient(Math.max(period, JOURNEY), Math.max(perRequest, USUAL));
   }
 
   /** Returns a grace that waits only for the requests that are under way when the load ends. */
   Grace endingJourneys() {
-    return new Grace(0, Math.max(perRequest, USUAL), false);
+    return patient(0, Math.max(perRequest, USUAL));
   }
 
   /** Returns the grace of a run that was stopped, which does not wait for journeys. */
   public Grace stopped() {
-    return new Grace(Math.min(period, USUAL), Math.min(perRequest, USUAL), true);
-  }
-
-  /** Returns how long after the load the last iteration ends at the latest. */
-  public long longest() {
-    return isFirm ? period : period + allowance(JOURNEY);
+    return new Grace(undisturbed(), Math.min(perRequest, USUAL), undisturbed());
   }
 
   /** Returns how long after the load every decision is to wait. */
   public long undisturbed() {
     return Math.min(period, USUAL);
+  }
+
+  /**
+   * Tells whether a step has lasted so much longer than any that succeeded that it looks lost. Such
+   * a poll counts as a request without an answer.
+   *
+   * @param longestSuccess 0 if none has succeeded
+   */
+  public static boolean isOverdue(long lasted, long longestSuccess) {
+    return longestSuccess > 0 && lasted / OVERDUE > longestSuccess;
   }
 
   /** Decides about an iteration that is waiting for no request. */
@@ -99,27 +100,28 @@ public record Grace(long period, long perRequest, boolean isFirm) {
   }
 
   /**
-   * Decides about an iteration that is waiting for a request. One that already looks stuck when the
-   * period ends gets the rest of its time.
+   * Decides about an iteration that is waiting for a request.
    *
    * @param unanswered for how long the request has had no answer
    * @param timeout the request's own; 0 if it has none
+   * @param longestSuccess of its step; 0 if there was none
    */
-  public Decision decide(long sinceLoad, long unanswered, long timeout) {
-    if (period == 0 && isFirm) { // no request can take all of it, so its time before the end counts
-      return unanswered >= Math.max(USUAL, timeout) ? Decision.STUCK : Decision.INTERRUPT;
+  public Decision decide(long sinceLoad, long unanswered, long timeout, long longestSuccess) {
+    if (deadline == 0) { // there is no time in which an answer could fail to come
+      boolean isLost =
+          longestSuccess == 0
+              ? unanswered >= USUAL
+              : unanswered >= AFTER_TIMEOUT && isOverdue(unanswered, longestSuccess);
+      return isLost ? Decision.STUCK : Decision.INTERRUPT;
     }
-    long waited = Math.min(sinceLoad, unanswered);
-    if (waited >= (isFirm ? Math.min(period, allowance(timeout)) : allowance(timeout))) {
+    long allowance =
+        timeout == 0
+            ? perRequest
+            : Math.max(perRequest, Math.min(timeout, JOURNEY) + AFTER_TIMEOUT);
+    if (Math.min(sinceLoad, unanswered) >= Math.min(allowance, deadline)) {
       return Decision.STUCK;
     }
-    boolean isAwaited = waited >= (period == 0 ? sinceLoad : USUAL);
-    return !isFirm && isAwaited ? Decision.WAIT : decide(sinceLoad);
-  }
-
-  private long allowance(long timeout) {
-    return timeout == 0
-        ? perRequest
-        : Math.max(perRequest, Math.min(timeout, JOURNEY) + AFTER_TIMEOUT);
+    boolean beganInTime = sinceLoad - unanswered <= period;
+    return beganInTime && sinceLoad < deadline ? Decision.WAIT : Decision.INTERRUPT;
   }
 }

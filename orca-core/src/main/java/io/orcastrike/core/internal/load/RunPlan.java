@@ -120,7 +120,7 @@ public final class RunPlan {
 
   /** Returns when the last iteration is cut at the latest. */
   public Duration durationWithGrace() {
-    return latest(schedule -> schedule.duration().plusNanos(schedule.grace().longest()));
+    return latest(schedule -> schedule.duration().plusNanos(schedule.grace().deadline()));
   }
 
   /**

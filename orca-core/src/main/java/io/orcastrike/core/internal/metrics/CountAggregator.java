@@ -34,7 +34,6 @@ public final class CountAggregator {
   /** Adds a snapshot. */
   public void add(MetricsSnapshot snapshot) {
     snapshot.series().forEach(part -> add(count(part)));
-
     snapshot.workloads().forEach(this::add);
   }
 

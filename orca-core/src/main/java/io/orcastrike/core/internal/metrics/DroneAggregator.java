@@ -12,14 +12,12 @@ import io.orcastrike.result.internal.DroneHealthData;
  */
 public final class DroneAggregator {
   private final CountAggregator sums = new CountAggregator();
-
   private final RecentLosses losses = new RecentLosses();
   private final DistributionBuilder lag = new DistributionBuilder();
   private final DistributionBuilder probe = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private boolean namesOverflowed;
-
   private int covered;
   private boolean finished;
 

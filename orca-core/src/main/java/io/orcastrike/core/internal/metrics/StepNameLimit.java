@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * Limits the number of distinct step names. Phases have a separate, small limit, since a client
- * names them, not the author. So has the number of groups that steps appear in.
+ * names them, not the author. The number of groups in which steps appear is limited too.
  *
  * <p>Safe for use by many threads.
  */
@@ -51,8 +51,8 @@ public final class StepNameLimit {
             : SeriesKey.nameOfPhase(parent, phases.admit(from, phase)));
   }
 
-  /** Tells whether any name was put under "other". */
+  /** Tells whether any name was put under "other", or a step outside of its group. */
   public boolean overflowed() {
-    return steps.overflowed() || phases.overflowed();
+    return steps.overflowed() || phases.overflowed() || nested.isFull();
   }
 }

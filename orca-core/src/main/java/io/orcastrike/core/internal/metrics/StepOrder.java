@@ -2,8 +2,10 @@ package io.orcastrike.core.internal.metrics;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class StepOrder {
   public static final int MAX_PLACES = 1_000;
 
   private final List<Place> places = new ArrayList<>();
+  private final Set<Place> known = new HashSet<>();
   private boolean hasChanged;
 
   /** A step within the group or request of that name; {@link SeriesKey} describes both. */
@@ -28,12 +31,16 @@ public final class StepOrder {
    * @param previous null if it is the first of its iteration
    */
   public synchronized void add(Place place, @Nullable Place previous) {
-    insert(previous == null ? 0 : places.indexOf(previous) + 1, place);
+    if (admits(place)) {
+      places.add(previous == null ? 0 : places.indexOf(previous) + 1, place);
+    }
   }
 
   /** Adds a step at the end, unless it is known. */
   public synchronized void addLast(Place place) {
-    insert(places.size(), place);
+    if (admits(place)) {
+      places.add(place);
+    }
   }
 
   /** Adds the steps that a drone has seen, in its order. */
@@ -43,11 +50,10 @@ public final class StepOrder {
     }
   }
 
-  private void insert(int index, Place place) {
-    if (places.size() < MAX_PLACES && !places.contains(place)) {
-      places.add(index, place);
-      hasChanged = true;
-    }
+  private boolean admits(Place place) {
+    boolean isNew = known.size() < MAX_PLACES && known.add(place);
+    hasChanged |= isNew;
+    return isNew;
   }
 
   /** Returns all places if one was added since the last call, or else none. */

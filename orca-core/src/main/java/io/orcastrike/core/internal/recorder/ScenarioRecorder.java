@@ -13,6 +13,7 @@ import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -59,11 +60,21 @@ public final class ScenarioRecorder {
     private final Place place;
     private final SeriesRecorder[] cells = new SeriesRecorder[KINDS * OUTCOMES * 2];
 
-    /** For how long the longest successful poll of this name lasted on this drone; 0 if none. */
-    final AtomicLong longestPoll = new AtomicLong();
+    private final AtomicLong longestSuccess = new AtomicLong();
 
     private Step(Place place) {
       this.place = place;
+    }
+
+    /** Returns the time of its longest successful call on this drone; 0 if there was none. */
+    public long longestSuccess() {
+      return longestSuccess.get();
+    }
+
+    private void ended(IterationOutcome outcome, long took) {
+      if (outcome == IterationOutcome.SUCCEEDED && took >= longestSuccess.get()) {
+        longestSuccess.accumulateAndGet(Math.max(1, took), Math::max);
+      }
     }
 
     /** Returns the name under which it is recorded. */
@@ -110,6 +121,7 @@ public final class ScenarioRecorder {
       long responseNanos,
       long serviceNanos,
       long pausedNanos) {
+    whole.ended(outcome, serviceNanos);
     whole
         .cell(Kind.ITERATION, outcome, warm)
         .record(
@@ -189,9 +201,9 @@ public final class ScenarioRecorder {
     return all.computeIfAbsent(place.parent(), unused -> new ConcurrentHashMap<>());
   }
 
-  /** Tells whether any iteration has begun a step. */
-  public boolean hasSteps() {
-    return !steps.isEmpty();
+  /** Returns the step that stands for whole iterations, as long as none has begun a step. */
+  public Optional<Step> withoutSteps() {
+    return steps.isEmpty() ? Optional.of(whole) : Optional.empty();
   }
 
   /**
@@ -215,6 +227,7 @@ public final class ScenarioRecorder {
   }
 
   private void record(Step step, Kind kind, Call call, long responseNanos) {
+    step.ended(call.outcome, call.took);
     step.cell(kind, call.outcome, !period.judges(call.begin, call.end))
         .record(
             recorder.second(call.end),

@@ -247,9 +247,7 @@ public final class StepRecorder {
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
     add(mark);
-    if (mark.isPoll && call.outcome() == IterationOutcome.SUCCEEDED) {
-      mark.step.longestPoll.accumulateAndGet(call.end() - mark.begin, Math::max);
-    }
+
     if (mark.group != null) {
       mark.group.progressed(call.end());
     }
@@ -363,7 +361,7 @@ public final class StepRecorder {
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<Mark> overduePoll(long now) {
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
-      if (mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestPoll.get())) {
+      if (mark.isPoll && Grace.isOverdue(now - mark.begin, mark.step.longestSuccess())) {
         return Optional.of(mark);
       }
     }
@@ -371,8 +369,8 @@ public final class StepRecorder {
   }
 
   /**
-   * Returns the step that has been waiting longest for an answer, on any thread. A group does not
-   * wait for one while another thread has a step open inside it.
+   * Returns the step that has been waiting longest for an answer, on any thread. A group waits for
+   * one only if it is a poll or has a timeout, and no other thread has a step open inside it.
    */
   public Optional<Mark> longestWaiting() {
     List<Mark> innermost = new ArrayList<>();
@@ -389,7 +387,9 @@ public final class StepRecorder {
       }
     }
     return innermost.stream()
-        .filter(mark -> mark.progress != Mark.IDLE)
+        .filter(
+            mark ->
+                mark.progress != Mark.IDLE && (!mark.isGroup || mark.isPoll || mark.timeout > 0))
         .min(Comparator.comparingLong(Mark::waitingSince));
   }
 

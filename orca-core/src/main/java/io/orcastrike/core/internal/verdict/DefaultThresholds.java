@@ -240,7 +240,9 @@ record DefaultThresholds(Plan plan) {
    */
   Optional<Threshold> check(String scenario, String check) {
     Metric.CheckRate metric = Metric.checkRate(check);
-    return bound(metric::equals).isPresent() || allowedErrors(of -> of.covers(scenario)) >= 1
+    return bound(metric::equals).isPresent()
+            || allowedErrors(of -> of.scope() == Selector.Scope.ITERATIONS && of.covers(scenario))
+                >= 1
         ? Optional.empty()
         : Optional.of(metric.above(HARDLY_EVER));
   }

@@ -82,24 +82,27 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
               .build());
     }
     ThresholdResult worst = all.getFirst().getValue();
-    List<String> alsoFailed =
-        all.stream()
-            .skip(1)
-            .filter(each -> each.getValue().state() == State.FAILED)
-            .map(each -> '"' + each.getKey() + '"')
-            .toList();
     String explanation =
         "worst: \"%s\"".formatted(all.getFirst().getKey())
-            + (alsoFailed.isEmpty()
-                ? ""
-                : alsoFailed.stream()
-                    .limit(MAX_NAMED)
-                    .collect(
-                        Collectors.joining(
-                            ", ",
-                            "; also failed: ",
-                            alsoFailed.size() > MAX_NAMED ? " and more" : "")))
+            + others(all, State.FAILED, "; also failed: ")
+            + others(all, State.NO_DATA, "; no data: ")
             + (worst.explanation().isEmpty() ? "" : "; " + worst.explanation());
     return List.of(ThresholdResultData.toBuilder(worst).explanation(explanation).build());
+  }
+
+  /** Lists the names after the worst that have a state. */
+  private static String others(
+      List<Map.Entry<String, ThresholdResult>> all, State state, String prefix) {
+    List<String> names =
+        all.stream()
+            .skip(1)
+            .filter(each -> each.getValue().state() == state)
+            .map(each -> '"' + each.getKey() + '"')
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : names.stream()
+            .limit(MAX_NAMED)
+            .collect(Collectors.joining(", ", prefix, names.size() > MAX_NAMED ? " and more" : ""));
   }
 }

@@ -91,9 +91,12 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     if (key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
       return false;
     }
-    return of.scope() == Selector.Scope.ALL_REQUESTS
-        ? key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key)
-        : Selection.matches(of, key);
+    return switch (of.scope()) {
+      case ITERATIONS -> Selection.matches(of, key);
+      case ALL_REQUESTS ->
+          key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key);
+      case STEP, EACH_REQUEST -> Selection.isNamed(of, key);
+    };
   }
 
   @Override
@@ -128,7 +131,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
   }
 
   private static String count(Sample whole, String what) {
-    return "%s of %s %s failed"
+    return "%s of the run's %s %s failed"
         .formatted(Formats.count((long) whole.count), Formats.count((long) whole.total), what);
   }
 
@@ -161,7 +164,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     return ", "
         + (error.isEmpty() ? "most often in " + Selection.name(scenario, step) : error)
         + (failed > iterations
-            ? "; to allow the test's own retries, give the step a limit: errorRate().step(\"%s\").atMost(...)"
+            ? "; if the test retries it, give the step its own limit: errorRate().step(\"%s\").atMost(...)"
                 .formatted(step)
             : "");
   }

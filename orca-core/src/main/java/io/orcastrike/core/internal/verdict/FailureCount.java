@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * How often a step or check of a scenario failed, excluding warm-up.
@@ -52,8 +53,9 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
             of -> {
               String scenario = of.scenario().orElseThrow();
               String step = of.step().orElseThrow();
-              long failed = part.count(Selection.series(of, IterationOutcome.FAILED));
-              long all = failed + part.count(Selection.series(of, IterationOutcome.SUCCEEDED));
+              Predicate<SeriesKey> named = key -> !key.warmUp() && Selection.isNamed(of, key);
+              long failed = part.count(named.and(key -> key.outcome() == IterationOutcome.FAILED));
+              long all = part.count(named);
               counts.add(
                   new FailureCount(
                       Selection.name(scenario, step), defaults.step(scenario, step), failed, all));

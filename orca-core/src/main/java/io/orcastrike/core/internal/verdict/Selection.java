@@ -19,7 +19,7 @@ final class Selection {
     return key -> !key.warmUp() && key.outcome() == outcome && matches(of, key);
   }
 
-  /** Tells whether a series is selected. A step directly inside a group of its name is the same. */
+  /** Tells whether a series is selected. A group stands for a step of its own name inside it. */
   static boolean matches(Selector of, SeriesKey key) {
     boolean isNamed = of.step().map(key.step()::equals).orElse(true);
     return isNamed
@@ -30,6 +30,11 @@ final class Selection {
           case ALL_REQUESTS -> key.kind() == SeriesKey.Kind.ALL_REQUESTS;
           case EACH_REQUEST -> key.kind() == SeriesKey.Kind.REQUEST;
         };
+  }
+
+  /** Tells whether a series has a step's name. Errors count so, since a group may catch them. */
+  static boolean isNamed(Selector step, SeriesKey key) {
+    return step.covers(key.scenario()) && step.step().equals(Optional.of(key.step()));
   }
 
   /** Returns a selector for other series of the same scenarios. */

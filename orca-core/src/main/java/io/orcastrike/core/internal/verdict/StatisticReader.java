@@ -197,8 +197,7 @@ final class StatisticReader implements MetricReader {
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     if (!passed && isOfJourneys(run)) {
-      return "this is the time of whole iterations, without pauses; allRequests() limits that of"
-          + " requests";
+      return "this is the time of whole iterations, without pauses" + advice(run);
     }
     long count = whole.size;
     boolean isFew =
@@ -215,8 +214,7 @@ final class StatisticReader implements MetricReader {
   @Override
   public String explainAbsence(Measurements run) {
     return isOfJourneys(run)
-        ? "no iteration that was due after the warm-up succeeded; allRequests() limits the time of"
-            + " requests"
+        ? "no iteration succeeded, not counting those of the warm-up" + advice(run)
         : MetricReader.super.explainAbsence(run);
   }
 
@@ -229,5 +227,15 @@ final class StatisticReader implements MetricReader {
     Selector requests = Selection.with(latency.of(), Selector.Scope.ALL_REQUESTS);
     return run.whole().count(key -> Selection.matches(requests, key))
         > run.whole().count(key -> Selection.matches(latency.of(), key));
+  }
+
+  private static String advice(Measurements run) {
+    boolean limitsRequests =
+        run.plan().plan().thresholds().stream()
+            .anyMatch(
+                each ->
+                    each.metric() instanceof Metric.Latency latency
+                        && latency.of().scope() != Selector.Scope.ITERATIONS);
+    return limitsRequests ? "" : "; use allRequests() to limit the times of requests";
   }
 }

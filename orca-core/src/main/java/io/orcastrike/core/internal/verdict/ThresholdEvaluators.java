@@ -6,7 +6,6 @@ import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.ArrayList;
@@ -90,14 +89,13 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
     if (of.scope() != Selector.Scope.EACH_REQUEST) {
       return new ThresholdTracker(threshold, origin, reader.apply(of));
     }
-    Predicate<SeriesKey> selected = Selection.series(of, IterationOutcome.SUCCEEDED);
-    if (threshold.metric() instanceof Metric.Latency latency && latency.failuresToo()) {
-      selected = selected.or(Selection.series(of, IterationOutcome.FAILED));
-    }
+    // For a rate, a name that also is a group's stands for all its calls.
+    Selector.Scope scope =
+        threshold.metric() instanceof Metric.Latency ? of.scope() : Selector.Scope.STEP;
     return new EachRequestEvaluator(
         threshold,
-        selected,
-        name -> reader.apply(new Selector(of.scenario(), of.scope(), Optional.of(name))));
+        key -> !key.warmUp() && Selection.matches(of, key),
+        name -> reader.apply(new Selector(of.scenario(), scope, Optional.of(name))));
   }
 
   private ThresholdEvaluator errorRate(Threshold threshold, Origin origin, Selector of) {

@@ -71,7 +71,11 @@ final class TotalReader implements MetricReader {
     double end = workloads.stream().mapToLong(Schedule::end).max().orElse(0) / 1e9;
     long oldest = second.counts().oldestMicros();
     int now = second.end();
-    boolean firstHaveFinished = now - oldest / 1e6 >= start + 1;
+    // Users send requests at their full rate long before their first journeys end.
+    boolean isFullAtOnce =
+        of.scope() == Selector.Scope.ALL_REQUESTS
+            && workloads.stream().allMatch(each -> each.profile() instanceof Users);
+    boolean firstHaveFinished = now - (isFullAtOnce ? 0 : oldest / 1e6) >= start + 1;
     if (second.endsExactly() && (firstHaveFinished || now >= (start + end) / 2)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }
@@ -135,7 +139,7 @@ final class TotalReader implements MetricReader {
   @Override
   public String explainAbsence(Measurements run) {
     return isReachedOnlyLater(run)
-        ? "the step was reached only after the load; hold the load for longer than a journey"
+        ? "all its calls ended only after the load; hold the load for longer"
         : MetricReader.super.explainAbsence(run);
   }
 

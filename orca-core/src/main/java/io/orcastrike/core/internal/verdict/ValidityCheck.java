@@ -10,11 +10,11 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * Checks that the load was generated as planned. If not, the run is invalid whatever its threshold
@@ -203,24 +203,18 @@ record ValidityCheck(Measurements run, Duration maxLag) {
    */
   private double delayedShare(Schedule workload) {
     String name = workload.workload().name();
-    long iterations = 0;
-    long steps = 0;
-    double micros = 0;
-    for (SeriesStats series :
-        run.whole().series(key -> !key.warmUp() && key.workload().equals(name))) {
-      if (series.key().isIteration()) {
-        iterations += series.count();
-        micros += series.service().mean() * series.count() + series.pausedMicros();
-      } else if (series.key().isStep()) {
-        steps += series.count();
-      }
-    }
+    Predicate<SeriesKey> measured = key -> !key.warmUp() && key.workload().equals(name);
+    long waits =
+        Math.max(
+            run.whole().count(measured.and(SeriesKey::isIteration)),
+            run.whole().count(measured.and(SeriesKey::isStep)));
+    double micros = run.userSeconds(workload) * 1e6;
     Distribution wakeUps = wakeUps();
-    if (iterations == 0 || wakeUps.percentile(99) <= maxLag.toNanos() / 1_000) {
+    if (micros == 0 || wakeUps.percentile(99) <= maxLag.toNanos() / 1_000) {
       return 0;
     }
     double late = 1 - wakeUps.shareAtOrBelow(DelayHistory.Delay.PROMPT_MICROS);
-    return Math.min(late, Math.max(iterations, steps) * wakeUps.mean() / micros);
+    return Math.min(late, waits * wakeUps.mean() / micros);
   }
 
   /** Returns the warnings about a drone, whether or not the run is valid. */

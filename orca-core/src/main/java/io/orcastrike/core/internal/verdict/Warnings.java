@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
@@ -121,16 +122,22 @@ final class Warnings {
   }
 
   /**
-   * Returns a warning for each scenario whose arrivals were cut off, unless a threshold says so,
-   * and for each of which no iteration reached its end.
+   * Returns a warning for each scenario whose arrivals were cut off, unless a threshold on that has
+   * failed, and for each of which no iteration reached its end.
    */
   static List<Notice> interrupted(Measurements run, List<ThresholdResult> thresholds) {
+    boolean isReported =
+        thresholds.stream()
+            .anyMatch(
+                each ->
+                    each.kind() == Threshold.Kind.INTERRUPTED
+                        && each.state() == ThresholdResult.State.FAILED);
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         Selector of = Metric.interrupted(scenario.name()).of();
         InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
-        if (arrivals.interrupted() > 0) {
+        if (arrivals.interrupted() > 0 && !isReported) {
           warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
         }
         if (run.whole().interrupted(workload.name(), scenario.name()) > 0
@@ -153,8 +160,7 @@ final class Warnings {
         }
       }
     }
-    warnings.removeIf(
-        warning -> thresholds.stream().anyMatch(each -> each.explanation().equals(warning.text())));
+
     return warnings.stream().distinct().toList();
   }
 

@@ -40,10 +40,11 @@ class GraceTest {
           arrivals,      ,    , 200,  90,  90, WAIT
           arrivals,      ,    , 200,  91,  90, STUCK
           arrivals,   120,    , 119, 119,   0, WAIT
-          arrivals,   120,    , 120,  10,   0, INTERRUPT
+          arrivals,   120,    , 125,   4,   0, INTERRUPT
           arrivals,   120,    , 120,  40,   0, WAIT
           arrivals,   120,    , 200, 120,   0, STUCK
-          users,         ,    ,  30,  29,   0, INTERRUPT
+          users,         ,    ,  30,  29,   0, WAIT
+          users,         , 300,  40,  45, 120, WAIT
           users,         ,    ,  45,  45,  60, WAIT
           users,         ,  60,  30,  45,  60, STUCK
           users,        5,    ,   5,   4,   0, INTERRUPT
@@ -68,21 +69,29 @@ class GraceTest {
     assertThat(
             unanswered == null || timeout == null
                 ? grace.decide(nanos(sinceLoad))
-                : grace.decide(nanos(sinceLoad), nanos(unanswered), nanos(timeout)))
+                : grace.decide(nanos(sinceLoad), nanos(unanswered), nanos(timeout), 0))
         .isEqualTo(decision);
   }
 
   @Test
   void waitsAtMostThirtySecondsInAStoppedRun() {
-    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped().longest())
+    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped().deadline())
         .isEqualTo(nanos(30));
+  }
+
+  @Test
+  void comparesWithEarlierCallsIfThereIsNoGracePeriod() {
+    Grace grace = Grace.of(USERS.grace(Duration.ZERO), Optional.empty());
+
+    assertThat(grace.decide(0, nanos(5), 0, nanos(2))).isEqualTo(Grace.Decision.INTERRUPT);
+    assertThat(grace.decide(0, nanos(7), 0, nanos(2))).isEqualTo(Grace.Decision.STUCK);
   }
 
   @Test
   void endsARequestWithAnEndlessTimeout() {
     Grace grace = Grace.of(ARRIVALS, Optional.empty());
 
-    assertThat(grace.decide(grace.longest(), grace.longest() - grace.period(), Long.MAX_VALUE))
+    assertThat(grace.decide(grace.deadline(), grace.deadline() - grace.period(), Long.MAX_VALUE, 0))
         .isEqualTo(Grace.Decision.STUCK);
   }
 

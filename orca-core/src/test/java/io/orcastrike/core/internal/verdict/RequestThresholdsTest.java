@@ -99,7 +99,7 @@ class RequestThresholdsTest {
     ThresholdResult result = carryingOn(Metric.errorRate().below(0.01)).result();
     assertThat(result.observed()).hasValue(0.25);
     assertThat(result.explanation())
-        .startsWith("50 of 200 requests failed")
+        .startsWith("50 of the run's 200 requests failed")
         .contains("errorRate().step(\"offers\")");
   }
 

@@ -380,10 +380,10 @@ final class TargetModel {
         Grace.Decision decision =
             call == null
                 ? grace.decide(sinceLoad)
-                : grace.decide(sinceLoad, nanos(tick - call.begin()), nanos(timeout(call)));
+                : grace.decide(sinceLoad, nanos(tick - call.begin()), nanos(timeout(call)), 0);
         boolean isCallStuck = decision == Grace.Decision.STUCK;
         if (!isCallStuck && poll != null && isOverdue(poll, tick)) {
-          decision = grace.decide(sinceLoad, nanos(tick - poll.begin()), nanos(pollTimeout));
+          decision = grace.decide(sinceLoad, nanos(tick - poll.begin()), nanos(pollTimeout), 0);
         }
         if (decision != Grace.Decision.WAIT) {
           boolean isStuck = decision == Grace.Decision.STUCK;
