@@ -9,7 +9,7 @@ import static java.util.stream.Collectors.mapping;
 
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.internal.table.ComparisonTables;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +64,7 @@ final class ChangeSummary {
 
   private static String subject(Change change) {
     boolean worse = change.outcome() == Outcome.WORSE;
-    String name = ComparisonTables.name(change.key());
+    String name = StepSummary.nameOf(change.key());
     String fails = worse ? " fails more often" : " fails less often";
     return switch (change.kind()) {
       case ERRORS -> name + fails;

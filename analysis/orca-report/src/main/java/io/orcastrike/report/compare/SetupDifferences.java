@@ -2,7 +2,7 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.table.ComparisonTables;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
@@ -119,7 +119,7 @@ final class SetupDifferences {
         .map(SeriesStats::key)
         .filter(key -> key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp())
         .filter(key -> key.kind() != SeriesKey.Kind.ALL_REQUESTS)
-        .map(ComparisonTables::name)
+        .map(StepSummary::nameOf)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 

@@ -5,7 +5,7 @@ import static io.orcastrike.result.IterationOutcome.FAILED;
 import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
 import io.orcastrike.report.compare.OfferedLoad.Range;
-import io.orcastrike.report.internal.table.ComparisonTables;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -142,7 +142,7 @@ final class Shortfalls {
     double earlier = now == 0 ? was.total(step, SUCCEEDED, FAILED) : was.total(step, SUCCEEDED);
     boolean isRarer =
         addIfRarer(
-            "step " + ComparisonTables.name(step),
+            "step " + StepSummary.nameOf(step),
             new EventShare(earlier, was.total(per)),
             new EventShare(now, is.total(per, SUCCEEDED)),
             isCutOff ? REQUESTS : ITERATIONS,

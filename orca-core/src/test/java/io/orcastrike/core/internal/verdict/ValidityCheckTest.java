@@ -128,7 +128,7 @@ class ValidityCheckTest {
   void isInvalidIfLagTookMuchOfTheUsersTime() {
     plan =
         Plan.named("closed")
-            .load("load", LoadProfile.users(5).hold(Duration.ofSeconds(9)))
+            .load("load", LoadProfile.users(10).hold(Duration.ofSeconds(9)))
             .scenario("a", iteration -> {})
             .build();
     drone(

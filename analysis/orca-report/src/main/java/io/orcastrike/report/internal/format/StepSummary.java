@@ -190,4 +190,9 @@ public record StepSummary(
   public double errorRate() {
     return (double) failed / count;
   }
+
+  /** Returns the display name of a scenario, of all its requests or of a step. */
+  public static String nameOf(SeriesKey key) {
+    return key.isIteration() ? key.scenario() : key.scenario() + " / " + Key.of(key).name();
+  }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -27,7 +28,7 @@ public final class ComparisonTables {
             .distinct()
             .limit(max)
             .toList();
-    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", ComparisonTables::name);
+    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", StepSummary::nameOf);
     for (double percent : List.of(50.0, 95.0)) {
       table
           .number(
@@ -53,11 +54,6 @@ public final class ComparisonTables {
             share ->
                 (share > 0 && Double.isFinite(share) ? "+" : "") + Formats.percentNumber(share))
         .text("is", change -> words(change.outcome()));
-  }
-
-  /** Returns the display name of a scenario, of all its requests or of a step. */
-  public static String name(SeriesKey key) {
-    return key.isIteration() ? key.scenario() : key.scenario() + " / " + step(key);
   }
 
   private static String step(SeriesKey key) {
