@@ -1,5 +1,6 @@
 package io.orcastrike.benchmarks;
 
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationOutcome;
@@ -28,10 +29,13 @@ final class RecordedSecond {
 
   /** Records a second that begins at a time of the recorder's clock. */
   void record(MetricsRecorder recorder, long from) {
-    ScenarioRecorder scenario = recorder.scenario("load", "scenario");
+    ScenarioRecorder scenario =
+        recorder.scenario("load", "scenario", new MeasuredPeriod(from, Long.MAX_VALUE));
     for (int i = 0; i < PER_SERIES; i++) {
       for (String step : steps) {
-        scenario.step(step, IterationOutcome.SUCCEEDED, false, from + i, nanos());
+        scenario.recordGroup(
+            scenario.step(null, step, null),
+            new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, from + i, from + i, nanos()));
       }
       long nanos = nanos();
       scenario.ended(IterationOutcome.SUCCEEDED, false, from + i, nanos, nanos, 0);

@@ -1,5 +1,6 @@
 package io.orcastrike.benchmarks;
 
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationOutcome;
@@ -43,13 +44,18 @@ public final class StepOnAllCores {
   private record Steps(ScenarioRecorder recorder) {
     void record(long begin) {
       long end = System.nanoTime();
-      recorder.step("step", IterationOutcome.SUCCEEDED, false, end, end - begin);
+      recorder.recordRequest(
+          recorder.step(null, "step", null),
+          new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, begin, end, end - begin),
+          0);
     }
   }
 
   private static Steps series() {
     MetricsRecorder recorder = Loads.recorder(System.nanoTime());
-    return new Steps(recorder.scenario("load", "scenario"));
+    return new Steps(
+        recorder.scenario(
+            "load", "scenario", new MeasuredPeriod(System.nanoTime(), Long.MAX_VALUE)));
   }
 
   private static void readClock(long begin) {

@@ -12,7 +12,8 @@ package io.orcastrike.result;
  * @param parent the name of the group around a step, or of a phase's request; otherwise empty
  * @param step the name by which thresholds refer to it; empty for iterations and for all requests
  * @param outcome how it ended
- * @param warmUp whether it belongs to the warm-up, which is shown but never evaluated
+ * @param warmUp whether it belongs to the warm-up, which is shown but never evaluated. In a
+ *     capacity search for journeys, so does what follows the load
  */
 public record SeriesKey(
     String workload,

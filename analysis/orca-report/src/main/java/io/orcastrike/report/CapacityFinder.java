@@ -40,7 +40,6 @@ public final class CapacityFinder {
 
   private CapacityFinder(Builder asked, String test, SearchSettings settings) {
     this.test = test;
-
     this.files = new CapacityFiles(asked.folder, asked.parent);
     this.trials = new TrialRunner(settings, asked.runs, files);
   }

@@ -82,8 +82,8 @@ record SearchSettings(
     double preferred = new TrialLength(asked.hold, thresholds, Journey.BRIEF).minRate(plan);
     double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, preferred)));
     // Only a run shows how many requests an iteration makes.
-    Journey endless = new Journey(Duration.ZERO, Double.POSITIVE_INFINITY);
-    double enough = new TrialLength(asked.hold, thresholds, endless).minRate(plan);
+    Journey longest = new Journey(Duration.ZERO, Double.POSITIVE_INFINITY);
+    double enough = new TrialLength(asked.hold, thresholds, longest).minRate(plan);
     if (begin < enough) {
       throw new InvalidSearchException(
           Subject.SAMPLES,

@@ -43,7 +43,6 @@ final class TrialRunner {
   TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
     this.settings = settings;
     this.runs = runs;
-
     this.files = files;
   }
 

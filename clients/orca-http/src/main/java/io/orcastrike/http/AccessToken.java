@@ -94,7 +94,7 @@ public final class AccessToken {
     return nanos.getAsLong() - expiresAt >= 0;
   }
 
-  /** Expires a token that the target rejected, and tells whether another is to be had. */
+  /** Expires a token that the target rejected, and tells whether another is available. */
   @SuppressWarnings("ReferenceEquality") // an endpoint may grant the same text again
   synchronized boolean reject(Grant rejected) {
     collect();

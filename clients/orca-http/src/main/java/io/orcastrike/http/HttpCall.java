@@ -128,7 +128,7 @@ public final class HttpCall {
     return this;
   }
 
-  /** Reports that the target rejected the call's token, and tells whether another is to be had. */
+  /** Reports that the target rejected the call's token, and tells whether another is available. */
   boolean rejectToken() {
     return token != null && grant != null && token.reject(grant);
   }

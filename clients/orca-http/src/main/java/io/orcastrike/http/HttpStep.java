@@ -132,7 +132,6 @@ final class HttpStep {
       call.keepToken();
       return first;
     }
-
     iteration.count("http retries after 401", 1);
     Response second = exchange.runAgain();
     if (isUnauthorized(second)) {

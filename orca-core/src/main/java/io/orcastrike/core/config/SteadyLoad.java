@@ -105,7 +105,6 @@ public record SteadyLoad(double perSecond, Duration settle, Duration journey, Du
             ? LoadProfile.arrivalRate(kept)
             : LoadProfile.arrivalRate(Rate.perSecond(0)).rampTo(kept, settle);
     steady = steady.hold(journey.plus(hold)).maxInFlight(planned.maxInFlight(), planned.whenFull());
-
     return switch (planned.spacing()) {
       case EVEN -> steady;
       case POISSON -> steady.poisson();

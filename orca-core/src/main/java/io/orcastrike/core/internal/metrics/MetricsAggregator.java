@@ -5,6 +5,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -163,6 +164,16 @@ public final class MetricsAggregator {
   /** Returns the errors, most frequent first. */
   public List<ErrorGroup> errors() {
     return errors.groups();
+  }
+
+  /** Returns how many errors of the selected scenarios no step accounts for, warm-up included. */
+  public long errorsOutsideOfSteps(Predicate<String> scenarios) {
+    return errors().stream()
+        .filter(error -> error.key().step().isEmpty())
+        .filter(
+            error -> error.key().equals(ErrorKey.OTHER) || scenarios.test(error.key().scenario()))
+        .mapToLong(ErrorGroup::count)
+        .sum();
   }
 
   List<SlowIteration> slowest() {

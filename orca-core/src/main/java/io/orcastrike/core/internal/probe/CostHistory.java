@@ -142,7 +142,7 @@ public final class CostHistory {
   public Optional<String> warning() {
     return costs.values().stream().flatMap(each -> each.values().stream()).anyMatch(this::isInDoubt)
         ? Optional.of(
-            "a cost per iteration is unknown, because too many iterations were only partly"
+            "some costs per iteration are unknown, because too many iterations were only partly"
                 + " measured; run much longer than an iteration, or leave out the warm-up and let"
                 + " every iteration finish")
         : Optional.empty();

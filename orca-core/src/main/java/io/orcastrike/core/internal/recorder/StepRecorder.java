@@ -247,7 +247,6 @@ public final class StepRecorder {
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
     add(mark);
-
     if (mark.group != null) {
       mark.group.progressed(call.end());
     }

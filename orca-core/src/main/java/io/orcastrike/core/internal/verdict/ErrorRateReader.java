@@ -36,13 +36,17 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
-    long failed = counts.count(key -> key.outcome() == IterationOutcome.FAILED && counts(key));
-    Sample sample = Sample.of(failed, counts.count(key -> counts(key) && !isIgnored(key, plan)));
+    Predicate<SeriesKey> selected =
+        of.step().isPresent() ? Selection.calls(of, second.whole()) : this::counts;
+    long failed = counts.count(selected.and(key -> key.outcome() == IterationOutcome.FAILED));
+    Sample sample = Sample.of(failed, counts.count(selected.and(key -> !isIgnored(key, plan))));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused = Math.min(failed, lag.timeouts(of));
       sample.premature =
-          of.scope() == Selector.Scope.ITERATIONS && areMostOnTheirWay(plan, second) ? failed : 0;
+          of.scope() == Selector.Scope.ITERATIONS && areMostOnTheirWay(plan, second)
+              ? Math.max(0, failed - counts.errorsOutsideOfSteps(of::covers))
+              : 0;
       // Requests that never got an answer are not a passing breach, although they end together.
       if (breaches.isPresent() && !counts.hasStuck()) {
         breaches.get().add(second.number(), Sample.of(failed, failed));
@@ -53,7 +57,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
 
   /**
    * Journeys that fail end before those that succeed. So until as many have succeeded as are
-   * running, windows and the run so far are judged by requests.
+   * running, windows and the run so far count a failure in a step only as a failed request.
    */
   private boolean areMostOnTheirWay(RunPlan plan, Second second) {
     Totals load = second.whole().totals(Selection.workloadNames(plan, of), true);
@@ -64,15 +68,15 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
   @Override
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample().add(seconds);
-    whole.premature =
-        (double)
-            run.whole()
-                .count(
-                    key ->
-                        key.isIteration()
-                            && key.outcome() == IterationOutcome.FAILED
-                            && counts(key)
-                            && run.hasOnlyRequests(key.workload(), key.scenario()));
+    whole.premature = 0;
+    for (SeriesCount series : run.whole().counts()) {
+      SeriesKey key = series.key();
+      if (key.isIteration() && key.outcome() == IterationOutcome.FAILED && counts(key)) {
+        whole.premature +=
+            (double)
+                Math.min(series.count(), run.failedOnlyAsRequests(key.workload(), key.scenario()));
+      }
+    }
     return whole;
   }
 
@@ -91,12 +95,9 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     if (key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
       return false;
     }
-    return switch (of.scope()) {
-      case ITERATIONS -> Selection.matches(of, key);
-      case ALL_REQUESTS ->
-          key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key);
-      case STEP, EACH_REQUEST -> Selection.isNamed(of, key);
-    };
+    return of.scope() == Selector.Scope.ALL_REQUESTS
+        ? key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key)
+        : Selection.matches(of, key);
   }
 
   @Override

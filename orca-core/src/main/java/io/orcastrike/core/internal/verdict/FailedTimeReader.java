@@ -84,7 +84,12 @@ final class FailedTimeReader implements MetricReader {
   @Override
   public Sample whole(Sample seconds, Measurements run) {
     Map<String, Sample> scenarios = new HashMap<>(iterations);
-    scenarios.keySet().removeIf(scenario -> run.hasOnlyRequests(workload, scenario));
+    scenarios
+        .keySet()
+        .removeIf(
+            scenario ->
+                2 * run.failedOnlyAsRequests(workload, scenario)
+                    > run.iterations(workload, scenario, IterationOutcome.FAILED));
     requests.forEach((scenario, lost) -> scenarios.merge(scenario, lost, FailedTimeReader::longer));
     Sample whole = Sample.sum(scenarios.values().stream());
     Schedule schedule = Selection.workload(run.plan(), workload);

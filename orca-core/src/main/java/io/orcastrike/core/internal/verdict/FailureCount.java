@@ -53,7 +53,7 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
             of -> {
               String scenario = of.scenario().orElseThrow();
               String step = of.step().orElseThrow();
-              Predicate<SeriesKey> named = key -> !key.warmUp() && Selection.isNamed(of, key);
+              Predicate<SeriesKey> named = Selection.calls(of, part);
               long failed = part.count(named.and(key -> key.outcome() == IterationOutcome.FAILED));
               long all = part.count(named);
               counts.add(

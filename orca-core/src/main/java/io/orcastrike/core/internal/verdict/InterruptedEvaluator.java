@@ -51,7 +51,6 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
     }
 
     String text(Measurements run, Selector of) {
-
       return "%s of %s arrivals%s were cut off, so their later steps were not tested; %s"
           .formatted(
               Formats.count(interrupted),

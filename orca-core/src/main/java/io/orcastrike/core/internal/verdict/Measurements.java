@@ -9,12 +9,10 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongBiFunction;
 
 /**
  * What is known of a run, at its end or while it is in progress.
@@ -65,25 +63,31 @@ public record Measurements(
   }
 
   /**
-   * Tells whether only its requests can judge a scenario: none of its iterations has reached the
-   * end, some are running or were cut off, and failed requests account for those that failed. In a
-   * loop without an end, each iteration fails some day, however rare errors are.
+   * Returns how many failed iterations of a scenario are judged only as failed requests: those that
+   * failed in a step, if none has reached the end and some are running or were cut off. In a loop
+   * without an end, each iteration fails some day, however rare errors are.
    */
-  boolean hasOnlyRequests(String workload, String scenario) {
-    ToLongBiFunction<SeriesKey.Kind, IterationOutcome> count =
-        (kind, outcome) ->
-            whole.count(
-                key ->
-                    key.kind() == kind
-                        && key.outcome() == outcome
-                        && key.workload().equals(workload)
-                        && key.scenario().equals(scenario));
+  long failedOnlyAsRequests(String workload, String scenario) {
     Totals load = whole.totals(workload::equals, true);
-    return count.applyAsLong(SeriesKey.Kind.ITERATION, IterationOutcome.SUCCEEDED) == 0
-        && (load.started() > load.ended()
-            || count.applyAsLong(SeriesKey.Kind.ITERATION, IterationOutcome.INTERRUPTED) > 0)
-        && count.applyAsLong(SeriesKey.Kind.ITERATION, IterationOutcome.FAILED)
-            <= count.applyAsLong(SeriesKey.Kind.REQUEST, IterationOutcome.FAILED);
+    boolean goesOn =
+        load.started() > load.ended()
+            || iterations(workload, scenario, IterationOutcome.INTERRUPTED) > 0;
+    return goesOn && iterations(workload, scenario, IterationOutcome.SUCCEEDED) == 0
+        ? Math.max(
+            0,
+            iterations(workload, scenario, IterationOutcome.FAILED)
+                - whole.errorsOutsideOfSteps(scenario::equals))
+        : 0;
+  }
+
+  /** Returns how many iterations of a scenario had an outcome, warm-up included. */
+  long iterations(String workload, String scenario, IterationOutcome outcome) {
+    return whole.count(
+        key ->
+            key.isIteration()
+                && key.outcome() == outcome
+                && key.workload().equals(workload)
+                && key.scenario().equals(scenario));
   }
 
   /** Returns the number of users multiplied by the seconds of a workload's measured load. */

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
@@ -32,9 +33,18 @@ final class Selection {
         };
   }
 
-  /** Tells whether a series has a step's name. Errors count so, since a group may catch them. */
-  static boolean isNamed(Selector step, SeriesKey key) {
-    return step.covers(key.scenario()) && step.step().equals(Optional.of(key.step()));
+  /**
+   * Matches the measured calls whose errors are those of a step. If it is inside a group of the
+   * same name, which may catch them, the group is left out.
+   */
+  static Predicate<SeriesKey> calls(Selector step, MetricsAggregator run) {
+    Predicate<SeriesKey> named =
+        key ->
+            !key.warmUp()
+                && step.covers(key.scenario())
+                && step.step().orElseThrow().equals(key.step());
+    boolean isInNamesake = run.count(named.and(key -> key.step().equals(key.parent()))) > 0;
+    return named.and(key -> !isInNamesake || key.kind() != SeriesKey.Kind.GROUP);
   }
 
   /** Returns a selector for other series of the same scenarios. */

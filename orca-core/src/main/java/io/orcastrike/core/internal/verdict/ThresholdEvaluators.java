@@ -72,7 +72,10 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case Metric.FailedTime time ->
           bySecond.apply(
               new FailedTimeReader(
-                  time.workload(), stalls, new DefaultThresholds(plan)::allowsErrors));
+                  time.workload(),
+                  stalls,
+                  key ->
+                      origin == Origin.DEFAULT && new DefaultThresholds(plan).allowsErrors(key)));
       case Metric.Slowdown slowdown -> bySecond.apply(reader(slowdown, origin));
       case Metric.Throughput rate ->
           of(threshold, origin, rate.of(), of -> new TotalReader(threshold, slowdowns, of));

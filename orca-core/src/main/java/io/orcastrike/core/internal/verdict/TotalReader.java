@@ -139,7 +139,7 @@ final class TotalReader implements MetricReader {
   @Override
   public String explainAbsence(Measurements run) {
     return isReachedOnlyLater(run)
-        ? "all its calls ended only after the load; hold the load for longer"
+        ? "every call ended after the load; hold the load for longer"
         : MetricReader.super.explainAbsence(run);
   }
 

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
@@ -22,8 +21,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds what a reader of the result should know, whatever the verdict. */
 final class Warnings {
@@ -126,17 +128,20 @@ final class Warnings {
    * failed, and for each of which no iteration reached its end.
    */
   static List<Notice> interrupted(Measurements run, List<ThresholdResult> thresholds) {
-    boolean isReported =
+    Set<String> failed =
         thresholds.stream()
-            .anyMatch(
-                each ->
-                    each.kind() == Threshold.Kind.INTERRUPTED
-                        && each.state() == ThresholdResult.State.FAILED);
+            .filter(each -> each.state() == ThresholdResult.State.FAILED)
+            .map(ThresholdResult::metric)
+            .collect(Collectors.toSet());
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         Selector of = Metric.interrupted(scenario.name()).of();
         InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
+        boolean isReported =
+            Stream.of(Metric.interrupted(), Metric.interrupted(scenario.name()))
+                .map(Metric::toString)
+                .anyMatch(failed::contains);
         if (arrivals.interrupted() > 0 && !isReported) {
           warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
         }

@@ -164,6 +164,14 @@ public final class Slices {
     return iterations(0, count, millis).step(step, 0, count, millis);
   }
 
+  /** Adds errors of scenario "a", in a step unless it is "". */
+  public Slices error(String step, long count) {
+    errors.add(
+        new MetricsSnapshot.Failures(
+            new ErrorKey("a", step, "java.io.IOException", 0, ""), count, List.of("broken"), ""));
+    return this;
+  }
+
   /** Makes each of the probe's 100 wake-ups late by this much. */
   public Slices late(long millis) {
     return generator(

@@ -118,22 +118,22 @@ class DefaultThresholdsTest {
         .contains("threshold failed: failedTime(load) was 25% (default limit 20%)");
   }
 
-  /** Ten users loop, and four of them fail in the last second. */
-  private static ScriptedRun looping(int failedRequests) {
+  /** Ten users loop, and four of them fail in the last second, in a step unless it is "". */
+  private static ScriptedRun looping(String step) {
     return ScriptedRun.of(USERS)
         .seconds(9, s -> s.requests("page", 100, 0, 10))
-        .second(s -> s.iterations(0, 4, 9_500).requests("page", 100, failedRequests, 10))
+        .second(s -> s.iterations(0, 4, 9_500).requests("page", 100, 4, 10).error(step, 4))
         .second(s -> s.interrupted(10, 10_000));
   }
 
   @Test
   void judgesAnEndlessLoopByItsRequests() {
-    assertThat(looping(4).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(looping("page").verdict()).isEqualTo(Verdict.PASSED);
   }
 
   @Test
   void failsAnEndlessLoopThatFailsOutsideOfItsRequests() {
-    assertThat(looping(0).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(looping("").verdict()).isEqualTo(Verdict.FAILED);
   }
 
   private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {

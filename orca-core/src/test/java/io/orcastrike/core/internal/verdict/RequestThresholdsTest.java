@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -146,6 +149,35 @@ class RequestThresholdsTest {
         .returns(State.NO_DATA, ThresholdResult::state)
         .extracting(ThresholdResult::explanation)
         .asString()
-        .contains("only after the load");
+        .contains("ended after the load");
+  }
+
+  @Test
+  void judgesARequestInsideAGroupOfTheSameName() {
+    SeriesKey pay = Slices.key("a", "pay", IterationOutcome.FAILED);
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.errorRate().step("pay").below(0.6))
+            .seconds(
+                10,
+                s ->
+                    s.iterations(10, 0, 5)
+                        .series(pay.withStep(SeriesKey.Kind.REQUEST, "pay", "pay"), 10, 5)
+                        .series(
+                            pay.with(IterationOutcome.SUCCEEDED, false)
+                                .withStep(SeriesKey.Kind.GROUP, "", "pay"),
+                            10,
+                            5));
+
+    assertThat(run.result().observed()).hasValue(1);
+  }
+
+  @Test
+  void abortsIfIterationsWithoutStepsFailSlowly() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.errorRate().below(0.01).abort())
+            .seconds(5, s -> s.load(10, 10, 0).oldest(2_000))
+            .second(s -> s.iterations(0, 10, 5_000).error("", 10).oldest(4_000));
+
+    assertThat(run.aborts()).isTrue();
   }
 }

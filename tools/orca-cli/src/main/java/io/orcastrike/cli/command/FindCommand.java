@@ -176,7 +176,6 @@ public final class FindCommand implements Callable<Integer> {
     CapacityFinder.Result result;
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
-
       Trials trials = new Trials(finder, inline, guard);
       try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
         result = finder.find(trials);

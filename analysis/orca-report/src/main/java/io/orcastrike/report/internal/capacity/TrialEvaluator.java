@@ -94,17 +94,19 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
 
   private Trial trial(double rate, RunReport report, Outcome outcome, String reason) {
     Distribution successes = shownTimes(report);
-
     double seconds = report.rates().seconds();
-    long arrived =
-        count(report, SeriesKey.Kind.ITERATION, key -> arrivals.contains(key.workload()));
-
+    // A trial of journeys judges those that ended, which says nothing about how many arrived.
+    double arrived =
+        journey.length().isPositive()
+            ? rate
+            : count(report, SeriesKey.Kind.ITERATION, key -> arrivals.contains(key.workload()))
+                / seconds;
     return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(
             seconds <= 0
                 ? 0
-                : Math.min(Math.min(arrived / seconds, report.rates().started()), served(report)))
+                : Math.min(Math.min(arrived, report.rates().started()), served(report)))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))

@@ -31,7 +31,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   /**
    * Returns the lowest total arrival rate that gives each percentile enough samples, or 0 if none
    * needs any. Percentile q of n samples is just their maximum unless {@code n >= 1 / (1 - q)}. A
-   * percentile of steps or requests has at most the samples of all requests.
+   * step is taken to occur once in an iteration.
    */
   public double minRate(Plan plan) {
     return thresholds.stream()
@@ -56,7 +56,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   }
 
   private double samplesPerIteration(Selector of) {
-    return of.scope() == Selector.Scope.ITERATIONS ? 1 : journey.requests();
+    return of.scope() == Selector.Scope.ALL_REQUESTS ? journey.requests() : 1;
   }
 
   /** Returns the share of a scenario among the arrivals of a plan. */

@@ -59,7 +59,6 @@ public final class StaticCharts {
     double[] p95 = timeline.millis(95);
     double[] p99 = timeline.millis(99);
     double[] max = timeline.millis(100); // in a long run, only this shows a short stall
-
     double[] at = timeline.middles();
     return marked(
         new SvgChart(
