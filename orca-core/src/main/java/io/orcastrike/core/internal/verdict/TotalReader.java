@@ -44,8 +44,12 @@ final class TotalReader implements MetricReader {
         workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
     Sample sample = Sample.of(count, isMeasured ? 1 : 0);
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
-    sample.stalledMicros = lag.stalled();
-    sample.delayMicros = lag.stalledDuring(of);
+    // What ends after the load is not in the rate of steps, so later stalls excuse nothing.
+    if (of.scope() == Selector.Scope.ITERATIONS
+        || workloads.stream().anyMatch(each -> second.number() < each.end() / 1e9)) {
+      sample.stalledMicros = lag.stalled();
+      sample.delayMicros = lag.stalledDuring(of);
+    }
     watchLoad(workloads, second, sample);
     return sample;
   }

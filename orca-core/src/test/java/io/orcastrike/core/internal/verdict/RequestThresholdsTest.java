@@ -180,4 +180,12 @@ class RequestThresholdsTest {
 
     assertThat(run.aborts()).isTrue();
   }
+
+  @Test
+  void doesNotExcuseALowRateByStallsAfterTheLoad() {
+    ScriptedRun run =
+        shop(Metric.throughput().step("pay").above(perSecond(15))).seconds(5, s -> s.late(900));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
 }
