@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
@@ -254,7 +255,10 @@ public record DebugRun(
             ? "scenario \"%s\" takes %s, longer than the grace period of %s: the last arrivals will"
                 + " be interrupted; set a longer grace"
             : "scenario \"%s\" takes %s, longer than the %s of load and grace period: no user will"
-                + " reach its end; hold the load for longer";
+                + " reach its end; "
+                + (schedule.profile() instanceof Iterations
+                    ? "set a longer maxDuration"
+                    : "hold the load for longer");
     return Optional.of(
         text.formatted(
             result.scenario(),

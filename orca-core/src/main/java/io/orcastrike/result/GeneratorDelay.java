@@ -111,14 +111,16 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     return Math.max(0, Math.min(late, lag.percentile(Math.max(99, percent))));
   }
 
-  /** Returns how many steps an iteration has on average, rounded up; at least 1. */
+  /**
+   * Returns how many steps an iteration has on average, rounded up; at least 1. The warm-up counts
+   * too, since it may end in the middle of an iteration.
+   */
   private static long stepsOf(SeriesKey iteration, List<SeriesStats> all) {
     long iterations = 0;
     long steps = 0;
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
-      if (key.warmUp() == iteration.warmUp()
-          && key.workload().equals(iteration.workload())
+      if (key.workload().equals(iteration.workload())
           && key.scenario().equals(iteration.scenario())) {
         if (key.isIteration()) {
           iterations += series.count();

@@ -30,8 +30,8 @@ public interface Progress {
   Optional<Duration> settling();
 
   /**
-   * Returns how long the iterations that are still running may take at most; empty unless the run
-   * is {@linkplain State#FINISHING finishing}.
+   * Returns what is left of the grace period, or zero while only the last requests are awaited;
+   * empty unless the run is {@linkplain State#FINISHING finishing}.
    */
   Optional<Duration> graceLeft();
 

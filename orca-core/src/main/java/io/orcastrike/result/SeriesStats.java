@@ -1,7 +1,9 @@
 package io.orcastrike.result;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The counts and distributions of a series.
@@ -28,8 +30,8 @@ public interface SeriesStats {
   long duringLoad();
 
   /**
-   * Returns the successful steps with the highest 99th percentile, slowest first. Returns scenarios
-   * if there are no steps. Phases and warm-up are excluded.
+   * Returns the successful requests with the highest 99th percentile, {@linkplain #byName by name}
+   * and slowest first. Returns scenarios if there are no requests. The warm-up is excluded.
    *
    * @param max how many at most
    */
@@ -41,12 +43,31 @@ public interface SeriesStats {
                     series.key().outcome() == IterationOutcome.SUCCEEDED && !series.key().warmUp())
             .filter(series -> series.count() > 0)
             .toList();
-    boolean steps = succeeded.stream().anyMatch(series -> series.key().isStep());
-    return succeeded.stream()
-        .filter(series -> steps ? series.key().isStep() : series.key().isIteration())
+    List<SeriesStats> requests =
+        byName(
+            succeeded.stream()
+                .filter(series -> series.key().kind() == SeriesKey.Kind.REQUEST)
+                .toList());
+    return (requests.isEmpty()
+            ? succeeded.stream().filter(series -> series.key().isIteration())
+            : requests.stream())
         .sorted(Comparator.comparingLong((SeriesStats series) -> -series.judged().percentile(99)))
         .limit(max)
         .toList();
+  }
+
+  /**
+   * Merges the series of steps that differ only in their group or kind. A merged step has the key
+   * of a request outside of any group. Other series are returned as they are.
+   */
+  static List<SeriesStats> byName(List<SeriesStats> all) {
+    Map<SeriesKey, SeriesStats> merged = new LinkedHashMap<>();
+    for (SeriesStats series : all) {
+      SeriesKey key = series.key();
+      SeriesKey name = key.isStep() ? key.withStep(SeriesKey.Kind.REQUEST, "", key.step()) : key;
+      merged.merge(name, MergedSeries.of(name, series), MergedSeries::sum);
+    }
+    return List.copyOf(merged.values());
   }
 
   /** Returns how many ended. */

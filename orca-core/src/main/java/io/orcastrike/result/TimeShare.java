@@ -2,9 +2,11 @@ package io.orcastrike.result;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One step's share of the total response time of all iterations. It covers all outcomes and
@@ -42,16 +44,41 @@ public record TimeShare(String scenario, String step, double share) {
   /** The time of a scenario in microseconds. */
   private static final class ScenarioTime {
     private final Map<String, Double> steps = new LinkedHashMap<>();
+    private final Map<String, Double> byParent = new LinkedHashMap<>();
+
+    /** The groups whose time is recorded, by themselves or by a group around them. */
+    private final Set<String> covered = new HashSet<>();
+
     private double iterations;
 
     void add(SeriesStats series) {
       double micros = series.judged().mean() * series.judged().count();
-      if (series.key().isIteration()) {
+      SeriesKey key = series.key();
+      if (key.isIteration()) {
         iterations += micros;
-      } else if (series.key().kind() == SeriesKey.Kind.WAITING
-          || (series.key().isStep() && series.key().parent().isEmpty())) {
-        steps.merge(series.key().step(), micros, Double::sum);
+      } else if (key.isStep() && !key.parent().isEmpty()) {
+        byParent.merge(key.parent(), micros, Double::sum);
+        covered.add(key.step());
+      } else if (key.isStep() || key.kind() == SeriesKey.Kind.WAITING) {
+        steps.merge(key.step(), micros, Double::sum);
       }
+      if (key.kind() == SeriesKey.Kind.GROUP && key.outcome() == IterationOutcome.SUCCEEDED) {
+        covered.add(key.step());
+      }
+    }
+
+    /**
+     * A group that never succeeded, such as an endless loop, has at least the time of its steps.
+     */
+    private Map<String, Double> outermost() {
+      Map<String, Double> outermost = new LinkedHashMap<>(steps);
+      byParent.forEach(
+          (group, micros) -> {
+            if (!covered.contains(group)) {
+              outermost.merge(group, micros, Math::max);
+            }
+          });
+      return outermost;
     }
 
     /** Parallel steps may add up to more than their iteration. */
@@ -60,13 +87,13 @@ public record TimeShare(String scenario, String step, double share) {
     }
 
     Map<String, Double> places() {
-      Map<String, Double> places = new LinkedHashMap<>(steps);
+      Map<String, Double> places = outermost();
       places.put("", total() - inSteps());
       return places;
     }
 
     private double inSteps() {
-      return steps.values().stream().mapToDouble(Double::doubleValue).sum();
+      return outermost().values().stream().mapToDouble(Double::doubleValue).sum();
     }
   }
 }

@@ -64,6 +64,18 @@ class TimeShareTest {
   }
 
   @Test
+  void creditsAGroupThatNeverEndedWithItsSteps() {
+    List<TimeShare> shares =
+        TimeShare.of(
+            List.of(
+                series("pay", "", IterationOutcome.INTERRUPTED, 1, 10_000),
+                inside(SeriesKey.Kind.GROUP, "loop", "card", 9_000),
+                inside(SeriesKey.Kind.REQUEST, "card", "charge", 8_000)));
+    assertThat(shares).extracting(TimeShare::step).containsExactly("loop", "");
+    assertThat(shares.get(0).share()).isCloseTo(0.9, within(1e-2));
+  }
+
+  @Test
   void isEmptyWithoutMeasurements() {
     assertThat(TimeShare.of(List.of())).isEmpty();
   }

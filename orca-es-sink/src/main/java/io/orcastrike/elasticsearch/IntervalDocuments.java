@@ -86,7 +86,7 @@ final class IntervalDocuments {
     body.put(Fields.ITERATIONS_PLANNED, totals.planned())
         .put(Fields.ITERATIONS_STARTED, totals.started())
         .put(Fields.ITERATIONS_SUCCEEDED, totals.succeeded())
-        .put(Fields.ITERATIONS_FAILED, totals.failed() + totals.interrupted())
+        .put(Fields.ITERATIONS_FAILED, totals.failed())
         .put(Fields.ITERATIONS_DROPPED, totals.dropped().total());
     return run.end(Dataset.DRONE, body, drone.process(), drone.number());
   }

@@ -2,7 +2,6 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesKey;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +95,11 @@ final class RunDocuments {
         .put(Fields.OUTCOME, key.outcome().name().toLowerCase(Locale.ROOT))
         .put(
             Fields.EVENT_OUTCOME,
-            key.outcome() == IterationOutcome.SUCCEEDED ? "success" : "failure");
+            switch (key.outcome()) {
+              case SUCCEEDED -> "success";
+              case FAILED -> "failure";
+              case INTERRUPTED -> "unknown";
+            });
     if (!key.parent().isEmpty()) {
       body.put(Fields.PARENT, key.parent());
     }

@@ -2,7 +2,9 @@ package io.orcastrike.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
@@ -35,6 +37,18 @@ class SeriesDocumentsTest {
     Deliveries.recorded(report)
         .forEach(interval -> documents.addAll(new IntervalDocuments(run).of(interval)));
 
+    assertThat(documents)
+        .filteredOn(each -> each.body().contains("\"price\""))
+        .hasSizeGreaterThanOrEqualTo(2);
     assertThat(documents).extracting(Document::id).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void doesNotCallAnInterruptedIterationAFailure() {
+    SeriesKey key = new SeriesKey("load", "loop", "", IterationOutcome.INTERRUPTED, false);
+
+    assertThat(RunDocuments.putSeries(new DocumentBuilder(), key).json().toString())
+        .contains("\"unknown\"")
+        .doesNotContain("failure");
   }
 }

@@ -10,6 +10,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -79,15 +80,13 @@ public final class ProgressLog implements ResultSink {
       isSettling = progress.settling().isPresent();
       return;
     }
-    ProgressSummary now = new ProgressSummary(progress);
     // Short iterations end before anybody could read the line.
-    if (!isWaiting && now.waiting().isPresent() && progress.oldestRunning().toSeconds() > 0) {
-      isWaiting = true;
-      lines.accept(
-          "t=%ss state=finishing: %s (Ctrl-C to stop)"
-              .formatted(progress.elapsed().toSeconds(), now.waiting().get()));
-    }
-    if (tens > printed) {
+    boolean beginsToWait =
+        !isWaiting
+            && new ProgressSummary(progress).waiting().isPresent()
+            && progress.oldestRunning().toSeconds() > 0;
+    isWaiting |= beginsToWait;
+    if (beginsToWait || tens > printed) {
       printed = tens;
       lines.accept(line(progress));
     }
@@ -120,7 +119,7 @@ public final class ProgressLog implements ResultSink {
     ProgressSummary now = new ProgressSummary(progress);
     ProgressSummary.Requests requests = now.requests();
     Distribution response = requests.response();
-    long failed = progress.totals().failed();
+    long failed = now.failedIterations();
     boolean isCurrent = progress.hasCurrentData();
     return "t=%ss %s requests=%s err=%s%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
         .formatted(
@@ -128,7 +127,7 @@ public final class ProgressLog implements ResultSink {
             load(now),
             isCurrent ? rate(now.requestRate()) : "-",
             Formats.percent(requests.errorRate()),
-            failed > requests.failed() ? " failed_iterations=" + failed : "",
+            failed > 0 ? " failed_iterations=" + failed : "",
             millis(response, 50),
             millis(response, 95),
             millis(response, 99),
@@ -146,8 +145,13 @@ public final class ProgressLog implements ResultSink {
     boolean isCurrent = progress.hasCurrentData();
     String running = "running=" + (isCurrent ? now.inFlight() : "-");
     if (progress.graceLeft().isPresent()) {
-      return "state=finishing %s max_wait=%ss"
-          .formatted(running, progress.graceLeft().get().toSeconds());
+      Duration left = progress.graceLeft().get();
+      return "state=finishing %s %s"
+          .formatted(
+              running,
+              left.isZero()
+                  ? "waiting_for=last_requests"
+                  : "max_wait=%ss".formatted(left.toSeconds()));
     }
     return "%s started=%s"
         .formatted(

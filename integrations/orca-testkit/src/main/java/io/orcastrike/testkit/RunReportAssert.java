@@ -68,9 +68,11 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     long requests = requests(IterationOutcome.SUCCEEDED);
     // An endless loop ends no iteration.
     rule(
-        totals.succeeded() > 0 || (totals.failed() == 0 && requests > 0),
+        totals.succeeded() > 0
+            || (requests > 0 && (totals.failed() == 0 || totals.interrupted() > 0)),
         "at least one successful iteration");
-    return fewFail(totals.failed(), totals.succeeded(), maxFailures, "iterations")
+    return fewFail(
+            totals.failed(), totals.succeeded() + totals.interrupted(), maxFailures, "iterations")
         .fewFail(requests(IterationOutcome.FAILED), requests, maxFailures, "requests");
   }
 
@@ -84,9 +86,9 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
         .sum();
   }
 
-  private RunReportAssert fewFail(long failed, long succeeded, double max, String what) {
+  private RunReportAssert fewFail(long failed, long others, double max, String what) {
     return rule(
-        failed <= max * (failed + succeeded),
+        failed <= max * (failed + others),
         "at most %s of the %s to fail".formatted(ReportDescription.percent(max), what));
   }
 

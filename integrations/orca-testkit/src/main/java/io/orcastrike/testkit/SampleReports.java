@@ -95,7 +95,7 @@ public final class SampleReports {
     return new Canned(name, 2, 2, 2, SECONDS).failed(name);
   }
 
-  /** Returns a run as large as they get: over 200 series, 200 drones, 600 intervals, 100 errors. */
+  /** Returns a very large run: over 200 series, 200 drones, 600 intervals, 100 errors. */
   public static RunReport big() {
     return new Canned("big", 40, 200, 100, 600).report(Verdict.PASSED, List.of());
   }

@@ -74,6 +74,22 @@ class AssertionsTest {
   }
 
   @Test
+  void countLoopingUsersThatWereInterruptedAsNotFailed() {
+    RunReport one =
+        SampleReports.builder("shop")
+            .step("loop", "poll", 5, ofMillis(1))
+            .failed("loop", 1, "reset")
+            .build();
+    RunReport hundred =
+        RunReportData.toBuilder(one)
+            .totals(TotalsBuilder.builder(one.totals()).interrupted(99).build())
+            .build();
+
+    assertThat(hundred).works(0.01);
+    fails(() -> assertThat(hundred).works(0));
+  }
+
+  @Test
   void countFailedRequestsThatTheTestCaught() {
     RunReport caught =
         RunReportData.toBuilder(failed)

@@ -142,6 +142,11 @@ class PanelValuesTest {
   void scenarioAndStepPercentilesMatchReport() {
     assertThat(PanelAnswer.of(TREND, "Response p95 by scenario").sums("b1", "m0"))
         .isEqualTo(p95s(one -> one.key().isIteration(), one -> one.key().scenario()));
+    assertThat(PanelAnswer.of(TREND, "Request p95 by scenario").sums("b1", "m0"))
+        .isEqualTo(
+            p95s(
+                one -> one.key().kind() == SeriesKey.Kind.ALL_REQUESTS,
+                one -> one.key().scenario()));
     assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
         .isEqualTo(p95s(one -> one.key().isStep(), one -> one.key().step()));
   }
@@ -186,10 +191,9 @@ class PanelValuesTest {
   @Test
   void grafanaShowsSameValues() {
     assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
-    assertThat(total("Iterations failed A"))
-        .isEqualTo(report.totals().failed() + report.totals().interrupted());
-    assertThat(PanelAnswer.of("Grafana", "Response p95, worst interval A").greatest("1"))
-        .isCloseTo(worst(interval -> interval.response().percentile(95) / 1e3), NEAR);
+    assertThat(total("Iterations failed A")).isEqualTo(report.totals().failed());
+    assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
+        .isCloseTo(worst(interval -> interval.requests().percentile(95) / 1e3), NEAR);
     assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
         .isEqualTo(Map.of("failed", (double) report.totals().started()));
   }

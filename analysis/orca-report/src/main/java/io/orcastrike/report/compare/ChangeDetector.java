@@ -7,13 +7,16 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Detects changes in the key figures of the scenarios and steps that two runs share. A change must
@@ -38,7 +41,7 @@ final class ChangeDetector {
   /** The factor by which latency growth from first to last third must exceed the earlier run's. */
   private static final double MIN_GROWTH = 1.25;
 
-  /** A relative change from which on none counts as detectable. */
+  /** Relative changes of this size or more count as undetectable. */
   private static final double MAX_SMALLEST = 100;
 
   private final RunSamples before;
@@ -47,6 +50,9 @@ final class ChangeDetector {
   private final List<RunSamples> allBefore;
   private final List<RunSamples> allAfter;
   private final List<Figure> found = new ArrayList<>();
+
+  /** The names of scenarios, by the note that says what was not compared for them. */
+  private final Map<String, List<String>> omissions = new LinkedHashMap<>();
 
   /** A change between the two median runs, and how to read its figure from any run. */
   private record Figure(Change change, ToDoubleFunction<RunSamples> value) {}
@@ -68,7 +74,7 @@ final class ChangeDetector {
   List<Change> of(
       Set<SeriesKey> scenarios, Predicate<SeriesKey> otherLoad, Predicate<SeriesKey> otherSteps) {
     int figures =
-        scenarios.stream().mapToInt(each -> wholes(each, otherSteps).size()).sum()
+        scenarios.stream().mapToInt(each -> overallKeys(each, otherSteps).size()).sum()
             * (OF_SCENARIO.size() + 1);
     double deviations = deviations(figures);
     for (SeriesKey scenario : scenarios) {
@@ -78,21 +84,20 @@ final class ChangeDetector {
     List<List<Figure>> byScenario = new ArrayList<>();
     for (SeriesKey scenario : scenarios) {
       found.clear();
-      boolean isSameLoad =
-          !otherLoad.test(scenario)
-              && before.hasLoadOf(after, scenario)
-              && before.hasCourseOf(after, scenario);
-      boolean isShort = before.hasShortIterations(scenario) && after.hasShortIterations(scenario);
-      for (SeriesKey whole : wholes(scenario, otherSteps)) {
-        addErrors(whole);
-        if (whole.isIteration()) {
+      boolean isSameLoad = !otherLoad.test(scenario) && before.hasLoadOf(after, scenario);
+      noteOmissions(scenario, isSameLoad, otherSteps.test(scenario));
+      for (SeriesKey overall : overallKeys(scenario, otherSteps)) {
+        addErrors(overall);
+        if (overall.isIteration()) {
           addChecks(scenario);
         }
-        if (isSameLoad && (whole.isIteration() || !isShort)) {
-          addThroughput(whole, deviations);
+        if (isSameLoad
+            && coverSameParts(scenario)
+            && (overall.isIteration() || !isShort(scenario))) {
+          addThroughput(overall, deviations);
         }
-        addLatencies(whole, OF_SCENARIO, deviations);
-        addGrowth(whole, deviations);
+        addLatencies(overall, OF_SCENARIO, deviations);
+        addGrowth(overall, deviations);
       }
       for (SeriesKey step : steps(scenario)) {
         addErrors(step);
@@ -110,6 +115,50 @@ final class ChangeDetector {
               : changes);
     }
     return all;
+  }
+
+  /** Says which figures {@link #of} left out, and why. */
+  List<String> notes() {
+    return omissions.entrySet().stream()
+        .map(each -> each.getKey().formatted(String.join(", ", each.getValue())))
+        .toList();
+  }
+
+  private void noteOmissions(SeriesKey scenario, boolean isSameLoad, boolean hasOtherSteps) {
+    String timing = "the runs differ in duration or warm-up";
+    boolean isAligned = coverSameParts(scenario);
+    if (!isSameLoad || !isAligned) {
+      omit(
+          "The throughput of %s was not compared: ",
+          isAligned ? "the load differs" : timing, scenario);
+    }
+    if (!steps(scenario).isEmpty() && (hasOtherSteps || !isAligned)) {
+      omit(
+          "The requests of %s were compared only step by step: ",
+          isAligned ? "the mix of steps differs" : timing, scenario);
+    }
+  }
+
+  private void omit(String what, String why, SeriesKey scenario) {
+    omissions.computeIfAbsent(what + why + ".", any -> new ArrayList<>()).add(scenario.scenario());
+  }
+
+  /**
+   * Tells whether both runs measured the same parts of a scenario's iterations. If not, rates and
+   * the mix of requests differ whatever the target does.
+   */
+  private boolean coverSameParts(SeriesKey scenario) {
+    return before.hasSameTiming(after, scenario.workload()) || isShort(scenario);
+  }
+
+  /**
+   * Tells whether the start and end of the load cannot fake a change. They shift a rate by at most
+   * an iteration's share of the load's duration.
+   */
+  private boolean isShort(SeriesKey scenario) {
+    return Stream.of(before, after)
+        .noneMatch(
+            run -> run.isCutOff(scenario) || run.lastsLongerThan(settings.minChange(), scenario));
   }
 
   private Change againstSpread(Figure figure, int family) {
@@ -176,10 +225,8 @@ final class ChangeDetector {
   /**
    * Returns the keys of a scenario's iterations and, if they are comparable, of all its requests.
    */
-  private List<SeriesKey> wholes(SeriesKey scenario, Predicate<SeriesKey> otherSteps) {
-    return steps(scenario).isEmpty()
-            || otherSteps.test(scenario)
-            || !before.hasCourseOf(after, scenario)
+  private List<SeriesKey> overallKeys(SeriesKey scenario, Predicate<SeriesKey> otherSteps) {
+    return steps(scenario).isEmpty() || otherSteps.test(scenario) || !coverSameParts(scenario)
         ? List.of(scenario)
         : List.of(scenario, RunSamples.requests(scenario));
   }
@@ -223,7 +270,11 @@ final class ChangeDetector {
     return errors.value() - than.value() >= min && errors.isAbove(than, DEVIATIONS_OF_ERRORS);
   }
 
+  /**
+   * Unlike their throughput in a report, the rate of iterations leaves out those that ended late.
+   */
   private void addThroughput(SeriesKey key, double deviations) {
+    String figure = key.isIteration() ? "completion rate" : "throughput";
     EventRate was = before.throughput(key);
     EventRate is = after.throughput(key);
     if (was.events() + is.events() > 0) {
@@ -236,7 +287,7 @@ final class ChangeDetector {
       found.add(
           new Figure(
               new ChangeData(
-                  key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome),
+                  key, Kind.THROUGHPUT, figure, was.value(), is.value(), smallest, outcome),
               run -> run.throughput(key).value()));
     }
   }

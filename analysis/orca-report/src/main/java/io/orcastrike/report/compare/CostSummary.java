@@ -68,10 +68,11 @@ final class CostSummary {
       }
     }
     for (Change change : changes) {
-      if (change.key().isIteration()
+      if (change.key().hasResponseTimes()
           && change.figure().equals(ChangeDetector.HEADLINE)
           && change.outcome() == Outcome.NOISE) {
-        smallest.merge("scenario " + change.figure(), change.smallest(), Math::max);
+        String of = change.key().isIteration() ? "scenario " : "request ";
+        smallest.merge(of + change.figure(), change.smallest(), Math::max);
       }
     }
     List<String> limits = new ArrayList<>();

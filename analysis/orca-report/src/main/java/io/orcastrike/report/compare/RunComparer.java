@@ -132,8 +132,8 @@ public final class RunComparer {
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
     Predicate<SeriesKey> otherSteps =
         scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
-    List<Change> changes =
-        new ChangeDetector(earlier, later, settings).of(scenarios, otherLoad, otherSteps);
+    ChangeDetector detector = new ChangeDetector(earlier, later, settings);
+    List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
     boolean isSameLoad =
         scenarios.stream().noneMatch(otherLoad)
             && before.workloads().keySet().equals(after.workloads().keySet());
@@ -182,6 +182,7 @@ public final class RunComparer {
           "There are too few runs to know how much they differ by chance, so a busy machine can"
               + " cause a false alarm. That takes three runs on one side, or two on each.");
     }
+    notes.addAll(detector.notes());
     notes.addAll(costs.notes());
     return comparison
         .outcome(outcome)

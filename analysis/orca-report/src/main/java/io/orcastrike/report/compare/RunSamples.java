@@ -33,9 +33,6 @@ final class RunSamples {
   /** The significance threshold, in standard deviations. */
   static final double SURE = 3;
 
-  /** The share of the load's duration from which on an iteration's pauses make it a journey. */
-  private static final double JOURNEY = 0.02;
-
   private final RunReport report;
   private final GeneratorDelay delay;
   private final Map<SeriesKey, SeriesStats> series = new LinkedHashMap<>();
@@ -45,10 +42,7 @@ final class RunSamples {
   RunSamples(RunReport report) {
     this.report = report;
     this.delay = GeneratorDelay.of(report.drones());
-    for (SeriesStats each : report.series()) {
-      SeriesKey key = byName(each.key());
-      series.put(key, sum(series(key), each));
-    }
+    SeriesStats.byName(report.series()).forEach(each -> series.put(each.key(), each));
     for (TimeSeries each : report.timeSeries()) {
       points.computeIfAbsent(byName(each.key()), key -> new ArrayList<>()).addAll(each.points());
     }
@@ -61,15 +55,6 @@ final class RunSamples {
    */
   static SeriesKey byName(SeriesKey key) {
     return key.isStep() ? key.withStep(Kind.REQUEST, "", key.step()) : key;
-  }
-
-  private static SeriesStats sum(SeriesStats first, SeriesStats second) {
-    return new SeriesStatsData(
-        first.key(),
-        first.response().plus(second.response()),
-        first.service().plus(second.service()),
-        first.pausedMicros() + second.pausedMicros(),
-        first.duringLoad() + second.duringLoad());
   }
 
   /**
@@ -126,11 +111,16 @@ final class RunSamples {
         .map(this::series);
   }
 
-  /** Tells whether iterations pause for so long that the start and end of the load matter. */
-  boolean isJourney(SeriesKey scenario) {
-    double paused =
-        withWarmUp(scenario, IterationOutcome.values()).mapToLong(SeriesStats::pausedMicros).sum();
-    return paused / 1e6 > JOURNEY * seconds(scenario.workload()) * total(scenario);
+  /**
+   * Tells whether a scenario's iterations last, on average, more than a share of the measured load.
+   */
+  boolean lastsLongerThan(double share, SeriesKey scenario) {
+    double micros =
+        withWarmUp(scenario, IterationOutcome.values())
+            .mapToDouble(each -> each.service().mean() * each.count() + each.pausedMicros())
+            .filter(Double::isFinite)
+            .sum();
+    return micros / 1e6 > share * seconds(scenario.workload()) * total(scenario);
   }
 
   /** Tells whether more iterations were cut off than succeeded, as in an endless loop. */
@@ -139,18 +129,17 @@ final class RunSamples {
         > total(scenario, IterationOutcome.SUCCEEDED);
   }
 
-  /**
-   * Tells whether another run covers the same parts of a scenario's iterations. If not, rates and
-   * the mix of requests differ whatever the target does.
-   */
-  boolean hasCourseOf(RunSamples other, SeriesKey scenario) {
+  /** Tells whether another run planned the same duration and warm-up. */
+  boolean hasSameTiming(RunSamples other, String workload) {
+    // A fixed number of iterations is measured for as long as the target needs.
     return report.info().planned().equals(other.report.info().planned())
-        || (hasShortIterations(scenario) && other.hasShortIterations(scenario));
+        && (endedEarly()
+            || other.endedEarly()
+            || Math.abs(seconds(workload) - other.seconds(workload)) < 1);
   }
 
-  /** Tells whether the rate of a scenario's iterations shows how much of it the target served. */
-  boolean hasShortIterations(SeriesKey scenario) {
-    return !isJourney(scenario) && !isCutOff(scenario);
+  private boolean endedEarly() {
+    return report.elapsed().plusSeconds(1).compareTo(report.info().planned()) < 0;
   }
 
   private SeriesStats series(SeriesKey key) {

@@ -163,7 +163,8 @@ final class Shortfalls {
     boolean isCutOff = scenarios.stream().anyMatch(this::isCutOff);
     Kind per = isCutOff ? Kind.ALL_REQUESTS : Kind.ITERATION;
     // A journey that began during the warm-up may evaluate the check after it.
-    boolean withWarmUp = !isCutOff && scenarios.stream().anyMatch(was::isJourney);
+    boolean withWarmUp =
+        !isCutOff && scenarios.stream().anyMatch(each -> was.lastsLongerThan(1 - MAX_REACH, each));
     Predicate<SeriesKey> succeeded = its.and(key -> key.outcome() == SUCCEEDED && !key.warmUp());
     double now = is.failed(check).all();
     double earlier = check.passed() + (now == 0 ? check.failed() : 0);

@@ -82,7 +82,9 @@ record MarkdownTables(RunReport report) {
   }
 
   String series() {
-    return table(StepTable.steps(StepSummary.of(report.series(), report.rates()), MAX_STEPS))
+    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
+    return table(StepTable.steps(rows, MAX_STEPS))
+        + table(StepTable.phases(rows, MAX_STEPS))
         + table(StepTable.unsuccessful(report.series()));
   }
 

@@ -157,8 +157,7 @@ public final class SummaryMarkdown implements ResultSink {
 
   /** Returns one line with thresholds, validity and totals. */
   private static String facts(RunReport report) {
-    Totals totals = report.totals();
-    long judged = totals.succeeded() + totals.failed();
+
     long kept =
         report.thresholds().stream()
             .filter(each -> each.state() == ThresholdResult.State.PASSED)
@@ -169,16 +168,20 @@ public final class SummaryMarkdown implements ResultSink {
         " · ",
         "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
         "**%s** (%s)".formatted(Validity.of(report), lag),
-        StepSummary.allRequests(report.series(), report.rates())
-                .map(SummaryMarkdown::requests)
-                .orElse("")
-            + "%s iterations, %s failed, %s dropped"
+        StepSummary.total(report.series(), report.rates()).map(SummaryMarkdown::requests).orElse("")
+            + "%s, %s dropped"
                 .formatted(
-                    Formats.count(judged),
-                    percent(judged == 0 ? 0 : (double) totals.failed() / judged),
-                    Formats.count(totals.dropped().total())),
+                    iterations(report.totals()), Formats.count(report.totals().dropped().total())),
         Formats.threeDigits(report.elapsed().toNanos() / 1e9) + " s",
         Formats.plural(drones, "drone"));
+  }
+
+  private static String iterations(Totals totals) {
+    long finished = totals.succeeded() + totals.failed();
+    return finished == 0
+        ? "no iteration finished"
+        : "%s iterations, %s failed"
+            .formatted(Formats.count(finished), percent((double) totals.failed() / finished));
   }
 
   private static String requests(StepSummary all) {

@@ -35,11 +35,11 @@ final class ComparisonSection {
           CostTables.changes(comparison.costs()),
           change -> new String[] {"class", tone(change.outcome()).styled()});
     }
-    changes(html, "scenario", comparison, SeriesKey::isIteration);
+    changes(html, "scenario", comparison, SeriesKey::hasResponseTimes);
     if (!comparison.smallest().isEmpty()) {
       html.element("p", "Smallest detectable changes: %s.".formatted(comparison.smallest()));
     }
-    changes(html, "step", comparison, key -> !key.isIteration());
+    changes(html, "step", comparison, SeriesKey::isStep);
     if (!comparison.setUp().isEmpty()) {
       html.element("h3", "Setup differences");
       HtmlTable.write(

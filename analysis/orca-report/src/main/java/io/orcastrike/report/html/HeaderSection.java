@@ -78,7 +78,7 @@ final class HeaderSection {
   /** Writes the totals of the measured load. */
   private void totals(List<StepSummary> rows) {
     html.begin("p", "id", "totals");
-    StepSummary.allRequests(report.series(), report.rates()).ifPresent(this::requests);
+    StepSummary.total(report.series(), report.rates()).ifPresent(this::requests);
     total("iteration", rows.stream().filter(StepSummary::isIteration).toList());
     Long requests = report.counters().get(Traffic.REQUESTS.counter());
     if (requests != null) {
@@ -96,10 +96,10 @@ final class HeaderSection {
   private void requests(StepSummary all) {
     total("request", List.of(all));
     if (!all.response().isEmpty()) {
-      total(Formats.millis(all.response().percentile(95)) + " ms", "p95");
+      total(Formats.millis(all.response().percentile(95)) + " ms", "at p95");
     }
     if (!Double.isNaN(all.perSecond())) {
-      total(Formats.number(all.perSecond()) + "/s", "succeeded");
+      total(Formats.number(all.perSecond()), "successful requests per second");
     }
   }
 

@@ -58,12 +58,10 @@ final class LiveSections {
     String at =
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
-    new ProgressSummary(progress)
-        .waiting()
-        .map(
-            waiting ->
-                "The load has ended. Orca is %s to finish. Press Stop to end sooner."
-                    .formatted(waiting))
+    ProgressSummary now = new ProgressSummary(progress);
+    String hint = now.stopEndsSooner() ? " Press Stop to end sooner." : "";
+    now.waiting()
+        .map(waiting -> "The load has ended. Orca is %s to finish.%s".formatted(waiting, hint))
         .ifPresent(text -> html.element("p", text, "id", "waiting"));
     if (isVerifying()) {
       html.element("p", "The load has ended. Orca is verifying what the target has stored.");

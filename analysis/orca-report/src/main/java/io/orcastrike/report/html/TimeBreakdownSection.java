@@ -65,11 +65,10 @@ final class TimeBreakdownSection {
   }
 
   private static String describe(TimeBreakdown.Part part, TimeBreakdown spent) {
-    return "%s: %s ms, %s"
-        .formatted(
-            part.name(),
-            Formats.millis(part.micros()),
-            Formats.percent(part.micros() / spent.sumMicros()));
+    String mean =
+        spent.addsUp() ? Formats.millis(part.micros() / spent.iterations()) + " ms, " : "";
+    return "%s: %s%s"
+        .formatted(part.name(), mean, Formats.percent(part.micros() / spent.sumMicros()));
   }
 
   private static String description(TimeBreakdown spent) {
@@ -80,14 +79,18 @@ final class TimeBreakdownSection {
     html.begin("section", "class", "answer", "id", "spent");
     html.element("h2", "Where did the time go?", "class", "asked");
     if (scenarios.isEmpty()) {
-      html.element("p", "No iteration finished.").end();
+      html.element("p", "No request or iteration finished.").end();
       return;
     }
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario(), "dir", "auto", "class", "name");
-      html.text(" %s ms on average, ".formatted(Formats.millis(spent.meanMicros())));
-      html.text(Formats.percent(largest.micros() / spent.sumMicros()) + " of it ");
+      String share = Formats.percent(largest.micros() / spent.sumMicros());
+      html.text(
+          spent.iterations() == 0
+              ? " %s of the time in ".formatted(share)
+              : " %s ms on average, %s of it "
+                  .formatted(Formats.millis(spent.responseMicros() / spent.iterations()), share));
       html.element("bdi", largest.name()).end();
       html.add(TimeBreakdownSection.svg(spent));
     }

@@ -68,6 +68,44 @@ class JourneyComparisonTest {
   }
 
   @Test
+  void skipsThroughputOfJourneysIfOnlyTheWarmUpDiffers() {
+    ModelledRun late = journey(1).arrivals("a", 10, 120);
+    ModelledRun early = journey(2).with(run -> run.warmUp = 0).arrivals("a", 10, 120);
+
+    assertAlike(late, early);
+    assertThat(compare(late, early).notes())
+        .contains(
+            "The throughput of visit was not compared: the runs differ in duration or warm-up.",
+            "The requests of visit were compared only step by step: the runs differ in duration or"
+                + " warm-up.");
+  }
+
+  @Test
+  void treatsSlowRequestsWithoutPausesAsAJourney() {
+    assertAlike(
+        new ModelledRun(1)
+            .with(run -> run.stepSeconds = 5)
+            .with(run -> run.purchases = 9)
+            .arrivals("a", 5, 300),
+        new ModelledRun(2)
+            .with(run -> run.stepSeconds = 5)
+            .with(run -> run.purchases = 9)
+            .arrivals("a", 5, 100));
+  }
+
+  @Test
+  void comparesThroughputOfAFixedNumberOfLongIterations() {
+    Comparison comparison =
+        compare(
+            new ModelledRun(1).with(run -> run.stepSeconds = 1).iterations("a", 500, 100),
+            new ModelledRun(2).with(run -> run.stepSeconds = 2).iterations("a", 500, 100));
+
+    assertThat(comparison.changes())
+        .anyMatch(
+            change -> change.kind() == Change.Kind.THROUGHPUT && change.outcome() == Outcome.WORSE);
+  }
+
+  @Test
   void countsRequestsAfterTheLoadForLatencyButNotForThroughput() {
     Comparison comparison =
         compare(

@@ -34,7 +34,7 @@ class RunComparerTest {
         .containsExactly(
             "errors",
             "check \"has items\"",
-            "throughput",
+            "completion rate",
             "p50",
             "p95",
             "p99",
@@ -55,7 +55,7 @@ class RunComparerTest {
     Comparison comparison = compare(run, run);
     assertThat(change(comparison, "errors").kind()).isEqualTo(Change.Kind.ERRORS);
     assertThat(change(comparison, "check \"has items\"").kind()).isEqualTo(Change.Kind.CHECK);
-    assertThat(change(comparison, "throughput").kind()).isEqualTo(Change.Kind.THROUGHPUT);
+    assertThat(change(comparison, "completion rate").kind()).isEqualTo(Change.Kind.THROUGHPUT);
     assertThat(change(comparison, "p95").kind()).isEqualTo(Change.Kind.LATENCY);
     assertThat(change(comparison, "growth").kind()).isEqualTo(Change.Kind.GROWTH);
   }
@@ -148,7 +148,7 @@ class RunComparerTest {
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).errors(1).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(change(comparison, "errors").after()).isEqualTo(1);
-    assertThat(change(comparison, "throughput").outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(change(comparison, "completion rate").outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.setUp()).contains(new Difference("series", "browse", ""));
   }
 
@@ -198,7 +198,7 @@ class RunComparerTest {
   void reportsSmallestDetectableChange() {
     RunReport run = new SimulatedRun(1).rate(5).report();
     assertThat(compare(run, run).smallest())
-        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d%, p50 .*, p95 .*, p99 .*");
+        .matches("errors 0\\.\\d+%, check .*, completion rate 1\\d%, p50 .*, p95 .*, p99 .*");
     Change p50 = change(compare(run, run), "p50");
     double more = 1 + p50.smallest();
     assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
@@ -212,12 +212,12 @@ class RunComparerTest {
             new SimulatedRun(1).parameter("rate", "50").report(),
             new SimulatedRun(2).parameter("rate", "40").rate(40).report());
     assertThat(comparison.setUp()).contains(new Difference("parameter rate", "50", "40"));
-    assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("throughput"));
+    assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("completion rate"));
     SteeringEvent obeyed = new SteeringEvent(30, "rate 2", "terminal", true, "");
     assertThat(
             compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(obeyed).report())
                 .changes())
-        .noneMatch(change -> change.figure().equals("throughput"));
+        .noneMatch(change -> change.figure().equals("completion rate"));
   }
 
   @Test

@@ -41,7 +41,8 @@ class LatencySummaryTest {
     List<SeriesStats> all =
         List.of(
             series("a", "grpc.health.v1.Health/Check", 9),
-            series("b", "grpc.health.v1.Health/Check", 5));
+            series("b", "grpc.health.v1.Health/Check", 5),
+            phase("b", "grpc.health.v1.Health/Watch", "first message", 5));
 
     assertThat(summary(all))
         .contains("time    a / grpc...h.v1.Health/Check 64% | b / grpc...h.v1.Health/Check 36%");
@@ -51,6 +52,14 @@ class LatencySummaryTest {
     SeriesKey key = new SeriesKey("shoppers", scenario, step, IterationOutcome.SUCCEEDED, false);
     Distribution time = Reports.millis(millis);
     return new SeriesStatsData(key, step.isEmpty() ? time : Distribution.EMPTY, time, 0);
+  }
+
+  private static SeriesStats phase(String scenario, String request, String phase, long millis) {
+    SeriesKey key =
+        series(scenario, request, millis)
+            .key()
+            .withStep(SeriesKey.Kind.PHASE, request, SeriesKey.nameOfPhase(request, phase));
+    return new SeriesStatsData(key, Distribution.EMPTY, Reports.millis(millis), 0);
   }
 
   private static String summary(List<SeriesStats> all) {

@@ -73,7 +73,7 @@ final class RandomReports {
     return new RandomReports(1, 0).report(Verdict.NO_QUORUM, false);
   }
 
-  /** A run as large as they get. */
+  /** A very large run. */
   static RunReport big() {
     return new RandomReports(2, 200).report(Verdict.PASSED, true);
   }
@@ -161,7 +161,7 @@ final class RandomReports {
                 () ->
                     new SlowStepData(
                         text(),
-                        false,
+                        random.nextBoolean(),
                         IterationOutcome.values()[random.nextInt(3)],
                         micros(),
                         micros(),
@@ -211,12 +211,13 @@ final class RandomReports {
   }
 
   private SeriesStats series() {
-    boolean iteration = random.nextBoolean();
+    SeriesKey key = key();
     return new SeriesStatsData(
-        key(iteration),
-        iteration ? distribution() : Distribution.EMPTY,
-        distribution(),
-        random.nextLong(1L << 52));
+        key, response(key), distribution(), random.nextLong(1L << 52), whole());
+  }
+
+  private Distribution response(SeriesKey key) {
+    return key.hasResponseTimes() ? distribution() : Distribution.EMPTY;
   }
 
   private ThresholdResult threshold() {
@@ -279,25 +280,29 @@ final class RandomReports {
         .build();
   }
 
-  private SeriesKey key(boolean iteration) {
-    return new SeriesKey(
-        text(),
-        text(),
-        iteration ? "" : text() + "step",
-        IterationOutcome.values()[random.nextInt(3)],
-        random.nextBoolean());
+  private SeriesKey key() {
+    SeriesKey iterations =
+        new SeriesKey(text(), text(), "", any(IterationOutcome.values()), random.nextBoolean());
+    SeriesKey.Kind kind = any(SeriesKey.Kind.values());
+    String step = text() + "step";
+    return switch (kind) {
+      case ITERATION, ALL_REQUESTS -> iterations.withStep(kind, "", "");
+      case REQUEST, GROUP -> iterations.withStep(kind, text(), step);
+      case PHASE -> iterations.withStep(kind, step, SeriesKey.nameOfPhase(step, text()));
+      case WAITING -> iterations.withStep(kind, "", SeriesKey.WAITING);
+    };
   }
 
   private TimeSeries overTime() {
-    boolean iteration = random.nextBoolean();
+    SeriesKey key = key();
     return new TimeSeries(
-        key(iteration),
+        key,
         list(
             () ->
                 new TimeSeries.Point(
                     random.nextInt(Integer.MAX_VALUE),
                     random.nextInt(Integer.MAX_VALUE),
-                    iteration ? distribution() : Distribution.EMPTY,
+                    response(key),
                     distribution())));
   }
 
@@ -314,6 +319,7 @@ final class RandomReports {
         .inFlight(whole())
         .response(distribution())
         .requests(distribution())
+        .failedRequests(whole())
         .service(distribution())
         .build();
   }

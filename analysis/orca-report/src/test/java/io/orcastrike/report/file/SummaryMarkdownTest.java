@@ -9,8 +9,10 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SummaryMarkdownTest {
   @TempDir Path folder;
+
+  @Test
+  void ranksEachRequestOnceAndListsPhases() {
+    String text =
+        SummaryMarkdown.text(
+            SampleReports.builder("shop")
+                .group("buy", "cart", 5, Duration.ofSeconds(2))
+                .step("buy", "cart", "price", 5, Duration.ofMillis(20))
+                .step("buy", "price", 7, Duration.ofMillis(10))
+                .phase("buy", "price", "first byte", 12, Duration.ofMillis(5))
+                .build());
+
+    assertThat(text.substring(text.indexOf("slowest steps"), text.indexOf("<details>")))
+        .containsOnlyOnce("price")
+        .contains("| buy / price | 12 |")
+        .doesNotContain("cart");
+    assertThat(text).contains("first byte", "no iteration finished, 0 dropped");
+  }
 
   @Test
   void startsWithVerdictAndThresholds() throws Exception {

@@ -1,7 +1,6 @@
 package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.report.html.TimeBreakdown.Part;
 import io.orcastrike.report.internal.format.StepSummary;
@@ -25,8 +24,8 @@ class TimeBreakdownTest {
     assertThat(spent.parts())
         .extracting(Part::name)
         .containsExactly("waiting to start", "slow", "fast", "outside of steps");
-    assertThat(spent.parts()).extracting(Part::micros).containsExactly(40.0, 40.0, 15.0, 5.0);
-    assertThat(spent.sumMicros()).isCloseTo(spent.meanMicros(), within(1e-9));
+    assertThat(spent.parts()).extracting(Part::micros).containsExactly(400.0, 400.0, 150.0, 50.0);
+    assertThat(TimeBreakdownSection.svg(spent).toString()).containsPattern("fast: \\S+ ms, 15%");
   }
 
   @Test
@@ -65,7 +64,21 @@ class TimeBreakdownTest {
             .getFirst();
 
     assertThat(spent.parts()).extracting(Part::name).containsExactly("pay", "log in");
-    assertThat(spent.parts()).extracting(Part::micros).containsExactly(60.0, 40.0);
+    assertThat(spent.parts()).extracting(Part::micros).containsExactly(600.0, 400.0);
+  }
+
+  @Test
+  void showsOnlySharesIfStepsOfOtherIterationsWereMeasuredToo() {
+    TimeBreakdown spent =
+        of(iterations("s", 100, 100), request("list", 50), request("pay", 150)).getFirst();
+    assertThat(TimeBreakdownSection.svg(spent).toString()).contains("pay: 75%; list: 25%");
+  }
+
+  @Test
+  void splitsTheTimeOfAnEndlessLoop() {
+    TimeBreakdown spent =
+        of(request("start", 10), step(Kind.REQUEST, "play", "segment", 90)).getFirst();
+    assertThat(TimeBreakdownSection.svg(spent).toString()).contains("play: 90%; start: 10%");
   }
 
   @Test

@@ -28,7 +28,6 @@ public final class RunPlan {
   private static final double WARM_UP_RATE = 20;
   private static final Duration MIN_LEAD = Duration.ofMillis(400);
 
-  private static final Duration REPORTING_DELAY = Duration.ofSeconds(3);
   private static final int SAMPLED_DUE_TIMES = 16;
 
   private final Plan plan;
@@ -124,16 +123,13 @@ public final class RunPlan {
   }
 
   /**
-   * Returns how long the last iterations may still take. The extra time of an unanswered request
-   * counts only once the grace period is over.
+   * Returns what is left of the grace period; zero while only the last requests are awaited.
    *
    * @param stoppedAt when the run was stopped, if it was
    */
   public Duration graceLeft(Duration elapsed, Optional<Duration> stoppedAt) {
     Duration end = latest(schedule -> schedule.duration().plusNanos(schedule.grace().period()));
-    if (end.plus(REPORTING_DELAY).compareTo(elapsed) < 0) {
-      end = durationWithGrace();
-    }
+
     if (stoppedAt.isPresent()) {
       Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped().period()));
       end = Collections.min(List.of(end, stoppedAt.get().plus(grace)));

@@ -1,12 +1,10 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.ConnectionResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.RequestSeries;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * A second of a run that all drones have reported. Valid only during the call that receives it.
@@ -44,16 +42,6 @@ public record Second(
 
   /** Matches the series of all requests, and the iterations of scenarios that have no steps. */
   public Predicate<SeriesKey> requests() {
-    Set<String> withSteps =
-        whole.counts().stream()
-            .map(SeriesCount::key)
-            .filter(key -> key.kind() == SeriesKey.Kind.ALL_REQUESTS)
-            .map(SeriesKey::scenario)
-            .collect(Collectors.toSet());
-    return key ->
-        key.kind() == SeriesKey.Kind.ALL_REQUESTS
-            || (key.isIteration()
-                && key.outcome() != IterationOutcome.INTERRUPTED
-                && !withSteps.contains(key.scenario()));
+    return RequestSeries.among(whole.counts().stream().map(SeriesCount::key).toList());
   }
 }

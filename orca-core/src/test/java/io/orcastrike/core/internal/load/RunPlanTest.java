@@ -125,6 +125,7 @@ class RunPlanTest {
     Duration now = Duration.ofMinutes(2);
 
     assertThat(plan.graceLeft(now, Optional.empty())).hasMinutes(9);
+    assertThat(plan.graceLeft(Duration.ofMinutes(12), Optional.empty())).isZero();
     assertThat(plan.graceLeft(now, Optional.of(now.minusSeconds(10)))).hasSeconds(20);
   }
 

@@ -58,13 +58,27 @@ final class BaselineCheck {
     }
     RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
     printStorage(report, result.storage(), result.comparison().map(Comparison::outcome));
+    if (console.outCapabilities().terminal() && !output.json && !output.quiet) {
+      console.printSummary(
+          System.lineSeparator() + console.styled(decisive(report, result)).brief());
+    }
     return result.exitCode();
+  }
+
+  /** Returns the summary that explains the exit code, which a terminal shows last. */
+  private static TextSummary decisive(RunReport report, Baseline.Result result) {
+    return result.exitCode() == report.verdict().exitCode()
+        ? TextSummary.of(report)
+        : TextSummary.of(
+            result.reference().orElseThrow(), report, result.comparison().orElseThrow());
   }
 
   private void printComparison(RunReport before, RunReport report, Comparison comparison) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
-    TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
+    TextSummary summary =
+        Console.styled(TextSummary.of(before, report, comparison), capabilities)
+            .repeatOutcome(false);
     String text = output.quiet ? summary.brief() : System.lineSeparator() + summary.text();
     print(GitHubAnnotations.inert(text).stripTrailing());
     if (GitHubAnnotations.runs(console.environment())) {

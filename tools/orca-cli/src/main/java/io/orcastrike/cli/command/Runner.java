@@ -111,20 +111,10 @@ final class Runner {
                 .orElseGet(() -> lesson.apply(report));
         printResult(report, files, next(report, files, next), explanation);
         Path folder = files.folder(report.info().runId());
-        int exitCode =
-            baseline
-                .map(check -> check.exitCode(report, folder))
-                .orElse(report.verdict().exitCode());
-        repeatVerdict(report);
-        return exitCode;
+        return baseline
+            .map(check -> check.exitCode(report, folder))
+            .orElse(report.verdict().exitCode());
       }
-    }
-  }
-
-  /** Ends on the verdict, since a terminal shows only the last lines. */
-  private void repeatVerdict(RunReport report) {
-    if (console.outCapabilities().terminal() && !output.json && !output.quiet) {
-      console.printSummary(System.lineSeparator() + console.styled(TextSummary.of(report)).brief());
     }
   }
 
@@ -160,11 +150,13 @@ final class Runner {
       TextSummary summary =
           console
               .styled(TextSummary.of(report))
-              .repeatOutcome(false)
               .warnings(files.troubles())
               .explanation(lesson)
               .files(files.written(report.info().runId()))
               .next(next);
+      if (baseline.isPresent()) {
+        summary.repeatOutcome(false); // the check of the baseline has the last word
+      }
       console.printSummary(output.quiet ? summary.brief() : summary.text());
     }
     if (GitHubAnnotations.runs(console.environment())) {

@@ -112,7 +112,7 @@ public final class LiveBlock {
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("ended")
           .add(now.waiting().map(waiting -> "; " + waiting).orElse(""))
-          .add(now.waiting().isPresent() ? " (Ctrl-C to stop)" : "", TextStyle.DIM)
+          .add(now.stopEndsSooner() ? " (Ctrl-C to stop)" : "", TextStyle.DIM)
           .toString();
     }
     if (!progress.hasOnlyUsers()) {
@@ -168,8 +168,8 @@ public final class LiveBlock {
     if (failed > 0) {
       line.add(" (%s)".formatted(Formats.count(failed)));
     }
-    long iterations = progress.totals().failed();
-    if (iterations > failed) { // some failed between requests, as by a check
+    long iterations = now.failedIterations();
+    if (iterations > 0) {
       line.add("   %s failed".formatted(Formats.plural(iterations, "iteration")), TextStyle.BAD);
     }
     String dropped = "   dropped %s".formatted(Formats.count(progress.totals().dropped().total()));

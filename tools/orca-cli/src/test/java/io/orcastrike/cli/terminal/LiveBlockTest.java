@@ -41,6 +41,18 @@ class LiveBlockTest {
   }
 
   @Test
+  void suggestsStoppingOnlyIfThatShortensTheWait() {
+    assertThat(load(Duration.ofSeconds(30))).endsWith("waiting up to 00:30 for 412 iterations");
+    assertThat(load(Duration.ZERO)).endsWith("waiting for the last requests");
+  }
+
+  private static String load(Duration graceLeft) {
+    Progress progress =
+        ProgressData.toBuilder(Examples.finishing()).graceLeft(Optional.of(graceLeft)).build();
+    return LiveBlock.lines(Examples.INFO, progress, UNICODE, 80).get(1);
+  }
+
+  @Test
   void showsLatencyBeforeAnyIterationHasEnded() {
     Progress plain = Examples.progress();
     Progress early =

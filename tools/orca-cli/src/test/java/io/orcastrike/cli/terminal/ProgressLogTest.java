@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.report.ProgressLog;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.internal.DroneStatusData;
+import io.orcastrike.result.internal.IntervalData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +23,7 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s target=2000/s started=1998/s requests=1000/s err=0% failed_iterations=288"
+            "t=72s target=2000/s started=1998/s requests=1000/s err=0% failed_iterations=1000"
                 + " p50=20.8ms p95=81.7ms p99=93.2ms"
                 + " thresholds=1/3 drones=2/2 valid=yes");
   }
@@ -49,12 +53,30 @@ class ProgressLogTest {
     log.progressed(Examples.finishing());
     log.progressed(Examples.finishing());
 
-    assertThat(lines).hasSize(2);
-    assertThat(lines.getFirst())
-        .isEqualTo(
-            "t=306s state=finishing: waiting up to 09:54 for 412 iterations (Ctrl-C to" + " stop)");
-    assertThat(lines.getLast())
+    assertThat(lines)
+        .singleElement()
+        .asString()
         .startsWith("t=306s state=finishing running=412 max_wait=594s requests=");
+  }
+
+  @Test
+  void showsNoErrorRateBeforeARequestHasEnded() {
+    assertThat(line(ProgressData.toBuilder(at(10)).series(List.of()).recent(List.of()).build()))
+        .contains(" err=- p50=- ");
+  }
+
+  @Test
+  void averagesTheRequestRateOfUsers() {
+    Progress users = ProgressData.toBuilder(at(10)).hasOnlyUsers(true).build();
+    List<Interval> recent = new ArrayList<>(users.recent());
+    recent.set(
+        9,
+        IntervalDataBuilder.builder((IntervalData) recent.get(9))
+            .requests(Distribution.EMPTY)
+            .build());
+
+    assertThat(line(ProgressData.toBuilder(users).recent(recent).build()))
+        .contains(" requests=900/s ");
   }
 
   @Test

@@ -110,7 +110,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
     for (TimeSeries overTime : timeSeries) {
       Integer row = numbers.get(StepSummary.Key.of(overTime.key()));
       if (row == null && overTime.key().kind() == SeriesKey.Kind.ALL_REQUESTS) {
-        row = numbers.get(StepSummary.Key.ALL_REQUESTS); // an only scenario has no row of its own
+        row = numbers.get(StepSummary.Key.ALL_REQUESTS); // a single scenario has no such row
       }
       if (row != null && !overTime.key().warmUp()) {
         boolean isJudged = overTime.key().outcome() == IterationOutcome.SUCCEEDED;

@@ -8,11 +8,11 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.RequestSeries;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * The statistics of a scenario, a step or all requests across all outcomes, excluding warm-up.
@@ -63,9 +63,9 @@ public record StepSummary(
 
     /** Returns its name below its parent. */
     public String label() {
-      return kind == Kind.PHASE
-          ? new SeriesKey(workload, scenario, kind, parent, step, IterationOutcome.SUCCEEDED, false)
-              .label()
+      String request = SeriesKey.nameOfPhase(parent, "");
+      return kind == Kind.PHASE && step.startsWith(request)
+          ? step.substring(request.length())
           : name();
     }
   }
@@ -79,7 +79,7 @@ public record StepSummary(
   }
 
   /** Returns the run's requests; empty if it made none after the warm-up. */
-  public static Optional<StepSummary> allRequests(List<SeriesStats> all, Rates rates) {
+  static Optional<StepSummary> allRequests(List<SeriesStats> all, Rates rates) {
     List<SeriesStats> requests =
         all.stream().filter(series -> series.key().kind() == Kind.ALL_REQUESTS).toList();
     return Optional.of(sum(Key.ALL_REQUESTS, 0, requests, rates)).filter(row -> row.count > 0);
@@ -87,23 +87,18 @@ public record StepSummary(
 
   /** Returns the run's requests, counting each iteration of a scenario without steps as one. */
   public static StepSummary requestsOrIterations(List<SeriesStats> all, Rates rates) {
-    Set<String> withSteps =
-        all.stream()
-            .map(SeriesStats::key)
-            .filter(key -> key.kind() == Kind.ALL_REQUESTS)
-            .map(SeriesKey::scenario)
-            .collect(Collectors.toSet());
-    List<SeriesStats> requests =
-        all.stream()
-            .filter(series -> series.key().outcome() != IterationOutcome.INTERRUPTED)
-            .filter(
-                series ->
-                    series.key().kind()
-                        == (withSteps.contains(series.key().scenario())
-                            ? Kind.ALL_REQUESTS
-                            : Kind.ITERATION))
-            .toList();
-    return sum(Key.ALL_REQUESTS, 0, requests, rates);
+    Predicate<SeriesKey> isRequests =
+        RequestSeries.among(all.stream().map(SeriesStats::key).toList());
+    return sum(
+        Key.ALL_REQUESTS,
+        0,
+        all.stream().filter(series -> isRequests.test(series.key())).toList(),
+        rates);
+  }
+
+  /** Returns {@link #requestsOrIterations} for a headline; empty if no scenario has steps. */
+  public static Optional<StepSummary> total(List<SeriesStats> all, Rates rates) {
+    return allRequests(all, rates).map(any -> requestsOrIterations(all, rates));
   }
 
   /** Adds up series. Those of the warm-up count only towards the rate. */

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
@@ -9,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -61,23 +61,52 @@ final class StepTree {
 
   private void addScenario(StepSummary.Key scenario, Map<String, Set<StepSummary.Key>> children) {
     add(scenario, 0);
-    addChildren("", 1, children);
+    addChildren("", true, 1, children);
     while (!children.isEmpty()) {
       String open = children.keySet().iterator().next();
       add(new StepSummary.Key(scenario.workload(), scenario.scenario(), Kind.REQUEST, "", open), 1);
-      addChildren(open, 2, children);
+      addChildren(open, true, 2, children);
     }
   }
 
   /** A series names only its parent, so a group that is used in two places has its steps once. */
-  private void addChildren(String parent, int depth, Map<String, Set<StepSummary.Key>> children) {
-    for (StepSummary.Key key :
-        Objects.requireNonNullElse(children.remove(parent), Set.<StepSummary.Key>of())) {
+  private void addChildren(
+      String parent, boolean withSteps, int depth, Map<String, Set<StepSummary.Key>> children) {
+    Set<StepSummary.Key> left = children.getOrDefault(parent, new LinkedHashSet<>());
+    List<StepSummary.Key> placed =
+        left.stream().filter(key -> withSteps || key.kind() == Kind.PHASE).toList();
+    placed.forEach(left::remove);
+    if (left.isEmpty()) {
+      children.remove(parent);
+    }
+    for (StepSummary.Key key : placed) {
       add(key, depth);
       if (key.kind() == Kind.REQUEST) {
-        addChildren(key.step(), depth + 1, children);
+        addChildren(
+            key.step(), children.containsKey(key.step()) && isGroup(key), depth + 1, children);
       }
     }
+  }
+
+  /**
+   * Tells whether the steps that name a row as their parent belong to it. A group that always
+   * failed by itself is recorded only as a request, and one that never ended not at all.
+   */
+  private boolean isGroup(StepSummary.Key row) {
+    List<StepSummary.Key> groups =
+        all.stream()
+            .map(SeriesStats::key)
+            .filter(
+                key -> key.kind() == Kind.GROUP && key.step().equals(row.step()) && !key.warmUp())
+            .map(StepSummary.Key::of)
+            .filter(key -> key.iterations().equals(row.iterations()))
+            .toList();
+    if (!groups.isEmpty()) {
+      return groups.contains(row);
+    }
+    return row.parent().isEmpty()
+        || series.getOrDefault(row, List.of()).stream()
+            .noneMatch(each -> each.key().outcome() == IterationOutcome.SUCCEEDED);
   }
 
   private void add(StepSummary.Key key, int depth) {

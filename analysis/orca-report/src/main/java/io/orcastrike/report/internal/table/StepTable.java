@@ -8,6 +8,7 @@ import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,18 +146,20 @@ public final class StepTable {
     return space.repeat(Math.clamp(levels, 0, MAX_INDENT));
   }
 
-  /**
-   * Returns all requests and the steps with the longest p99, or scenarios if there are no steps.
-   */
+  /** Returns all requests and those with the longest p99, or scenarios if there are no steps. */
   public static Table<Row> slowest(RunReport report, int max) {
-    List<Row> all = rows(StepSummary.of(report.series(), report.rates()), false);
+    List<SeriesStats> byName =
+        SeriesStats.byName(
+            report.series().stream()
+                .filter(series -> series.key().kind() != SeriesKey.Kind.GROUP)
+                .toList());
+    List<Row> all = rows(StepSummary.of(byName, report.rates()), false);
     List<Row> rows =
         Stream.concat(
                 Stream.of(StepSummary.Key.ALL_REQUESTS),
-                SeriesStats.slowest(report.series(), max).stream()
+                SeriesStats.slowest(byName, max).stream()
                     .map(series -> StepSummary.Key.of(series.key())))
-            .distinct()
-            .flatMap(key -> all.stream().filter(row -> row.summary.key().equals(key)))
+            .flatMap(key -> all.stream().filter(row -> row.summary.key().equals(key)).limit(1))
             .toList();
     boolean hasSteps = rows.stream().anyMatch(row -> !row.summary.isIteration());
     Table<Row> table =
@@ -170,7 +173,7 @@ public final class StepTable {
   /** Returns the times of the iterations and steps that failed or were interrupted. */
   public static Table<SeriesStats> unsuccessful(List<SeriesStats> all) {
     return Table.of(
-            all.stream()
+            SeriesStats.byName(all).stream()
                 .filter(series -> series.key().isIteration() || series.key().isStep())
                 .filter(series -> series.key().outcome() != IterationOutcome.SUCCEEDED)
                 .filter(series -> !series.key().warmUp())

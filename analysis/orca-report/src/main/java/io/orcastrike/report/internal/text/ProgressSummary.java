@@ -6,16 +6,20 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.DroneHealthData;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
+  /** How long a run that was stopped may still wait for its iterations. */
+  private static final Duration WAIT_AFTER_STOP = Duration.ofSeconds(30);
 
   /** Returns the target rate per second of the last interval that all drones reported. */
   public double target() {
@@ -28,7 +32,7 @@ public record ProgressSummary(Progress progress) {
    * none in most seconds, so for users it is the mean of the last ten.
    */
   public double started() {
-    return recent(progress.hasOnlyUsers() ? 10 : 1).stream()
+    return recent(intervalsPerRate()).stream()
         .mapToDouble(interval -> (double) interval.started() / Math.max(1, interval.seconds()))
         .average()
         .orElse(0);
@@ -48,9 +52,26 @@ public record ProgressSummary(Progress progress) {
         .toList();
   }
 
-  /** Returns the requests that ended per second, in the last interval. */
+  /** Returns the requests that ended per second, over the same time as {@link #started}. */
   public double requestRate() {
-    return requestRates(1).stream().findFirst().orElse(0.0);
+    return requestRates(intervalsPerRate()).stream().mapToDouble(rate -> rate).average().orElse(0);
+  }
+
+  private int intervalsPerRate() {
+    return progress.hasOnlyUsers() ? 10 : 1;
+  }
+
+  /** Returns how many measured iterations failed; 0 without steps, where they count as requests. */
+  public long failedIterations() {
+    List<SeriesStats> all = progress.series();
+    return all.stream().noneMatch(series -> series.key().isStep())
+        ? 0
+        : all.stream()
+            .filter(
+                series ->
+                    series.key().isIteration() && series.key().outcome() == IterationOutcome.FAILED)
+            .mapToLong(SeriesStats::count)
+            .sum();
   }
 
   private List<Interval> recent(int max) {
@@ -65,8 +86,9 @@ public record ProgressSummary(Progress progress) {
    * @param service of those that succeeded; empty during the warm-up
    */
   public record Requests(Distribution response, Distribution service, long failed) {
+    /** Returns the share that failed; NaN if none has ended. */
     public double errorRate() {
-      return failed == 0 ? 0 : (double) failed / (failed + response.count());
+      return (double) failed / (failed + response.count());
     }
   }
 
@@ -94,12 +116,21 @@ public record ProgressSummary(Progress progress) {
         .filter(left -> inFlight() > 0)
         .map(
             left ->
-                "waiting up to %s for %s"
-                    .formatted(
-                        Formats.clock(left.toSeconds()), Formats.plural(inFlight(), "iteration")));
+                left.isZero()
+                    ? "waiting for the last requests"
+                    : "waiting up to %s for %s"
+                        .formatted(
+                            Formats.clock(left.toSeconds()),
+                            Formats.plural(inFlight(), "iteration")));
   }
 
-  /** Returns the slowest steps, or scenarios where there are no steps. */
+  /** Tells whether stopping the run would shorten its wait; never once it was stopped. */
+  public boolean stopEndsSooner() {
+    return inFlight() > 0
+        && progress.graceLeft().filter(left -> left.compareTo(WAIT_AFTER_STOP) > 0).isPresent();
+  }
+
+  /** Returns the slowest requests, or scenarios where there are no steps. */
   public List<SeriesStats> slowest(int max) {
     return SeriesStats.slowest(progress.series(), max);
   }

@@ -139,7 +139,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
 
   /** The main figures of all requests. */
   List<String> requests() {
-    return StepSummary.allRequests(report.series(), report.rates()).stream()
+    return StepSummary.total(report.series(), report.rates()).stream()
         .map(SummaryHead::requests)
         .toList();
   }

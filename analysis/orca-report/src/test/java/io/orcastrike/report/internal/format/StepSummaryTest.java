@@ -79,6 +79,33 @@ class StepSummaryTest {
   }
 
   @Test
+  void putsStepsUnderTheGroupAndNotUnderARequestOfItsName() {
+    add("s", GROUP, "", "home", 1);
+    add("s", REQUEST, "home", "search", 1);
+    add("s", GROUP, "", "search", 2);
+    add("s", REQUEST, "search", "query", 2);
+
+    assertThat(outline()).containsExactly("s 0", ".home 1", "..search 1", ".search 2", "..query 2");
+  }
+
+  @Test
+  void countsIterationsAsRequestsIfStepsRanOnlyInTheWarmUp() {
+    add(new SeriesKey("load", "s", ALL_REQUESTS, "", "", SUCCEEDED, true), 1, 0);
+    add("s", ITERATION, "", "", 300);
+
+    assertThat(StepSummary.requestsOrIterations(series, TEN_SECONDS).count()).isEqualTo(300);
+  }
+
+  @Test
+  void totalIncludesTheFailuresOfAScenarioWithoutSteps() {
+    add(new SeriesKey("load", "ping", "", FAILED, false), 5, 5);
+    assertThat(StepSummary.total(series, TEN_SECONDS)).isEmpty();
+
+    add("buy", ALL_REQUESTS, "", "", 15);
+    assertThat(StepSummary.total(series, TEN_SECONDS).map(StepSummary::errorRate)).contains(0.25);
+  }
+
+  @Test
   void addsAGroupsOwnFailuresToItsRow() {
     SeriesKey group = add("buy", GROUP, "", "pay", 3);
     add(group.withStep(REQUEST, "", "pay").with(FAILED, false), 1, 1);

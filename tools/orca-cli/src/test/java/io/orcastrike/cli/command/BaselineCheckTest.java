@@ -1,0 +1,68 @@
+package io.orcastrike.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.testkit.SampleReports;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BaselineCheckTest {
+  @TempDir Path folder;
+
+  private record Ending(int exitCode, String lastParagraph) {}
+
+  @Test
+  void endsOnTheComparisonIfARunThatPassedIsWorse() {
+    Ending first = check(run(0, Verdict.PASSED));
+    Ending worse = check(run(200, Verdict.PASSED));
+
+    assertThat(first.exitCode()).isZero();
+    assertThat(first.lastParagraph()).contains("PASSED");
+    assertThat(worse.exitCode()).isNotZero();
+    assertThat(worse.lastParagraph()).contains("WORSE").doesNotContain("PASSED");
+  }
+
+  @Test
+  void endsOnTheVerdictIfTheRunFailed() {
+    check(run(0, Verdict.PASSED));
+
+    assertThat(check(run(200, Verdict.FAILED)).lastParagraph()).contains("FAILED");
+  }
+
+  private static RunReport run(long failures, Verdict verdict) {
+    RunReport report =
+        SampleReports.builder("shop")
+            .succeeded("buy", 1_000 - failures, Duration.ofMillis(10))
+            .failed("buy", failures, "status 503")
+            .verdict(verdict)
+            .build();
+    return RunReportData.toBuilder(report)
+        .info(RunInfoData.toBuilder(report.info()).runId("run-" + failures).build())
+        .build();
+  }
+
+  private Ending check(RunReport report) {
+    TestConsole streams = new TestConsole();
+    Console plain = streams.console();
+    TerminalCapabilities terminal = new TerminalCapabilities(true, false, false);
+    Console console =
+        new Console(plain.out(), plain.screen(), plain.environment(), folder, terminal, terminal);
+    int exitCode =
+        new BaselineCheck(
+                console, new OutputOptions(), Path.of("baseline"), false, CompareSettings.DEFAULT)
+            .exitCode(report, folder);
+    String[] paragraphs = streams.out().strip().split("\\R{2}", -1);
+    return new Ending(exitCode, paragraphs[paragraphs.length - 1]);
+  }
+}
