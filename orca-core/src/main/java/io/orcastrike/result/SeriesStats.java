@@ -29,6 +29,12 @@ public interface SeriesStats {
    */
   long duringLoad();
 
+  /** Returns the same measurements under another key. */
+  SeriesStats withKey(SeriesKey other);
+
+  /** Returns the sum of this series and another, under this one's key. */
+  SeriesStats plus(SeriesStats other);
+
   /**
    * Returns the successful requests with the highest 99th percentile, {@linkplain #byName by name}
    * and slowest first. Returns scenarios if there are no requests. The warm-up is excluded.
@@ -65,7 +71,7 @@ public interface SeriesStats {
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       SeriesKey name = key.isStep() ? key.withStep(SeriesKey.Kind.REQUEST, "", key.step()) : key;
-      merged.merge(name, MergedSeries.of(name, series), MergedSeries::sum);
+      merged.merge(name, series.withKey(name), SeriesStats::plus);
     }
     return List.copyOf(merged.values());
   }

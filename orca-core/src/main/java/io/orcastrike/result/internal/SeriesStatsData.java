@@ -14,4 +14,19 @@ public record SeriesStatsData(
       SeriesKey key, Distribution response, Distribution service, long pausedMicros) {
     this(key, response, service, pausedMicros, key.warmUp() ? 0 : service.count());
   }
+
+  @Override
+  public SeriesStats withKey(SeriesKey other) {
+    return new SeriesStatsData(other, response, service, pausedMicros, duringLoad);
+  }
+
+  @Override
+  public SeriesStats plus(SeriesStats other) {
+    return new SeriesStatsData(
+        key,
+        response.plus(other.response()),
+        service.plus(other.service()),
+        pausedMicros + other.pausedMicros(),
+        duringLoad + other.duringLoad());
+  }
 }
