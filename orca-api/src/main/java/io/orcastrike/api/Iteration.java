@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * that leaves it makes the iteration a failed one.
  *
  * <p>Safe for use by threads that the body starts and waits for, as a browser loads what a page
- * needs; but {@link #random}, {@link #row} and {@link #pause} are for the iteration's own thread.
+ * needs; but {@link #random} and {@link #row} are for the iteration's own thread.
  *
  * <p>Only Orca implements this interface, and methods may be added to it.
  */
@@ -170,7 +170,8 @@ public interface Iteration {
 
   /**
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
-   * around it. To wait for the target, use {@link #poll}.
+   * around it. On another thread, it is excluded only from that thread's steps. To wait for the
+   * target, use {@link #poll}.
    */
   void pause(Duration duration) throws InterruptedException;
 

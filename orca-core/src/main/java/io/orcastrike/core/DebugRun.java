@@ -230,7 +230,8 @@ public record DebugRun(
         StandaloneIteration iteration = StandaloneIteration.first(schedule, place, writes);
         ScenarioResult result = runOnce(test, schedule, iteration, warnings);
         results.add(result);
-        tooLong(result, schedule).map(test.mask()).ifPresent(warnings::add);
+        tooLong(result, schedule, iteration.wasCutOff()).map(test.mask()).ifPresent(warnings::add);
+        caught(result).ifPresent(warnings::add);
         unsent.addAll(iteration.unsent().names(test.mask()));
       }
     }
@@ -242,11 +243,26 @@ public record DebugRun(
     return results;
   }
 
-  /** Warns if the last arrivals cannot finish the journey, or if no user can. */
-  private static Optional<String> tooLong(ScenarioResult result, Schedule schedule) {
+  /** Returns how long the last arrival may stay, or the first user. */
+  private static Duration room(Schedule schedule) {
     Duration grace = Duration.ofNanos(schedule.grace().period());
+    return schedule.profile() instanceof ArrivalRate ? grace : schedule.duration().plus(grace);
+  }
+
+  /** Warns of failed steps that did not fail the iteration. */
+  private static Optional<String> caught(ScenarioResult result) {
+    return result.failure().isPresent() || result.errors().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "scenario \"%s\" caught %s; in a run, failed requests count towards errorRate"
+                .formatted(result.scenario(), Formats.plural(result.errors().size(), "error")));
+  }
+
+  /** Warns if the last arrivals cannot finish the journey, or if no user can. */
+  private static Optional<String> tooLong(
+      ScenarioResult result, Schedule schedule, boolean wasCutOff) {
     boolean hasArrivals = schedule.profile() instanceof ArrivalRate;
-    Duration room = hasArrivals ? grace : schedule.duration().plus(grace);
+    Duration room = room(schedule);
     if (result.length().compareTo(room) <= 0) {
       return Optional.empty();
     }
@@ -262,7 +278,8 @@ public record DebugRun(
     return Optional.of(
         text.formatted(
             result.scenario(),
-            Formats.duration(result.length().truncatedTo(ChronoUnit.MILLIS)),
+            (wasCutOff ? "more than " : "")
+                + Formats.duration(result.length().truncatedTo(ChronoUnit.MILLIS)),
             Formats.duration(room)));
   }
 
@@ -305,6 +322,7 @@ public record DebugRun(
     SecretMask mask = test.mask();
     Scenario scenario = iteration.scenario();
     try {
+      iteration.limitTo(room(schedule));
       long begin = System.nanoTime();
       Optional<Throwable> failure =
           TestCodeRunner.call("orca-iteration", tests, MAX_TIME, () -> false, iteration::run);

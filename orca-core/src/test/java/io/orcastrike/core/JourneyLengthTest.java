@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.RequirementException;
+import io.orcastrike.api.Scenario;
 import org.junit.jupiter.api.Test;
 
 /** What a debug run says of a journey of five minutes. */
@@ -39,6 +41,36 @@ class JourneyLengthTest {
         .singleElement()
         .asString()
         .contains("no user will reach its end");
+  }
+
+  @Test
+  void endsAnEndlessLoopAndReportsCaughtErrors() throws Exception {
+    Scenario.Body endless =
+        it -> {
+          while (true) {
+            try {
+              it.step("read", () -> it.require("works", false));
+            } catch (RequirementException e) {
+              it.pause(ofMinutes(1));
+            }
+          }
+        };
+
+    DebugRun run =
+        DebugRun.of(
+            Orca.test(
+                () ->
+                    parameters ->
+                        Plan.named("shop")
+                            .load("visitors", ARRIVALS)
+                            .scenario("watch", endless)
+                            .build()));
+
+    assertThat(run.results().getFirst().failure()).isEmpty();
+    assertThat(run.warnings())
+        .satisfiesExactly(
+            first -> assertThat(first).contains("takes more than"),
+            second -> assertThat(second).contains("caught 102 errors"));
   }
 
   private static Orca.Builder test(LoadProfile load) {

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.debug;
 import io.orcastrike.core.internal.drone.IterationListener;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,10 @@ final class EventLog implements IterationListener {
 
   private final CompletableFuture<Boolean> loadEnd = new CompletableFuture<>();
   private volatile Duration hold = Duration.ofSeconds(1);
-  private int skipped;
+  private Duration limit = ChronoUnit.FOREVER.getDuration();
+  private Duration paused = Duration.ZERO;
+  private int pauses;
+  private boolean wasCutOff;
 
   private static final class OpenStep {
     final @Nullable OpenStep around;
@@ -92,13 +96,19 @@ final class EventLog implements IterationListener {
 
   /** Skips a pause between steps. One within a step is real: the step is waiting for something. */
   @Override
-  public synchronized Duration pausing(Duration asked) {
+  public synchronized Duration pausing(Duration asked) throws InterruptedException {
+    if (paused.compareTo(limit) > 0 && pauses > MAX_INSTANT_PAUSES) {
+      wasCutOff = true;
+      throw new InterruptedException("the iteration would have been cut off by now");
+    }
+    paused = paused.plus(asked);
+    pauses++;
     boolean isSkipped = current() == null;
     events.add(new IterationEvent.Pause(asked, isSkipped));
     if (!isSkipped) {
       return asked;
     }
-    if (++skipped <= MAX_INSTANT_PAUSES) {
+    if (pauses <= MAX_INSTANT_PAUSES) {
       return Duration.ZERO;
     }
     return asked.compareTo(SHORT_PAUSE) < 0 ? asked : SHORT_PAUSE;
@@ -123,6 +133,15 @@ final class EventLog implements IterationListener {
     return loadEnd
         .completeOnTimeout(true, hold.toNanos(), TimeUnit.NANOSECONDS)
         .minimalCompletionStage();
+  }
+
+  /** Ends a loop once its pauses exceed this time. */
+  synchronized void limitTo(Duration time) {
+    limit = time;
+  }
+
+  synchronized boolean wasCutOff() {
+    return wasCutOff;
   }
 
   void holdFor(Duration duration) {

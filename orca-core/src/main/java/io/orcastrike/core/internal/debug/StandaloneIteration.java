@@ -98,10 +98,21 @@ public final class StandaloneIteration implements AutoCloseable {
     return unsent;
   }
 
+  /** Ends a loop without a failure once its pauses exceed this time. */
+  public void limitTo(Duration time) {
+    log.limitTo(time);
+  }
+
+  /** Tells whether that has happened. */
+  public boolean wasCutOff() {
+    return log.wasCutOff();
+  }
+
   /** Runs the scenario's body and its end actions, and throws the first failure. */
   public void run() throws Exception {
     long now = clock.nanos();
-    rethrow(iteration.run(now, now));
+    Throwable failure = iteration.run(now, now);
+    rethrow(log.wasCutOff() ? null : failure);
   }
 
   private static void rethrow(@Nullable Throwable failure) throws Exception {

@@ -131,7 +131,10 @@ public final class DroneLoad {
     }
   }
 
-  /** Stops starting iterations. Running ones get at most 30 s to finish, unless they poll. */
+  /**
+   * Stops starting iterations. Running ones get 5 s to finish, unless they poll, and their requests
+   * 30 s.
+   */
   public void stop() {
     stoppedEarly = true;
     parts.forEach(part -> part.driver.stop());
@@ -192,7 +195,8 @@ public final class DroneLoad {
       part.run.inFlight().running().forEach(IterationRun::abort);
     } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace.undisturbed()) {
       endOverdue(part, grace, now);
-    } else if (stoppedEarly) {
+    }
+    if (stoppedEarly) {
       part.run.inFlight().running().filter(IterationRun::isPolling).forEach(IterationRun::abort);
     }
     if (part.cutAt == 0

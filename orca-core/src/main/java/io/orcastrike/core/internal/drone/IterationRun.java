@@ -79,6 +79,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** Confined to the thread that cuts, which repeats an interrupt that the body swallows. */
   private boolean wasStuck;
 
+  /** When a step last failed. */
+  private volatile OptionalLong failedAt = OptionalLong.empty();
+
   /** Whether a request has ended. Only the first one includes a late start. */
   private final AtomicBoolean hasRequest = new AtomicBoolean();
 
@@ -206,6 +209,10 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** In a scenario without steps, the iteration itself is the request. */
   private Grace.Decision decideOutsideOfSteps(Grace grace, long now, long sinceLoad) {
     OptionalLong since = timer.busySince(start);
+    if (since.isPresent()
+        && failedAt.stream().anyMatch(at -> grace.awaitsFailure(sinceLoad, now - at))) {
+      return Grace.Decision.WAIT;
+    }
     return recorder
         .withoutSteps()
         .filter(whole -> since.isPresent())
@@ -215,7 +222,7 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   private void recordStuck(StepRecorder.@Nullable Mark step, long now) {
     Throwable failure = new StuckException();
-    long service = times().service();
+
     boolean isInnermost = true;
     for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
       Call call =
@@ -223,7 +230,7 @@ public final class IterationRun implements Iteration, ClientIteration {
               IterationOutcome.FAILED,
               mark.begin(),
               now,
-              Math.clamp(now - mark.begin(), 0, Math.max(0, service)));
+              Math.max(0, now - mark.begin() - mark.paused()));
       if (isInnermost) {
         recorder.recordRequest(mark.step(), call, takeDelay());
         recordError(mark.step(), failure, trail.trace());
@@ -375,7 +382,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     if (ended.get() && !isOwnThread() && workload.inFlight().ownsCurrentThread()) {
       throw User.keptIteration(name);
     }
-    long pausedBefore = timer.pausedNanos();
+
     long begin = workload.clock().nanos();
     StepRecorder.Mark mark = trail.begin(name, kind, begin);
     if (listener != null) {
@@ -383,20 +390,19 @@ public final class IterationRun implements Iteration, ClientIteration {
     }
     try {
       T result = action.call();
-      recordStep(name, mark, pausedBefore, null);
+      recordStep(name, mark, null);
       return result;
     } catch (Throwable e) {
-      recordStep(name, mark, pausedBefore, e);
+      recordStep(name, mark, e);
       throw e;
     }
   }
 
-  private void recordStep(
-      String name, StepRecorder.Mark mark, long pausedBefore, @Nullable Throwable failure) {
+  private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
     long end = workload.clock().nanos();
-    long paused = isOwnThread() ? timer.pausedNanos() - pausedBefore : 0;
+
     long arrived = failure == null ? mark.endOr(end) : end;
-    long took = Math.max(0, arrived - mark.begin() - paused);
+    long took = Math.max(0, arrived - mark.begin() - mark.paused());
     if (listener != null) {
       listener.stepEnded(name, Duration.ofNanos(took), failure);
     }
@@ -405,6 +411,9 @@ public final class IterationRun implements Iteration, ClientIteration {
         workload.unsent().add(name);
       }
       return;
+    }
+    if (failure != null) {
+      failedAt = OptionalLong.of(end);
     }
     Call call = new Call(outcomeOf(failure), mark.begin(), end, took);
     boolean isOwnFailure = recordError(mark.step(), failure, trail.end(mark, call));
@@ -615,22 +624,35 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    trail.idle();
+    Duration time = listener == null ? duration : listener.pausing(duration);
+    long begin = beginPause();
     try {
-      timer.pause(listener == null ? duration : listener.pausing(duration));
+      workload.clock().sleepUntil(begin + time.toNanos());
     } finally {
-      trail.resume(workload.clock().nanos());
+      endPause(begin);
     }
   }
 
   @Override
   public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
-    trail.idle();
+    long begin = beginPause();
     try {
-      return isOwnThread() ? timer.pauseUntil(work) : work.get();
+      return work.get();
     } finally {
-      trail.resume(workload.clock().nanos());
+      endPause(begin);
     }
+  }
+
+  /** A pause is left out of the calling thread's steps, and of the iteration if it is its own. */
+  private long beginPause() {
+    trail.idle();
+    return isOwnThread() ? timer.beginPause() : workload.clock().nanos();
+  }
+
+  private void endPause(long begin) {
+    long end = isOwnThread() ? timer.endPause() : workload.clock().nanos();
+    trail.paused(end - begin);
+    trail.resume(end);
   }
 
   @Override

@@ -1,13 +1,10 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.spi.Clock;
-import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 
 /**
- * Makes an iteration's pauses, and keeps them out of its times.
+ * Keeps an iteration's pauses out of its times.
  *
  * <p>The iteration's thread pauses; any thread may read.
  */
@@ -30,34 +27,21 @@ final class IterationTimer {
     this.clock = clock;
   }
 
-  void pause(Duration duration) throws InterruptedException {
-    long begin = beginPause();
-    try {
-      clock.sleepUntil(begin + duration.toNanos());
-    } finally {
-      endPause(begin);
-    }
-  }
-
-  <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
-    long begin = beginPause();
-    try {
-      return work.get();
-    } finally {
-      endPause(begin);
-    }
-  }
-
-  private long beginPause() {
+  /** Begins a pause, and returns the time. */
+  long beginPause() {
     long begin = clock.nanos();
     pausingSince = begin;
     return begin;
   }
 
-  private synchronized void endPause(long begin) {
-    resumedAt = clock.nanos();
+  /** Ends the pause, and returns the time. */
+  synchronized long endPause() {
+    long begin = pausingSince;
+    long end = clock.nanos();
+    resumedAt = end;
     pausingSince = NOT_PAUSING;
-    pausedNanos += resumedAt - begin;
+    pausedNanos += end - begin;
+    return end;
   }
 
   /** Returns since when an iteration has run without a pause; empty during one. */
@@ -65,11 +49,6 @@ final class IterationTimer {
     return pausingSince != NOT_PAUSING
         ? OptionalLong.empty()
         : OptionalLong.of(resumedAt == NOT_PAUSING ? start : resumedAt);
-  }
-
-  /** Returns the total of the pauses that have ended. */
-  long pausedNanos() {
-    return pausedNanos;
   }
 
   /**

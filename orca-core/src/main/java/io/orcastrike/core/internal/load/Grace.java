@@ -19,11 +19,14 @@ import java.util.stream.Stream;
  */
 public record Grace(long period, long perRequest, long deadline) {
   private static final long USUAL = Duration.ofSeconds(30).toNanos();
-  private static final long JOURNEY = Duration.ofMinutes(10).toNanos();
 
-  /** Lets a client report its own timeout, which says more and which the test may catch. */
-  private static final long AFTER_TIMEOUT = Duration.ofSeconds(1).toNanos();
+  /** How long arrivals get unless the plan or a maximum duration says otherwise. */
+  public static final long JOURNEY = Duration.ofMinutes(10).toNanos();
 
+  /** Lets a client report its own timeout, and a failure reach the end of its iteration. */
+  private static final long MOMENT = Duration.ofSeconds(1).toNanos();
+
+  private static final long AFTER_STOP = Duration.ofSeconds(5).toNanos();
   private static final int OVERDUE = 3;
 
   /** What becomes of an iteration that is still running. */
@@ -61,7 +64,7 @@ public record Grace(long period, long perRequest, long deadline) {
 
   /** Returns a grace whose last requests get all of their time. */
   private static Grace patient(long period, long perRequest) {
-    return new Grace(period, perRequest, period + Math.max(perRequest, JOURNEY + AFTER_TIMEOUT));
+    return new Grace(period, perRequest, period + Math.max(perRequest, JOURNEY + MOMENT));
   }
 
   /** Returns a grace that shows how long journeys are, however short the plan's own is. */
@@ -76,7 +79,7 @@ public record Grace(long period, long perRequest, long deadline) {
 
   /** Returns the grace of a run that was stopped, which does not wait for journeys. */
   public Grace stopped() {
-    return new Grace(undisturbed(), Math.min(perRequest, USUAL), undisturbed());
+    return new Grace(Math.min(period, AFTER_STOP), Math.min(perRequest, USUAL), undisturbed());
   }
 
   /** Returns how long after the load every decision is to wait. */
@@ -99,25 +102,28 @@ public record Grace(long period, long perRequest, long deadline) {
     return sinceLoad < period ? Decision.WAIT : Decision.INTERRUPT;
   }
 
+  /** Tells whether an iteration whose request has just failed gets the time to fail as well. */
+  public boolean awaitsFailure(long sinceLoad, long sinceFailure) {
+    return sinceLoad < deadline && sinceFailure < MOMENT;
+  }
+
   /**
-   * Decides about an iteration that is waiting for a request.
+   * Decides about an iteration that is waiting for a request. If there is no time left to wait for
+   * it, it is stuck if it is overdue.
    *
    * @param unanswered for how long the request has had no answer
    * @param timeout the request's own; 0 if it has none
    * @param longestSuccess of its step; 0 if there was none
    */
   public Decision decide(long sinceLoad, long unanswered, long timeout, long longestSuccess) {
-    if (deadline == 0) { // there is no time in which an answer could fail to come
-      boolean isLost =
-          longestSuccess == 0
-              ? unanswered >= USUAL
-              : unanswered >= AFTER_TIMEOUT && isOverdue(unanswered, longestSuccess);
-      return isLost ? Decision.STUCK : Decision.INTERRUPT;
+    if (sinceLoad >= deadline && unanswered >= MOMENT && isOverdue(unanswered, longestSuccess)) {
+      return Decision.STUCK;
+    }
+    if (deadline == 0) { // no request can take all of it, so its time before the end counts
+      return longestSuccess == 0 && unanswered >= USUAL ? Decision.STUCK : Decision.INTERRUPT;
     }
     long allowance =
-        timeout == 0
-            ? perRequest
-            : Math.max(perRequest, Math.min(timeout, JOURNEY) + AFTER_TIMEOUT);
+        timeout == 0 ? perRequest : Math.max(perRequest, Math.min(timeout, JOURNEY) + MOMENT);
     if (Math.min(sinceLoad, unanswered) >= Math.min(allowance, deadline)) {
       return Decision.STUCK;
     }

@@ -129,7 +129,6 @@ public final class RunPlan {
    */
   public Duration graceLeft(Duration elapsed, Optional<Duration> stoppedAt) {
     Duration end = latest(schedule -> schedule.duration().plusNanos(schedule.grace().period()));
-
     if (stoppedAt.isPresent()) {
       Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped().period()));
       end = Collections.min(List.of(end, stoppedAt.get().plus(grace)));

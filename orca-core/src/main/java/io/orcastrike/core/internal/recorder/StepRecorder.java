@@ -73,6 +73,7 @@ public final class StepRecorder {
     private volatile long progress;
 
     private volatile long timeout;
+    private long paused;
     private long tookNanos;
     private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
@@ -102,6 +103,11 @@ public final class StepRecorder {
     /** Returns since when it has been waiting for an answer. */
     public long waitingSince() {
       return begin + Math.max(0, progress);
+    }
+
+    /** Returns for how long its thread has paused inside it. */
+    public long paused() {
+      return paused;
     }
 
     /** Returns the timeout that its client applies; 0 if there is none. */
@@ -275,6 +281,13 @@ public final class StepRecorder {
     Mark mark = open();
     if (mark != null) {
       mark.progress = Mark.IDLE;
+    }
+  }
+
+  /** Leaves a pause out of the thread's open steps. */
+  public void paused(long nanos) {
+    for (Mark mark = open(); mark != null; mark = mark.around) {
+      mark.paused += nanos;
     }
   }
 

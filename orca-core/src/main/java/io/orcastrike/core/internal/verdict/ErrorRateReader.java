@@ -11,7 +11,6 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.Totals;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +42,10 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused = Math.min(failed, lag.timeouts(of));
+      // Journeys that fail end before those that succeed, so at first only their requests count.
       sample.premature =
-          of.scope() == Selector.Scope.ITERATIONS && areMostOnTheirWay(plan, second)
+          of.scope() == Selector.Scope.ITERATIONS
+                  && Selection.areMostOnTheirWay(Selection.workloads(plan, of), second)
               ? Math.max(0, failed - counts.errorsOutsideOfSteps(of::covers))
               : 0;
       // Requests that never got an answer are not a passing breach, although they end together.
@@ -53,16 +54,6 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
       }
     }
     return sample;
-  }
-
-  /**
-   * Journeys that fail end before those that succeed. So until as many have succeeded as are
-   * running, windows and the run so far count a failure in a step only as a failed request.
-   */
-  private boolean areMostOnTheirWay(RunPlan plan, Second second) {
-    Totals load = second.whole().totals(Selection.workloadNames(plan, of), true);
-    return second.counts().oldestMicros() >= 1_000_000
-        && load.succeeded() < load.started() - load.ended();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -21,7 +22,18 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
 
   static final String HOLD =
       "call hold() on a socket or stream to stay connected until the load ends";
-  private static final String RAISE = "raise grace(...) to let them finish";
+
+  private static String remedy(Measurements run, Selector of) {
+    boolean isBounded =
+        Selection.workloads(run.plan(), of).stream()
+            .anyMatch(
+                each ->
+                    each.profile() instanceof ArrivalRate
+                        && each.profile().bounds().grace().isEmpty()
+                        && each.grace().period() < Grace.JOURNEY);
+    return (isBounded ? "raise the maximum duration, or set" : "raise")
+        + " grace(...) to let them finish";
+  }
 
   static boolean hasConnections(Measurements run, Selector of) {
     return run.whole().connections().stream().anyMatch(each -> of.covers(each.scenario()));
@@ -56,7 +68,7 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
               Formats.count(interrupted),
               Formats.count(all),
               of.scenario().map(name -> " of " + Selection.name(name, "")).orElse(""),
-              hasConnections(run, of) ? HOLD + ", or " + RAISE : RAISE);
+              hasConnections(run, of) ? HOLD + ", or " + remedy(run, of) : remedy(run, of));
     }
   }
 

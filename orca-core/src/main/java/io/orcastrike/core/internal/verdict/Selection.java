@@ -4,8 +4,10 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Totals;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -68,6 +70,18 @@ final class Selection {
             .map(each -> each.workload().name())
             .collect(Collectors.toSet())
         ::contains;
+  }
+
+  /** Tells whether long iterations are running, and fewer than them have succeeded so far. */
+  static boolean areMostOnTheirWay(List<Schedule> workloads, Second second) {
+    Totals load =
+        second
+            .whole()
+            .totals(
+                name -> workloads.stream().anyMatch(each -> each.workload().name().equals(name)),
+                true);
+    return second.counts().oldestMicros() >= 1_000_000
+        && load.succeeded() < load.started() - load.ended();
   }
 
   static Schedule workload(RunPlan plan, String name) {

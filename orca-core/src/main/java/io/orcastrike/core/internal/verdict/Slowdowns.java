@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Users;
@@ -13,6 +14,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +33,9 @@ import java.util.stream.Collectors;
  */
 final class Slowdowns {
   private final Map<SeriesKey, StepHistory> histories = new LinkedHashMap<>();
+
+  /** By step, the second in which its first call began, warm-up included. */
+  private final Map<SeriesKey, Integer> reached = new HashMap<>();
 
   /** The names of the workloads with users. */
   private final Set<String> withUsers = new HashSet<>();
@@ -56,9 +61,26 @@ final class Slowdowns {
         Distribution micros = second.counts().judgedOf(key);
         long delay =
             micros.max() > TimeCounts.FLOOR_MICROS ? lag.delay(Selection.of(key), micros.max()) : 0;
-        histories.computeIfAbsent(key, unused -> new StepHistory()).add(second, micros, delay);
+        histories
+            .computeIfAbsent(key, unused -> new StepHistory())
+            .add(second, micros, delay, lastStart(series, workload, second));
       }
     }
+  }
+
+  /**
+   * Returns the second in which the last arrival reaches a step. Later calls of that name come from
+   * later in the journey, and may be slower by nature.
+   */
+  private long lastStart(SeriesCount series, Schedule workload, Second second) {
+    int first =
+        reached.merge(
+            series.key().with(IterationOutcome.SUCCEEDED, false),
+            second.start(series.maxMicros()),
+            Math::min);
+    return workload.profile() instanceof ArrivalRate
+        ? first + workload.duration().toSeconds()
+        : Long.MAX_VALUE;
   }
 
   /**
@@ -169,19 +191,35 @@ final class Slowdowns {
             return served;
           }
           long count = run.whole().count(its.and(didNotFail));
+          // Think time keeps iterations from ending at first, however fast the target is.
+          Schedule schedule = Selection.workload(run.plan(), workload);
+          double idle =
+              Math.max(0, meanPause(run, its.and(didNotFail)) - Selection.warmUpEnd(schedule))
+                  / run.seconds(schedule);
           // What was served may include a queue that was left from the warm-up.
-          return fellBehind(its) ? Math.min(count, served) : count;
+          return idle < 0.5 && fellBehind(its, schedule)
+              ? Math.min((double) count, served / (1 - idle))
+              : count;
         });
   }
 
+  private static double meanPause(Measurements run, Predicate<SeriesKey> iterations) {
+    long micros =
+        run.whole().counts().stream()
+            .filter(series -> iterations.test(series.key()))
+            .mapToLong(SeriesCount::pausedMicros)
+            .sum();
+    return micros / 1e6 / Math.max(1, run.whole().count(iterations));
+  }
+
   /** Users wait for the target, so only arrivals can leave it behind. */
-  private boolean fellBehind(Predicate<SeriesKey> steps) {
+  private boolean fellBehind(Predicate<SeriesKey> steps, Schedule workload) {
     return worst(
             key ->
                 steps.test(key) && !withUsers.contains(key.workload())
                     ? Optional.of(Allowance.NONE)
                     : Optional.empty())
-        .filter(Slowdowns::isBehind)
+        .filter(slowdown -> isBehind(slowdown) && slowdown.from() < workload.end() / 1e9)
         .isPresent();
   }
 }

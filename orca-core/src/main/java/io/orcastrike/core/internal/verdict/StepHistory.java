@@ -79,8 +79,12 @@ final class StepHistory {
     }
   }
 
-  /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
-  void add(Second second, Distribution micros, long lagMicros) {
+  /**
+   * Adds the calls that ended in a second, and by how much the drones may have delayed them.
+   *
+   * @param lastStart calls that began after this second are left out
+   */
+  void add(Second second, Distribution micros, long lagMicros, long lastStart) {
     int now = second.number();
     while (now / secondsPerSlot >= MAX_SLOTS) {
       coarsen();
@@ -90,6 +94,9 @@ final class StepHistory {
             ? List.of(new Distribution.Bucket(0, micros.count()))
             : micros.buckets();
     for (Distribution.Bucket bucket : buckets) {
+      if (second.start(bucket.upTo()) > lastStart) {
+        continue;
+      }
       Calls slot = slot(second.start(bucket.upTo()));
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());

@@ -80,7 +80,9 @@ final class TotalReader implements MetricReader {
         of.scope() == Selector.Scope.ALL_REQUESTS
             && workloads.stream().allMatch(each -> each.profile() instanceof Users);
     boolean firstHaveFinished = now - (isFullAtOnce ? 0 : oldest / 1e6) >= start + 1;
-    if (second.endsExactly() && (firstHaveFinished || now >= (start + end) / 2)) {
+    // One iteration that hangs must not put off the full load for ever.
+    boolean isBuiltUp = now >= (start + end) / 2 && !Selection.areMostOnTheirWay(workloads, second);
+    if (second.endsExactly() && (firstHaveFinished || isBuiltUp)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }
     // Users that wait for the target start nothing, but their load has not ended.

@@ -74,9 +74,10 @@ class GraceTest {
   }
 
   @Test
-  void waitsAtMostThirtySecondsInAStoppedRun() {
-    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped().deadline())
-        .isEqualTo(nanos(30));
+  void waitsOnlyBrieflyInAStoppedRun() {
+    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped())
+        .returns(nanos(5), Grace::period)
+        .returns(nanos(30), Grace::deadline);
   }
 
   @Test
@@ -85,6 +86,15 @@ class GraceTest {
 
     assertThat(grace.decide(0, nanos(5), 0, nanos(2))).isEqualTo(Grace.Decision.INTERRUPT);
     assertThat(grace.decide(0, nanos(7), 0, nanos(2))).isEqualTo(Grace.Decision.STUCK);
+  }
+
+  @Test
+  void failsAnOverdueRequestThatBeganWithinAShortGracePeriod() {
+    Grace grace = Grace.of(ARRIVALS.grace(ofSeconds(15)), Optional.empty());
+
+    assertThat(grace.decide(nanos(14), nanos(9), 0, nanos(1))).isEqualTo(Grace.Decision.WAIT);
+    assertThat(grace.decide(nanos(15), nanos(10), 0, nanos(1))).isEqualTo(Grace.Decision.STUCK);
+    assertThat(grace.decide(nanos(15), nanos(10), 0, nanos(4))).isEqualTo(Grace.Decision.INTERRUPT);
   }
 
   @Test

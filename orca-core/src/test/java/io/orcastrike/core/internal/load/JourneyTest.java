@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -293,5 +294,36 @@ class JourneyTest {
 
   private static List<SeriesStats> of(MetricsSnapshot snapshot, SeriesKey.Kind kind) {
     return snapshot.series().stream().filter(series -> series.key().kind() == kind).toList();
+  }
+
+  @Test
+  void leavesAPauseOnAnotherThreadOutOfItsOwnStepsOnly() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                iterations(1),
+                it ->
+                    it.step(
+                        "page",
+                        () -> {
+                          Thread.ofVirtual()
+                              .name("orca-user-branch")
+                              .start(
+                                  new FutureTask<>(
+                                      () -> {
+                                        it.step("branch", () -> it.pause(ofSeconds(2)));
+                                        return 1;
+                                      }))
+                              .join();
+                        })));
+    awaitPause(bench.at(0), 2_000);
+
+    assertThat(bench.at(2_000).ended().series())
+        .extracting(series -> series.key().kind(), series -> series.service().max() / 1_000_000)
+        .containsExactlyInAnyOrder(
+            tuple(SeriesKey.Kind.ITERATION, 2L),
+            tuple(SeriesKey.Kind.GROUP, 2L),
+            tuple(SeriesKey.Kind.REQUEST, 0L),
+            tuple(SeriesKey.Kind.ALL_REQUESTS, 0L));
   }
 }

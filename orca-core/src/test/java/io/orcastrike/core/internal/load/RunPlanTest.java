@@ -126,7 +126,7 @@ class RunPlanTest {
 
     assertThat(plan.graceLeft(now, Optional.empty())).hasMinutes(9);
     assertThat(plan.graceLeft(Duration.ofMinutes(12), Optional.empty())).isZero();
-    assertThat(plan.graceLeft(now, Optional.of(now.minusSeconds(10)))).hasSeconds(20);
+    assertThat(plan.graceLeft(now, Optional.of(now.minusSeconds(1)))).hasSeconds(4);
   }
 
   @Test

@@ -188,4 +188,15 @@ class RequestThresholdsTest {
 
     assertThat(run.state()).isEqualTo(State.FAILED);
   }
+
+  @Test
+  void acceptsALastCallThatIsSlowByNature() {
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.throughput().above(perSecond(9)))
+            .seconds(10, s -> s.load(10, 10, 0).requests("POST /graphql", 10, 0, 50))
+            .idle(20)
+            .seconds(10, s -> s.succeeded(10, 1_550).requests("POST /graphql", 10, 0, 1_500));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
+  }
 }

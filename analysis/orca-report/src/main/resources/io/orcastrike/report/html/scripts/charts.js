@@ -69,8 +69,15 @@ const latencyScale = () => ({
 
 const countScale = () => ({ range: (_, low, high) => [0, Math.max(high * 1.08 || 1, 0.5)] });
 
+/** A value between two gaps has no line, so it gets a dot even where the others have none. */
+function lonePoints(plot, index, showsAll) {
+  const values = plot.data[index];
+  const isGap = (i) => (values[i] ?? null) === null;
+  return showsAll ? null : [...values.keys()].filter((i) => !isGap(i) && isGap(i - 1) && isGap(i + 1));
+}
+
 function series(label, color, format, more) {
-  const points = { size: 4, width: 0, fill: ink(color) };
+  const points = { size: 4, width: 0, fill: ink(color), filter: lonePoints };
   return { label, stroke: ink(color), width: 1.6, points, value: (_, value) => format(value), ...more };
 }
 

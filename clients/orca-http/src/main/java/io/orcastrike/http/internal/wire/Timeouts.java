@@ -66,6 +66,11 @@ public record Timeouts(
     return call == null ? max(max(waiting, max(connect, tls)), max(firstByte, body)) : call;
   }
 
+  /** Returns how long a call can take. Without a limit, it goes on for as long as data arrives. */
+  public Duration whole() {
+    return call == null ? MAX_TIME : call;
+  }
+
   private static Duration max(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? other : one;
   }

@@ -45,6 +45,9 @@ final class TargetModel {
   /** By drone and step, the longest poll that succeeded. */
   private final Map<Map.Entry<Integer, Design.Step>, Double> longestPolls = new HashMap<>();
 
+  /** By drone and step, the longest call that succeeded. */
+  private final Map<Map.Entry<Integer, Design.Step>, Double> longestCalls = new HashMap<>();
+
   private final RandomGenerator noise;
   private long order;
   private double now;
@@ -380,10 +383,19 @@ final class TargetModel {
         Grace.Decision decision =
             call == null
                 ? grace.decide(sinceLoad)
-                : grace.decide(sinceLoad, nanos(tick - call.begin()), nanos(timeout(call)), 0);
+                : grace.decide(
+                    sinceLoad,
+                    nanos(tick - call.begin()),
+                    nanos(timeout(call)),
+                    longest(longestCalls, call));
         boolean isCallStuck = decision == Grace.Decision.STUCK;
         if (!isCallStuck && poll != null && isOverdue(poll, tick)) {
-          decision = grace.decide(sinceLoad, nanos(tick - poll.begin()), nanos(pollTimeout), 0);
+          decision =
+              grace.decide(
+                  sinceLoad,
+                  nanos(tick - poll.begin()),
+                  nanos(pollTimeout),
+                  longest(longestPolls, poll));
         }
         if (decision != Grace.Decision.WAIT) {
           boolean isStuck = decision == Grace.Decision.STUCK;
@@ -391,13 +403,23 @@ final class TargetModel {
           return tick;
         }
       }
-      at(time, action);
+      at(
+          time,
+          () -> {
+            if (call != null && call.outcome() == IterationOutcome.SUCCEEDED) {
+              longestCalls.merge(Map.entry(drone, call.step()), now - call.begin(), Math::max);
+            }
+            action.run();
+          });
       return time;
     }
 
+    private long longest(Map<Map.Entry<Integer, Design.Step>, Double> successes, History.Call of) {
+      return nanos(successes.getOrDefault(Map.entry(drone, of.step()), 0.0));
+    }
+
     private boolean isOverdue(History.Call open, double time) {
-      double longest = longestPolls.getOrDefault(Map.entry(drone, open.step()), 0.0);
-      return Grace.isOverdue(nanos(time - open.begin()), nanos(longest));
+      return Grace.isOverdue(nanos(time - open.begin()), longest(longestPolls, open));
     }
 
     private double timeout(History.Call call) {
