@@ -35,8 +35,8 @@ public interface Run extends AutoCloseable {
   Optional<RunReport> report();
 
   /**
-   * Stops the load gracefully, without waiting. No new iterations start, and running ones may
-   * finish within the grace period. Does nothing if the run has ended.
+   * Stops the load gracefully, without waiting. No new iterations start, and running ones get 5
+   * seconds to finish, or up to 30 seconds for an open request. Does nothing if the run has ended.
    *
    * @param verdict the resulting verdict, such as {@link Verdict#INTERRUPTED}
    * @param reason in plain words, for the report
