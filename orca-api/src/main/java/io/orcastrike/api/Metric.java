@@ -100,7 +100,8 @@ public sealed interface Metric {
    * Returns the share of failures, 0 to 1, over all scenarios. A limit holds both for iterations
    * and for all requests, so a failed request counts even if the test catches its exception. Steps
    * with a limit of their own are left out of the requests. Iterations that were interrupted count
-   * as not failed. A scenario that loops without ever reaching its end is judged by its requests.
+   * as not failed. A scenario that loops without ever reaching its end is judged by its requests,
+   * and by its failures outside of them.
    */
   static ErrorRate errorRate() {
     return new ErrorRate(Selector.ALL);
@@ -133,7 +134,9 @@ public sealed interface Metric {
   /**
    * Returns the iterations per second that started and did not fail, over all scenarios. The time
    * is that of the measured load, without warm-up and grace period. If the target fell behind (see
-   * {@link #slowdown()}), and in windows, only iterations that succeeded within that time count.
+   * {@link #slowdown()}), and in windows, only iterations that succeeded within that time count. Of
+   * a target that fell behind, that time leaves out the think time before the first can end; if
+   * this is over half of it, limit the throughput of requests instead.
    *
    * <p>For steps and requests, it is the successes that ended within that time, divided by it. A
    * step that was reached only later has no throughput.
@@ -174,9 +177,10 @@ public sealed interface Metric {
   /**
    * Returns the share of the users' time, 0 to 1, that a workload spent in iterations that failed,
    * pauses included, or in requests that failed if that is more. For a scenario that loops without
-   * ever reaching its end, only the requests count. A user who waits for a timeout starts nothing
-   * else, so the error rate alone understates a hang. A stall that takes 30% of the load counts
-   * too, even if its calls succeed in the end. Not available for an arrival rate, or in windows.
+   * ever reaching its end, an iteration that failed in a request counts with that request only. A
+   * user who waits for a timeout starts nothing else, so the error rate alone understates a hang. A
+   * stall that takes 30% of the load counts too, even if its calls succeed in the end. Not
+   * available for an arrival rate, or in windows.
    */
   static FailedTime failedTime(String workload) {
     return new FailedTime(workload);

@@ -230,8 +230,7 @@ public record DebugRun(
         StandaloneIteration iteration = StandaloneIteration.first(schedule, place, writes);
         ScenarioResult result = runOnce(test, schedule, iteration, warnings);
         results.add(result);
-        tooLong(result, schedule, iteration.wasCutOff()).map(test.mask()).ifPresent(warnings::add);
-        caught(result).ifPresent(warnings::add);
+        caught(result).map(test.mask()).ifPresent(warnings::add);
         unsent.addAll(iteration.unsent().names(test.mask()));
       }
     }
@@ -327,13 +326,16 @@ public record DebugRun(
       Optional<Throwable> failure =
           TestCodeRunner.call("orca-iteration", tests, MAX_TIME, () -> false, iteration::run);
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
-      return new ScenarioResult(
-          schedule.workload().name(),
-          scenario.name(),
-          duration,
-          failure.map(mask::exception),
-          errors(scenario.name(), iteration.events(), failure, test),
-          iteration.events().stream().map(event -> withoutSecrets(event, mask)).toList());
+      ScenarioResult result =
+          new ScenarioResult(
+              schedule.workload().name(),
+              scenario.name(),
+              duration,
+              failure.map(mask::exception),
+              errors(scenario.name(), iteration.events(), failure, test),
+              iteration.events().stream().map(event -> withoutSecrets(event, mask)).toList());
+      tooLong(result, schedule, iteration.wasCutOff()).map(mask).ifPresent(warnings::add);
+      return result;
     } finally {
       TestCodeRunner.call("orca-cleanup", tests, Cleanup.LIMIT, () -> false, iteration::endUser)
           .ifPresent(e -> warnings.add(Cleanup.stateFailed(1, TestCodeRunner.text(e, mask))));

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Scenario;
 import org.junit.jupiter.api.Test;
 
@@ -49,9 +48,10 @@ class JourneyLengthTest {
         it -> {
           while (true) {
             try {
-              it.step("read", () -> it.require("works", false));
-            } catch (RequirementException e) {
               it.pause(ofMinutes(1));
+              it.step("read", () -> it.require("works", false));
+            } catch (Exception e) {
+              // goes on, whatever happens
             }
           }
         };
@@ -70,7 +70,7 @@ class JourneyLengthTest {
     assertThat(run.warnings())
         .satisfiesExactly(
             first -> assertThat(first).contains("takes more than"),
-            second -> assertThat(second).contains("caught 102 errors"));
+            second -> assertThat(second).contains("caught 101 errors"));
   }
 
   private static Orca.Builder test(LoadProfile load) {

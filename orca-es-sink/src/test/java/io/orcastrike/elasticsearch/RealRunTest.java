@@ -228,9 +228,7 @@ class RealRunTest {
     assertThat(sum(documents, "planned")).isEqualTo(totals.planned()).isPositive();
     assertThat(sum(documents, "started")).isEqualTo(totals.started());
     assertThat(sum(documents, "succeeded")).isEqualTo(totals.succeeded());
-    assertThat(sum(documents, "failed"))
-        .isEqualTo(totals.failed() + totals.interrupted())
-        .isPositive();
+    assertThat(sum(documents, "failed")).isEqualTo(totals.failed()).isPositive();
     assertThat(sum(documents, "dropped")).isEqualTo(totals.dropped().total());
   }
 

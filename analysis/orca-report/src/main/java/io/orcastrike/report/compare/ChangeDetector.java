@@ -129,7 +129,7 @@ final class ChangeDetector {
     boolean isAligned = coverSameParts(scenario);
     if (!isSameLoad || !isAligned) {
       omit(
-          "The throughput of %s was not compared: ",
+          "The completion rate of %s was not compared: ",
           isAligned ? "the load differs" : timing, scenario);
     }
     if (!steps(scenario).isEmpty() && (hasOtherSteps || !isAligned)) {

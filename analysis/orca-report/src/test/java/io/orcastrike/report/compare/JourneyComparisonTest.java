@@ -75,7 +75,8 @@ class JourneyComparisonTest {
     assertAlike(late, early);
     assertThat(compare(late, early).notes())
         .contains(
-            "The throughput of visit was not compared: the runs differ in duration or warm-up.",
+            "The completion rate of visit was not compared: the runs differ in duration or"
+                + " warm-up.",
             "The requests of visit were compared only step by step: the runs differ in duration or"
                 + " warm-up.");
   }

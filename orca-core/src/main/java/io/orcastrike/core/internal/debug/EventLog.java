@@ -38,6 +38,15 @@ final class EventLog implements IterationListener {
   private int pauses;
   private boolean wasCutOff;
 
+  /** An error, so that it also ends a loop that catches every exception. */
+  private static final class CutOff extends Error {
+    private static final long serialVersionUID = 1;
+
+    CutOff() {
+      super("the iteration would have been cut off by now");
+    }
+  }
+
   private static final class OpenStep {
     final @Nullable OpenStep around;
     String note = "";
@@ -90,20 +99,26 @@ final class EventLog implements IterationListener {
         step.note.isEmpty() && step.inside > 0
             ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
             : step.note;
-    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), note, false));
+    events.add(
+        new IterationEvent.Step(
+            name,
+            took,
+            Optional.ofNullable(failure).filter(thrown -> !(thrown instanceof CutOff)),
+            note,
+            false));
     events.addAll(step.held);
   }
 
   /** Skips a pause between steps. One within a step is real: the step is waiting for something. */
   @Override
-  public synchronized Duration pausing(Duration asked) throws InterruptedException {
-    if (paused.compareTo(limit) > 0 && pauses > MAX_INSTANT_PAUSES) {
+  public synchronized Duration pausing(Duration asked) {
+    boolean isSkipped = current() == null;
+    if (paused.compareTo(limit) > 0 && (pauses > MAX_INSTANT_PAUSES || !isSkipped)) {
       wasCutOff = true;
-      throw new InterruptedException("the iteration would have been cut off by now");
+      throw new CutOff();
     }
     paused = paused.plus(asked);
     pauses++;
-    boolean isSkipped = current() == null;
     events.add(new IterationEvent.Pause(asked, isSkipped));
     if (!isSkipped) {
       return asked;

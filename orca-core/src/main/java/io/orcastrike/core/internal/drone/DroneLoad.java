@@ -48,6 +48,10 @@ public final class DroneLoad {
     private final WorkloadRun run;
     private final WorkloadDriver driver;
     private long stoppedAt;
+
+    /** For how long after its load it had been waiting when the run was stopped. */
+    private long waited;
+
     private long checkedAt;
     private long cutAt;
     private boolean done;
@@ -189,7 +193,10 @@ public final class DroneLoad {
       part.driver.end(); // wakes the users that wait for their next turn, so that they leave
       part.run.loadEnd().end();
     }
-    Grace grace = stoppedEarly ? part.plan.grace().stopped() : part.plan.grace();
+    if (!stoppedEarly && part.stoppedAt != 0) {
+      part.waited = now - part.stoppedAt;
+    }
+    Grace grace = stoppedEarly ? part.plan.grace().stopped(part.waited) : part.plan.grace();
     if (aborted) {
       part.run.inFlight().close();
       part.run.inFlight().running().forEach(IterationRun::abort);

@@ -17,7 +17,7 @@ public interface IterationListener {
   void stepEnded(String name, Duration took, @Nullable Throwable failure);
 
   /** The iteration is about to pause. Returns for how long it should really wait. */
-  Duration pausing(Duration asked) throws InterruptedException;
+  Duration pausing(Duration asked);
 
   /** Returns what stands for the end of the load. */
   CompletionStage<?> loadEnd();

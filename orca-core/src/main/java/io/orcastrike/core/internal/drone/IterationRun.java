@@ -312,6 +312,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** Records an error of a step or else of the iteration, and tells whether it is a new one. */
   private boolean recordError(
       ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure, String trace) {
+    if (failure != null && step != null) {
+      failedAt = OptionalLong.of(workload.clock().nanos());
+    }
     if (failure == null || !counted.isNew(failure)) {
       return false;
     }
@@ -412,9 +415,7 @@ public final class IterationRun implements Iteration, ClientIteration {
       }
       return;
     }
-    if (failure != null) {
-      failedAt = OptionalLong.of(end);
-    }
+
     Call call = new Call(outcomeOf(failure), mark.begin(), end, took);
     boolean isOwnFailure = recordError(mark.step(), failure, trail.end(mark, call));
     if (mark.isGroup() && !isOwnFailure) {

@@ -77,9 +77,16 @@ public record Grace(long period, long perRequest, long deadline) {
     return patient(0, Math.max(perRequest, USUAL));
   }
 
-  /** Returns the grace of a run that was stopped, which does not wait for journeys. */
-  public Grace stopped() {
-    return new Grace(Math.min(period, AFTER_STOP), Math.min(perRequest, USUAL), undisturbed());
+  /**
+   * Returns the grace of a run that was stopped, which does not wait for journeys.
+   *
+   * @param sinceLoad when it was stopped; 0 if that ended the load
+   */
+  public Grace stopped(long sinceLoad) {
+    return new Grace(
+        Math.min(period, sinceLoad + AFTER_STOP),
+        Math.min(perRequest, USUAL),
+        Math.min(deadline, sinceLoad + undisturbed()));
   }
 
   /** Returns how long after the load every decision is to wait. */

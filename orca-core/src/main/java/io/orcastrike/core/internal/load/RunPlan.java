@@ -130,7 +130,7 @@ public final class RunPlan {
   public Duration graceLeft(Duration elapsed, Optional<Duration> stoppedAt) {
     Duration end = latest(schedule -> schedule.duration().plusNanos(schedule.grace().period()));
     if (stoppedAt.isPresent()) {
-      Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped().period()));
+      Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped(0).period()));
       end = Collections.min(List.of(end, stoppedAt.get().plus(grace)));
     }
     return Collections.max(List.of(end.minus(elapsed), Duration.ZERO));

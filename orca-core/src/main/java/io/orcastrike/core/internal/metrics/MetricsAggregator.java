@@ -6,6 +6,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -169,11 +170,19 @@ public final class MetricsAggregator {
   /** Returns how many errors of the selected scenarios no step accounts for, warm-up included. */
   public long errorsOutsideOfSteps(Predicate<String> scenarios) {
     return errors().stream()
-        .filter(error -> error.key().step().isEmpty())
-        .filter(
-            error -> error.key().equals(ErrorKey.OTHER) || scenarios.test(error.key().scenario()))
+        .filter(error -> error.key().step().isEmpty() && !error.key().equals(ErrorKey.OTHER))
+        .filter(error -> scenarios.test(error.key().scenario()))
         .mapToLong(ErrorGroup::count)
         .sum();
+  }
+
+  /** Returns how many requests of the selected scenarios failed, warm-up included. */
+  public long failedRequests(Predicate<String> scenarios) {
+    return count(
+        key ->
+            key.kind() == SeriesKey.Kind.ALL_REQUESTS
+                && key.outcome() == IterationOutcome.FAILED
+                && scenarios.test(key.scenario()));
   }
 
   List<SlowIteration> slowest() {

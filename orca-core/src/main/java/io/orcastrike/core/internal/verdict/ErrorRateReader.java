@@ -45,8 +45,11 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
       // Journeys that fail end before those that succeed, so at first only their requests count.
       sample.premature =
           of.scope() == Selector.Scope.ITERATIONS
-                  && Selection.areMostOnTheirWay(Selection.workloads(plan, of), second)
-              ? Math.max(0, failed - counts.errorsOutsideOfSteps(of::covers))
+                  && Selection.mostAreStillRunning(Selection.workloads(plan, of), second)
+              ? Math.clamp(
+                  failed - counts.errorsOutsideOfSteps(of::covers),
+                  0L,
+                  second.whole().failedRequests(of::covers))
               : 0;
       // Requests that never got an answer are not a passing breach, although they end together.
       if (breaches.isPresent() && !counts.hasStuck()) {

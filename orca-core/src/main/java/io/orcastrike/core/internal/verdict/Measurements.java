@@ -73,10 +73,11 @@ public record Measurements(
         load.started() > load.ended()
             || iterations(workload, scenario, IterationOutcome.INTERRUPTED) > 0;
     return goesOn && iterations(workload, scenario, IterationOutcome.SUCCEEDED) == 0
-        ? Math.max(
-            0,
+        ? Math.clamp(
             iterations(workload, scenario, IterationOutcome.FAILED)
-                - whole.errorsOutsideOfSteps(scenario::equals))
+                - whole.errorsOutsideOfSteps(scenario::equals),
+            0L,
+            whole.failedRequests(scenario::equals))
         : 0;
   }
 

@@ -5,11 +5,13 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,8 +47,14 @@ final class Selection {
             !key.warmUp()
                 && step.covers(key.scenario())
                 && step.step().orElseThrow().equals(key.step());
-    boolean isInNamesake = run.count(named.and(key -> key.step().equals(key.parent()))) > 0;
-    return named.and(key -> !isInNamesake || key.kind() != SeriesKey.Kind.GROUP);
+    Set<String> withNamesake =
+        run.counts().stream()
+            .map(SeriesCount::key)
+            .filter(named.and(key -> key.step().equals(key.parent())))
+            .map(SeriesKey::scenario)
+            .collect(Collectors.toSet());
+    return named.and(
+        key -> key.kind() != SeriesKey.Kind.GROUP || !withNamesake.contains(key.scenario()));
   }
 
   /** Returns a selector for other series of the same scenarios. */
@@ -73,7 +81,7 @@ final class Selection {
   }
 
   /** Tells whether long iterations are running, and fewer than them have succeeded so far. */
-  static boolean areMostOnTheirWay(List<Schedule> workloads, Second second) {
+  static boolean mostAreStillRunning(List<Schedule> workloads, Second second) {
     Totals load =
         second
             .whole()

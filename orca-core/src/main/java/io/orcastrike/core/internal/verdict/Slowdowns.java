@@ -32,6 +32,9 @@ import java.util.stream.Collectors;
  * <p>Used by one thread at a time.
  */
 final class Slowdowns {
+  /** If iterations can end only after this share of the load, their ends tell no rate. */
+  private static final double MAX_IDLE = 0.5;
+
   private final Map<SeriesKey, StepHistory> histories = new LinkedHashMap<>();
 
   /** By step, the second in which its first call began, warm-up included. */
@@ -197,7 +200,7 @@ final class Slowdowns {
               Math.max(0, meanPause(run, its.and(didNotFail)) - Selection.warmUpEnd(schedule))
                   / run.seconds(schedule);
           // What was served may include a queue that was left from the warm-up.
-          return idle < 0.5 && fellBehind(its, schedule)
+          return idle < MAX_IDLE && fellBehind(its, schedule)
               ? Math.min((double) count, served / (1 - idle))
               : count;
         });
@@ -214,12 +217,12 @@ final class Slowdowns {
 
   /** Users wait for the target, so only arrivals can leave it behind. */
   private boolean fellBehind(Predicate<SeriesKey> steps, Schedule workload) {
-    return worst(
+    return histories.keySet().stream()
+        .filter(key -> steps.test(key) && !withUsers.contains(key.workload()))
+        .flatMap(
             key ->
-                steps.test(key) && !withUsers.contains(key.workload())
-                    ? Optional.of(Allowance.NONE)
-                    : Optional.empty())
-        .filter(slowdown -> isBehind(slowdown) && slowdown.from() < workload.end() / 1e9)
-        .isPresent();
+                worst(each -> each.equals(key) ? Optional.of(Allowance.NONE) : Optional.empty())
+                    .stream())
+        .anyMatch(slowdown -> isBehind(slowdown) && slowdown.from() < workload.end() / 1e9);
   }
 }

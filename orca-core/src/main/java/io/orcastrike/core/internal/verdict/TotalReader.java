@@ -75,13 +75,15 @@ final class TotalReader implements MetricReader {
     double end = workloads.stream().mapToLong(Schedule::end).max().orElse(0) / 1e9;
     long oldest = second.counts().oldestMicros();
     int now = second.end();
+    boolean hasOnlyUsers = workloads.stream().allMatch(each -> each.profile() instanceof Users);
     // Users send requests at their full rate long before their first journeys end.
-    boolean isFullAtOnce =
-        of.scope() == Selector.Scope.ALL_REQUESTS
-            && workloads.stream().allMatch(each -> each.profile() instanceof Users);
+    boolean isFullAtOnce = hasOnlyUsers && of.scope() == Selector.Scope.ALL_REQUESTS;
     boolean firstHaveFinished = now - (isFullAtOnce ? 0 : oldest / 1e6) >= start + 1;
-    // One iteration that hangs must not put off the full load for ever.
-    boolean isBuiltUp = now >= (start + end) / 2 && !Selection.areMostOnTheirWay(workloads, second);
+    // Neither an iteration that hangs nor users who loop may put off the full load for ever.
+    boolean isBuiltUp =
+        now >= (start + end) / 2
+            && ((hasOnlyUsers && sample.count > 0)
+                || !Selection.mostAreStillRunning(workloads, second));
     if (second.endsExactly() && (firstHaveFinished || isBuiltUp)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }

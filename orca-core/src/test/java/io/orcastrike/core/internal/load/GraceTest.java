@@ -75,9 +75,16 @@ class GraceTest {
 
   @Test
   void waitsOnlyBrieflyInAStoppedRun() {
-    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped())
+    assertThat(Grace.of(ARRIVALS.grace(ofMinutes(20)), Optional.empty()).stopped(0))
         .returns(nanos(5), Grace::period)
         .returns(nanos(30), Grace::deadline);
+  }
+
+  @Test
+  void countsThatWaitFromTheStop() {
+    assertThat(Grace.of(ARRIVALS, Optional.empty()).stopped(nanos(120)))
+        .returns(nanos(125), Grace::period)
+        .returns(nanos(150), Grace::deadline);
   }
 
   @Test

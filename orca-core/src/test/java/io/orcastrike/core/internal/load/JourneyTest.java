@@ -179,7 +179,7 @@ class JourneyTest {
 
   @Test
   void doesNotWaitForJourneysOnceStopped() {
-    MetricsSnapshot snapshot = thinking(ONE, ofMinutes(9)).at(60_000).stop().ended();
+    MetricsSnapshot snapshot = thinking(ONE, ofMinutes(9)).at(60_000).stop().at(65_000).ended();
 
     assertThat(Counts.of(snapshot, 0).interrupted()).isEqualTo(1);
     assertThat(snapshot.unfinished()).isEmpty();

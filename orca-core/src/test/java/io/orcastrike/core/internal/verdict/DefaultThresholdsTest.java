@@ -136,6 +136,17 @@ class DefaultThresholdsTest {
     assertThat(looping("").verdict()).isEqualTo(Verdict.FAILED);
   }
 
+  @Test
+  void failsAnEndlessLoopThatFailsInAPhaseOfItsRequests() {
+    ScriptedRun run =
+        ScriptedRun.of(USERS)
+            .seconds(9, s -> s.requests("watch", 100, 0, 10))
+            .second(s -> s.iterations(0, 4, 9_500).error("watch > stream", 4))
+            .second(s -> s.interrupted(10, 10_000));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+  }
+
   private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {
     return ScriptedRun.of(USERS, thresholds)
         .second(

@@ -180,6 +180,21 @@ class ThresholdsTest {
   }
 
   @Test
+  void judgesWindowsOfAMinimumWhileUsersLoopForEver() {
+    Threshold rate = Metric.throughput().step("segment").above(perSecond(50)).over(ofSeconds(5));
+    ScriptedRun run =
+        ScriptedRun.of(users(10).hold(ofSeconds(100)), rate).second(s -> s.load(10, 10, 0));
+    for (int second = 2; second <= 100; second++) {
+      int age = second * 1_000;
+      int segments = second > 70 && second <= 80 ? 10 : 100;
+      run.second(s -> s.requests("segment", segments, 0, 10).oldest(age));
+    }
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+    assertThat(run.result().observed()).hasValue(10);
+  }
+
+  @Test
   void treatsStallButNotEndOfLoadAsLowThroughput() {
     Threshold minimum = Metric.throughput().above(perSecond(50)).over(ofSeconds(2));
     ScriptedRun standing =

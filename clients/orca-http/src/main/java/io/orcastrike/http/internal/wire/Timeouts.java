@@ -56,7 +56,7 @@ public record Timeouts(
   }
 
   public Duration shortest() {
-    return Stream.of(waiting, connect, tls, firstByte, body, call == null ? MAX_TIME : call)
+    return Stream.of(waiting, connect, tls, firstByte, body, whole())
         .min(naturalOrder())
         .orElseThrow();
   }
