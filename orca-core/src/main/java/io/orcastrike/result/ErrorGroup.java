@@ -72,7 +72,7 @@ public interface ErrorGroup {
                 series ->
                     key().equals(ErrorKey.OTHER)
                         || series.key().scenario().equals(key().scenario()))
-            .filter(series -> series.key().isIteration() || series.key().isStep())
+            .filter(series -> series.key().isIteration() || series.key().isRequestOrGroup())
             .filter(series -> series.key().step().equals(key().step()))
             .mapToLong(SeriesStats::count)
             .sum();

@@ -94,7 +94,7 @@ public record SeriesKey(
   }
 
   /** Tells whether this is a step that the test made: a request or a group. */
-  public boolean isStep() {
+  public boolean isRequestOrGroup() {
     return kind == Kind.REQUEST || kind == Kind.GROUP;
   }
 

@@ -70,7 +70,8 @@ public interface SeriesStats {
     Map<SeriesKey, SeriesStats> merged = new LinkedHashMap<>();
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
-      SeriesKey name = key.isStep() ? key.withStep(SeriesKey.Kind.REQUEST, "", key.step()) : key;
+      SeriesKey name =
+          key.isRequestOrGroup() ? key.withStep(SeriesKey.Kind.REQUEST, "", key.step()) : key;
       merged.merge(name, series.withKey(name), SeriesStats::plus);
     }
     return List.copyOf(merged.values());

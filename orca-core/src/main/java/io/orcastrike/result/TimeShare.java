@@ -56,10 +56,10 @@ public record TimeShare(String scenario, String step, double share) {
       SeriesKey key = series.key();
       if (key.isIteration()) {
         iterations += micros;
-      } else if (key.isStep() && !key.parent().isEmpty()) {
+      } else if (key.isRequestOrGroup() && !key.parent().isEmpty()) {
         byParent.merge(key.parent(), micros, Double::sum);
         covered.add(key.step());
-      } else if (key.isStep() || key.kind() == SeriesKey.Kind.WAITING) {
+      } else if (key.isRequestOrGroup() || key.kind() == SeriesKey.Kind.WAITING) {
         steps.merge(key.step(), micros, Double::sum);
       }
       if (key.kind() == SeriesKey.Kind.GROUP && key.outcome() == IterationOutcome.SUCCEEDED) {

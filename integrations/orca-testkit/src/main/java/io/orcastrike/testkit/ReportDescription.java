@@ -104,7 +104,7 @@ final class ReportDescription {
       for (SeriesStats series : report.series()) {
         SeriesKey key = series.key();
         if (!key.warmUp()
-            && (key.isIteration() || key.isStep())
+            && (key.isIteration() || key.isRequestOrGroup())
             && key.outcome() == IterationOutcome.SUCCEEDED) {
           times.merge(name(key), series.judged(), Distribution::plus);
         }

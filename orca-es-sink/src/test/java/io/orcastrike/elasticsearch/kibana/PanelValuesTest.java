@@ -148,7 +148,7 @@ class PanelValuesTest {
                 one -> one.key().kind() == SeriesKey.Kind.ALL_REQUESTS,
                 one -> one.key().scenario()));
     assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
-        .isEqualTo(p95s(one -> one.key().isStep(), one -> one.key().step()));
+        .isEqualTo(p95s(one -> one.key().isRequestOrGroup(), one -> one.key().step()));
   }
 
   private Map<String, Double> p95s(

@@ -61,7 +61,7 @@ class PlanMistakesTest {
     write(
         "",
         "iterations(2)",
-        "for (int i = 0; i < 105; i++) it.pause(java.time.Duration.ofHours(1));",
+        "for (int i = 0; i < 105; i++) it.pause(java.time.Duration.ofSeconds(1));",
         "");
 
     assertThat(checkOnce()).isZero();

@@ -117,7 +117,7 @@ class BadInputTest {
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
     List<SeriesStats> steps =
-        report.series().stream().filter(series -> series.key().isStep()).toList();
+        report.series().stream().filter(series -> series.key().isRequestOrGroup()).toList();
     assertThat(report).passed().isBalanced().hasNoErrors().hasWarning("step names");
     assertThat(steps).hasSizeLessThanOrEqualTo(201);
     assertThat(steps.stream().mapToLong(SeriesStats::count).sum()).isEqualTo(1_000_000);

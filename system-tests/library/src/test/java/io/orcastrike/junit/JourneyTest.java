@@ -66,7 +66,7 @@ class JourneyTest {
           .isEqualTo(bank.requests() / 4);
     }
     assertThat(count(report, key -> key.kind() == Kind.GROUP)).isEqualTo(2 * VISITORS);
-    assertThat(report.series().stream().map(SeriesStats::key).filter(SeriesKey::isStep))
+    assertThat(report.series().stream().map(SeriesStats::key).filter(SeriesKey::isRequestOrGroup))
         .filteredOn(key -> !isFailed(key))
         .extracting(SeriesKey::kind, SeriesKey::parent, SeriesKey::step)
         .containsExactly(

@@ -29,7 +29,7 @@ final class ChangeSummary {
       Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
           .thenComparing(ChangeSummary::isTime)
           .thenComparing(change -> !change.key().isIteration())
-          .thenComparing(change -> !change.key().isStep())
+          .thenComparing(change -> !change.key().isRequestOrGroup())
           .thenComparingDouble(change -> isTime(change) ? -factor(change) : 0);
 
   private ChangeSummary() {}

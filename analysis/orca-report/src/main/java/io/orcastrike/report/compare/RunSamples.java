@@ -54,7 +54,7 @@ final class RunSamples {
    * thresholds, so that it is still compared after a group was put around it.
    */
   static SeriesKey byName(SeriesKey key) {
-    return key.isStep() ? key.withStep(Kind.REQUEST, "", key.step()) : key;
+    return key.isRequestOrGroup() ? key.withStep(Kind.REQUEST, "", key.step()) : key;
   }
 
   /**
@@ -88,7 +88,9 @@ final class RunSamples {
   Set<SeriesKey> steps(SeriesKey scenario) {
     Set<SeriesKey> steps = new LinkedHashSet<>();
     for (SeriesKey key : series.keySet()) {
-      if (key.isStep() && scenario(key).equals(scenario) && !key.step().equals(SeriesKey.OTHER)) {
+      if (key.isRequestOrGroup()
+          && scenario(key).equals(scenario)
+          && !key.step().equals(SeriesKey.OTHER)) {
         steps.add(key.with(IterationOutcome.SUCCEEDED, false));
       }
     }

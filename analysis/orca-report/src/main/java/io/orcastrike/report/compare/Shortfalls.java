@@ -173,7 +173,7 @@ final class Shortfalls {
         new EventShare(earlier, count(before, per, its.and(key -> withWarmUp || !key.warmUp()))),
         new EventShare(now, count(after, per, succeeded)),
         isCutOff ? REQUESTS : ITERATIONS,
-        burst(succeeded.and(SeriesKey::isStep)));
+        burst(succeeded.and(SeriesKey::isRequestOrGroup)));
   }
 
   private static double count(RunReport run, Kind kind, Predicate<SeriesKey> which) {

@@ -39,7 +39,7 @@ final class ComparisonSection {
     if (!comparison.smallest().isEmpty()) {
       html.element("p", "Smallest detectable changes: %s.".formatted(comparison.smallest()));
     }
-    changes(html, "step", comparison, SeriesKey::isStep);
+    changes(html, "step", comparison, SeriesKey::isRequestOrGroup);
     if (!comparison.setUp().isEmpty()) {
       html.element("h3", "Setup differences");
       HtmlTable.write(

@@ -44,7 +44,7 @@ class JourneySearchTest {
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(trial.errorRate()).isEqualTo(1);
-    assertThat(trial.reason()).contains("errorRate was 100%");
+    assertThat(trial.reason()).contains("threshold failed: errorRate", "not crowded");
     assertThat(trialTimes).hasSize(2);
     assertThat(trialTimes.getLast()).startsWith("a journey lasts ");
     assertThat(folder.resolve("trial-00/result.json")).exists();

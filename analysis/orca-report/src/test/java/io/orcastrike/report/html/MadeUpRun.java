@@ -139,7 +139,7 @@ public final class MadeUpRun {
   private void addAllRequests(String scenario) {
     List<TimeSeries> steps =
         timeSeries.stream()
-            .filter(each -> each.key().isStep() && each.key().scenario().equals(scenario))
+            .filter(each -> each.key().isRequestOrGroup() && each.key().scenario().equals(scenario))
             .toList();
     List<TimeSeries.Point> points = new ArrayList<>();
     DistributionBuilder whole = new DistributionBuilder();

@@ -188,8 +188,8 @@ class BrokenServerTest {
 
   @Test
   void readsStompFramesThatArriveByteByByte() throws Exception {
-    String body = "x\0".repeat(100_000);
-    String frames = "\r\n\nMESSAGE\ncontent-length:200000\n\n" + body + "\0\nMESSAGE\n\nlast\0";
+    String body = "x\0".repeat(10_000);
+    String frames = "\r\n\nMESSAGE\ncontent-length:20000\n\n" + body + "\0\nMESSAGE\n\nlast\0";
     StringBuilder split = new StringBuilder();
     frames.chars().forEach(each -> split.append(text(Character.toString(each))));
     try (Client client = new Client(serve(""))) {

@@ -119,7 +119,7 @@ record GeneratorLag(Second second, Duration maxLag) {
     Map<String, Long> iterations = new HashMap<>();
     for (SeriesCount series : second.whole().counts()) {
       SeriesKey key = series.key();
-      if (of.covers(key.scenario()) && (key.isIteration() || key.isStep())) {
+      if (of.covers(key.scenario()) && (key.isIteration() || key.isRequestOrGroup())) {
         (key.isIteration() ? iterations : steps).merge(key.scenario(), series.count(), Long::sum);
       }
     }

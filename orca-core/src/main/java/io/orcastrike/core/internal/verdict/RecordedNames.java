@@ -38,8 +38,8 @@ public final class RecordedNames {
     RecordedNames names = new RecordedNames();
     run.counts().stream()
         .map(SeriesCount::key)
-        .filter(key -> key.isStep() || key.kind() == SeriesKey.Kind.PHASE)
-        .forEach(key -> names.addStep(key.scenario(), key.step(), !key.isStep()));
+        .filter(key -> key.isRequestOrGroup() || key.kind() == SeriesKey.Kind.PHASE)
+        .forEach(key -> names.addStep(key.scenario(), key.step(), !key.isRequestOrGroup()));
     run.checks().forEach(check -> names.checks.add(check.name()));
     names.counters.addAll(run.counters().keySet());
     names.distributions.addAll(run.distributionNames());

@@ -144,7 +144,7 @@ public final class RunEvaluator {
     double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * measured.ended();
     long started = Math.max(measured.started(), measured.ended()); // holds can begin in the warm-up
     boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > started;
-    long requests = run.whole().count(key -> key.isStep() && !key.warmUp());
+    long requests = run.whole().count(key -> key.isRequestOrGroup() && !key.warmUp());
     VerdictRules rules =
         new VerdictRules(end, outOfTime, ended + requests, mostFailed, invalid, results);
 

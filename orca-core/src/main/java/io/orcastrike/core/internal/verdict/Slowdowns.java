@@ -95,7 +95,7 @@ final class Slowdowns {
   Optional<StepHistory.Slowdown> worst(Function<SeriesKey, Optional<Allowance>> allowances) {
     Set<String> withSteps =
         histories.keySet().stream()
-            .filter(SeriesKey::isStep)
+            .filter(SeriesKey::isRequestOrGroup)
             .map(SeriesKey::scenario)
             .collect(Collectors.toSet());
     Predicate<SeriesKey> isWhole = key -> key.isIteration() && withSteps.contains(key.scenario());

@@ -60,7 +60,7 @@ final class StallDetector {
       }
     }
     finished.stream()
-        .filter(series -> series.key().isStep())
+        .filter(series -> series.key().isRequestOrGroup())
         .forEach(series -> lastFinished.put(series.key().workload(), second.end()));
   }
 

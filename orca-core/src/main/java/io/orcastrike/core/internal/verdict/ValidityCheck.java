@@ -207,7 +207,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     long waits =
         Math.max(
             run.whole().count(measured.and(SeriesKey::isIteration)),
-            run.whole().count(measured.and(SeriesKey::isStep)));
+            run.whole().count(measured.and(SeriesKey::isRequestOrGroup)));
     double micros = run.userSeconds(workload) * 1e6;
     Distribution wakeUps = wakeUps();
     if (micros == 0 || wakeUps.percentile(99) <= maxLag.toNanos() / 1_000) {

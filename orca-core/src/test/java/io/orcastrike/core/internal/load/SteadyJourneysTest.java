@@ -69,7 +69,7 @@ class SteadyJourneysTest {
     MetricsSnapshot snapshot = bench.ended();
 
     assertThat(snapshot.series())
-        .filteredOn(series -> series.key().isStep() && !series.key().warmUp())
+        .filteredOn(series -> series.key().isRequestOrGroup() && !series.key().warmUp())
         .extracting(series -> series.key().step())
         .containsExactly("page");
     assertThat(Counts.of(snapshot, 0).failed()).isZero();

@@ -47,7 +47,7 @@ public record StepSummary(
     public static final Key ALL_REQUESTS = new Key("", "", Kind.ALL_REQUESTS, "", "");
 
     public static Key of(SeriesKey key) {
-      Kind kind = key.isStep() ? Kind.REQUEST : key.kind();
+      Kind kind = key.isRequestOrGroup() ? Kind.REQUEST : key.kind();
       return new Key(key.workload(), key.scenario(), kind, key.parent(), key.step());
     }
 

@@ -174,7 +174,7 @@ public final class StepTable {
   public static Table<SeriesStats> unsuccessful(List<SeriesStats> all) {
     return Table.of(
             SeriesStats.byName(all).stream()
-                .filter(series -> series.key().isIteration() || series.key().isStep())
+                .filter(series -> series.key().isIteration() || series.key().isRequestOrGroup())
                 .filter(series -> series.key().outcome() != IterationOutcome.SUCCEEDED)
                 .filter(series -> !series.key().warmUp())
                 .toList())

@@ -64,7 +64,7 @@ public record ProgressSummary(Progress progress) {
   /** Returns how many measured iterations failed; 0 without steps, where they count as requests. */
   public long failedIterations() {
     List<SeriesStats> all = progress.series();
-    return all.stream().noneMatch(series -> series.key().isStep())
+    return all.stream().noneMatch(series -> series.key().isRequestOrGroup())
         ? 0
         : all.stream()
             .filter(

@@ -53,7 +53,7 @@ final class RequestLog {
       SeriesKey key = series.key();
       if (key.kind() == SeriesKey.Kind.REQUEST || key.kind() == SeriesKey.Kind.ALL_REQUESTS) {
         log.add(
-            key.isStep() ? key.step() : ALL,
+            key.isRequestOrGroup() ? key.step() : ALL,
             key.outcome(),
             key.warmUp() ? 0 : series.count(),
             series.duringLoad());
