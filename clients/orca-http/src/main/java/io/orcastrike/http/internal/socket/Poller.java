@@ -6,13 +6,24 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * A virtual thread that waits for data on many connections. They stay registered with the operating
  * system, whereas the JDK registers a socket again for every wait.
  */
 public final class Poller implements AutoCloseable {
+  /**
+   * A socket stays ready until the thread that closes it has finished. That thread may need the
+   * poller's carrier, which yielding does not reliably give up, so the poller waits this long.
+   */
+  private static final long CLOSING_NANOS = 50_000;
+
   private final Selector selector = Selector.open();
+
+  /** Confined to the poller's thread. */
+  private boolean sawClosing;
 
   private Poller() throws IOException {}
 
@@ -46,8 +57,13 @@ public final class Poller implements AutoCloseable {
   @SuppressWarnings("ThreadPriorityCheck") // yields to the threads it woke
   private void poll() {
     try (this) {
+      Consumer<SelectionKey> serve = this::serve;
       while (true) {
-        if (selector.select(Poller::serve) > 0) {
+        int ready = selector.select(serve);
+        if (sawClosing) {
+          sawClosing = false;
+          LockSupport.parkNanos(CLOSING_NANOS);
+        } else if (ready > 0) {
           Thread.yield();
         }
       }
@@ -58,11 +74,11 @@ public final class Poller implements AutoCloseable {
     }
   }
 
-  private static void serve(SelectionKey key) {
+  private void serve(SelectionKey key) {
     try {
       ((PolledSocket) key.attachment()).serve(key);
     } catch (CancelledKeyException e) {
-      // just closed; any waiter already knows
+      sawClosing = true; // any waiter already knows
     }
   }
 }
