@@ -46,7 +46,7 @@ final class StepTimings {
     resources = nanos;
   }
 
-  /** Ends the step when its last byte arrived, if another thread received that. */
+  /** Ends the step when its last byte was read, which may have been on another thread. */
   void endStep(Iteration it) {
     long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();
     if (ago >= 0) {

@@ -62,8 +62,8 @@ public interface ClientIteration {
       String request, String phase, long beginNanos, long endNanos, @Nullable Throwable failure);
 
   /**
-   * Dates back the end of the calling thread's current step, for a client whose responses arrive on
-   * another thread. If the step succeeds, it is recorded as having ended then. The times of outer
+   * Dates back the end of the calling thread's current step, to when its client read the last byte
+   * of the response. If the step succeeds, it is recorded as having ended then. The times of outer
    * steps and of the scenario do not change. Outside of a step, it does nothing.
    *
    * @param ago how long ago the response arrived; a negative value counts as zero

@@ -10,6 +10,11 @@ public interface ClientSocket {
   /** Reads without blocking. Returns 0 if nothing is available. */
   int readNow(byte[] into, int from, int length) throws IOException;
 
+  /** Returns the {@link System#nanoTime} at which the data of a read that just ended came in. */
+  default long readAt() {
+    return System.nanoTime();
+  }
+
   /** Writes all of it. */
   void write(byte[] bytes, int from, int length) throws IOException;
 

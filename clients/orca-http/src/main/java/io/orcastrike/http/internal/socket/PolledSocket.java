@@ -28,6 +28,7 @@ public final class PolledSocket implements ClientSocket {
   private @Nullable Thread waiting;
   private @Nullable ByteBuffer room;
   private int count;
+  private long readAt;
   private @Nullable IOException failure;
 
   /** Whether a request was just sent, so no response is expected yet. */
@@ -47,13 +48,14 @@ public final class PolledSocket implements ClientSocket {
   @Override
   public int read(byte[] into, int from, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(into, from, Math.min(length, PlainSocket.MAX_BYTES));
-    int there = asked ? 0 : channel.read(bytes);
+    int there = asked ? 0 : read(bytes);
     asked = false;
     if (there != 0) {
       return there;
     }
     room = bytes;
     await(TO_READ);
+    room = null; // it may be a large body, which an idle connection must not keep
     if (failure != null) {
       throw failure;
     }
@@ -62,7 +64,12 @@ public final class PolledSocket implements ClientSocket {
 
   @Override
   public int readNow(byte[] into, int from, int length) throws IOException {
-    return channel.read(ByteBuffer.wrap(into, from, length));
+    return read(ByteBuffer.wrap(into, from, length));
+  }
+
+  @Override
+  public long readAt() {
+    return readAt;
   }
 
   @Override
@@ -123,9 +130,15 @@ public final class PolledSocket implements ClientSocket {
     ready.interestOpsOr(operations & wanted);
   }
 
+  private int read(ByteBuffer into) throws IOException {
+    int read = channel.read(into);
+    readAt = System.nanoTime();
+    return read;
+  }
+
   private boolean hasRead() {
     try {
-      count = channel.read(room);
+      count = read(room);
       return count != 0;
     } catch (IOException e) {
       failure = e;

@@ -87,6 +87,11 @@ public final class TlsSocket implements ClientSocket {
   }
 
   @Override
+  public long readAt() {
+    return transport.readAt();
+  }
+
+  @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     ByteBuffer source = ByteBuffer.wrap(bytes, from, length);
     inUse.lock();

@@ -93,7 +93,7 @@ public final class PhaseTimings {
     return http2;
   }
 
-  /** Returns how long ago another thread received the response's last byte; -1 if none did. */
+  /** Returns how long ago the response's last byte was read; -1 if it was not. */
   public long sinceArrival() {
     return hasArrived ? System.nanoTime() - arrivedAt : NONE;
   }

@@ -119,7 +119,7 @@ final class ReceiveBuffer {
     watched.dueAt(System.nanoTime() + bodyNanos);
     int count = socket.read(into, at, length);
     watched.notDue();
-    filledAt = System.nanoTime();
+    filledAt = socket.readAt();
     return count;
   }
 
@@ -131,7 +131,7 @@ final class ReceiveBuffer {
   }
 
   private boolean filled(int count) {
-    filledAt = System.nanoTime();
+    filledAt = socket.readAt();
     atEnd = count < 0;
     to += Math.max(count, 0);
     return !atEnd;

@@ -56,7 +56,9 @@ abstract sealed class ResponseBody extends WireResponse.Body
   /** Called when the last byte was read. */
   final void ended() {
     ended = true;
-    timings.body(connection.input().filledAt() - begin);
+    long end = connection.input().filledAt();
+    timings.body(end - begin);
+    timings.arrivedAt(end);
   }
 
   @Override
