@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongToDoubleFunction;
 
 /**
  * Bounds how much of a second's measurements the drones' own delays can explain. The bounds are
@@ -28,6 +29,9 @@ record GeneratorLag(Second second, Duration maxLag) {
 
   /** A step may wait several times, and an iteration may have more steps than the average. */
   private static final int WAKE_UPS_PER_STEP = 2;
+
+  /** A target at 75% of its capacity takes three times as long as a stall to work off its burst. */
+  private static final int BURST_PER_STALL = 3;
 
   /** Later arrivals are dropped, so allowing more lag than this also allows those drops. */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
@@ -65,14 +69,39 @@ record GeneratorLag(Second second, Duration maxLag) {
    * Returns by how many microseconds the drones may have lengthened each time up to the given one.
    */
   long delay(Selector of, long longestMicros) {
+    return delay(of, during(span(of, longestMicros)));
+  }
+
+  /**
+   * Returns how much of this second's times the drones may have caused. A delay while they ran may
+   * have lengthened all of them. An earlier one reaches only those that were under way, and those
+   * that met the burst after it. So a short pause every few seconds does not excuse a slow target.
+   *
+   * @param all how much there is, such as the number of times
+   * @param explained how much of that a delay in microseconds explains
+   */
+  double excused(Selector of, long longestMicros, double all, LongToDoubleFunction explained) {
+    long span = span(of, longestMicros);
+    DelayHistory.Delay recent = during(span);
+    double byOwn = explained.applyAsDouble(delay(of, last(span / 1_000_000 + 1)));
+    double byRecent = explained.applyAsDouble(delay(of, recent));
+    double reach = (span + BURST_PER_STALL * Math.max(recent.stalled(), recent.start())) / 1e6;
+    return Math.min(byRecent, byOwn + reach * all);
+  }
+
+  /** Returns for how long the selected calls may have been running, pauses included. */
+  private long span(Selector of, long longestMicros) {
+    return of.step().isPresent() || of.scope() == Selector.Scope.ALL_REQUESTS
+        ? longestMicros
+        : Math.max(longestMicros, longest(second.counts(), of));
+  }
+
+  private long delay(Selector of, DelayHistory.Delay delay) {
     if (of.step().isPresent()) {
-      return wakeUps(during(longestMicros), 1);
+      return wakeUps(delay, 1);
     }
-    if (of.scope() == Selector.Scope.ALL_REQUESTS) {
-      return during(longestMicros).start() + wakeUps(during(longestMicros), 1);
-    }
-    DelayHistory.Delay delay = during(Math.max(longestMicros, longest(second.counts(), of)));
-    return delay.start() + (delay.stalled() == 0 ? 0 : wakeUps(delay, steps(of)));
+    boolean hasOneStep = of.scope() == Selector.Scope.ALL_REQUESTS || delay.stalled() == 0;
+    return delay.start() + wakeUps(delay, hasOneStep ? 1 : steps(of));
   }
 
   /** Returns how many of the selected failures may be timeouts that the drones caused. */

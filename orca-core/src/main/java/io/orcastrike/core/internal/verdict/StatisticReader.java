@@ -102,9 +102,18 @@ final class StatisticReader implements MetricReader {
     sample.load(second.counts().totals(Selection.workloadNames(plan, of), false), of, lag);
     if (statistic instanceof Statistic.Mean && !micros.isEmpty()) {
       sample.excused =
-          Math.min(sample.total, (double) lag.delay(of, micros.max()) * micros.count());
+          lag.excused(
+              of,
+              micros.max(),
+              sample.total,
+              delay -> Math.min(sample.total, (double) delay * micros.count()));
     } else if (sample.count > 0) {
-      sample.excused = sample.count - micros.countFrom(limit + lag.delay(of, micros.max()));
+      sample.excused =
+          lag.excused(
+              of,
+              micros.max(),
+              (double) micros.count(),
+              delay -> sample.count - micros.countFrom(limit + delay));
     }
     if (breaches.isPresent() && sample.count + sample.overflow > 0) {
       for (Distribution.Bucket slow : micros.buckets()) {
