@@ -170,8 +170,8 @@ public interface Iteration {
 
   /**
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
-   * around it. On another thread, it is excluded only from that thread's steps. To wait for the
-   * target, use {@link #poll}.
+   * around it. On another thread, it is excluded only from that thread's steps. A busy drone ends a
+   * pause late, because it reads answers first. To wait for the target, use {@link #poll}.
    */
   void pause(Duration duration) throws InterruptedException;
 

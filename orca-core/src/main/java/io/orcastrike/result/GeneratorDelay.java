@@ -11,10 +11,10 @@ import java.util.Locale;
  *
  * <p>Two things delay an iteration: it began late, and its thread woke late after each step. The
  * first is known of each iteration, as the difference between response and service time. The second
- * is taken from a thread that every drone wakes 100 times a second. If one wake-up is late by more
- * than d in a share a of the cases, then k of them are late by more than k·d in at most k·a of the
- * cases: a percentile q of an iteration is delayed by at most k times the percentile 100 − (100 −
- * q)/k of one wake-up.
+ * is taken from a thread that every drone wakes 100 times a second, by a timer and then through a
+ * pipe. If one wake-up is late by more than d in a share a of the cases, then k of them are late by
+ * more than k·d in at most k·a of the cases: a percentile q of an iteration is delayed by at most k
+ * times the percentile 100 − (100 − q)/k of one wake-up.
  *
  * <p>Immutable.
  *

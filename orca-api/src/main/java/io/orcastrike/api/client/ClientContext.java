@@ -28,8 +28,9 @@ public interface ClientContext {
 
   /**
    * Makes the delay of a client's event loop count as generator lag. During the load, the drone
-   * gives the loop an empty task every 10 ms, and measures how late it runs. A loop that rejects a
-   * task is no longer watched.
+   * gives the loop an empty task every 10 ms, and measures how late it runs. It also waits for such
+   * a task between batches of users whose pauses end. A loop that rejects a task is no longer
+   * watched.
    */
   void watchEventLoop(Executor loop);
 

@@ -49,7 +49,7 @@ public final class DroneLoad {
     private final WorkloadDriver driver;
     private long stoppedAt;
 
-    /** For how long after its load it had been waiting when the run was stopped. */
+    /** The time from the end of its load to the stop. */
     private long waited;
 
     private long checkedAt;
@@ -76,27 +76,36 @@ public final class DroneLoad {
       Lease lease,
       long t0,
       MetricsRecorder recorder) {
+    this(plan, partition, clock, lease, t0, recorder, new EventLoops());
+  }
+
+  /** Creates a load whose clients have event loops. */
+  DroneLoad(
+      RunPlan plan,
+      Partition partition,
+      Clock clock,
+      Lease lease,
+      long t0,
+      MetricsRecorder recorder,
+      EventLoops loops) {
     this.partition = partition;
     this.assignments = new AssignmentTable(partition.of());
+    Pauses pauses = new Pauses(clock, loops);
     long warmUp = Long.MAX_VALUE;
     for (Schedule schedule : plan.schedules()) {
       if (schedule.includes(partition)) {
-        parts.add(new Part(new WorkloadRun(schedule, partition, clock, lease, t0, recorder)));
+        parts.add(
+            new Part(new WorkloadRun(schedule, partition, clock, lease, t0, recorder, pauses)));
       }
       warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
     this.measuredFrom = t0 + warmUp;
-    this.probe = new TimerProbe(clock, recorder, measuredFrom, WindowsTimer.TICK_NANOS);
+    this.probe = new TimerProbe(clock, recorder, loops, measuredFrom, WindowsTimer.TICK_NANOS);
   }
 
   /** Tells whether the shortest warm-up is over at an instant of the clock. Thread-safe. */
   boolean isMeasured(long nanos) {
     return nanos >= measuredFrom;
-  }
-
-  /** Counts the delay of these loops as lag. */
-  void watch(EventLoops loops) {
-    probe.watch(loops);
   }
 
   /** Returns the users of each workload. */

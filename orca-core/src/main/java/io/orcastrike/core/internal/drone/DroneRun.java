@@ -59,8 +59,8 @@ final class DroneRun {
   /** The threads of the load inherit the context class loader. */
   private DroneLoad start(Effect.Begin begin) {
     Partition partition = new Partition(begin.number(), begin.of());
-    DroneLoad made = new DroneLoad(test.plan(), partition, clock, lease, t0, recorder);
-    made.watch(test.eventLoops());
+    DroneLoad made =
+        new DroneLoad(test.plan(), partition, clock, lease, t0, recorder, test.eventLoops());
     test.cleanup().awaits(made.users());
     test.background().start(recorder, clock, made::isMeasured);
     made.start();

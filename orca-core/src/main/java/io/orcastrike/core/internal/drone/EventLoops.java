@@ -13,17 +13,14 @@ import java.util.concurrent.TimeUnit;
  * <p>Safe for use by many threads.
  */
 final class EventLoops {
-  /** Bounds the wait for a loop that was closed after it had accepted the task. */
-  private static final long MAX_WAIT_SECONDS = 1;
-
   private final Queue<Executor> loops = new ConcurrentLinkedQueue<>();
 
   void add(Executor loop) {
     loops.add(loop);
   }
 
-  /** Waits until each loop has run an empty task. */
-  void roundTrip() throws InterruptedException {
+  /** Waits until each loop has run an empty task, or the limit in nanoseconds has passed. */
+  void roundTrip(long limit) throws InterruptedException {
     Semaphore done = new Semaphore(0);
     int accepted = 0;
     for (Iterator<Executor> each = loops.iterator(); each.hasNext(); ) {
@@ -34,6 +31,6 @@ final class EventLoops {
         each.remove();
       }
     }
-    boolean unused = done.tryAcquire(accepted, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+    boolean unused = done.tryAcquire(accepted, limit, TimeUnit.NANOSECONDS);
   }
 }

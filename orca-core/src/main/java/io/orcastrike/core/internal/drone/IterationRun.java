@@ -625,10 +625,10 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    Duration time = listener == null ? duration : listener.pausing(duration);
+    long nanos = (listener == null ? duration : listener.pausing(duration)).toNanos();
     long begin = beginPause();
     try {
-      workload.clock().sleepUntil(begin + time.toNanos());
+      workload.pause(begin, nanos);
     } finally {
       endPause(begin);
     }

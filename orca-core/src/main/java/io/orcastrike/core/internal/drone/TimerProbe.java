@@ -3,11 +3,13 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.spi.Clock;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures how late a virtual thread wakes from a 10 ms timer. This shows the drone's own lag even
- * when no arrivals are due. Each wake-up includes a round trip through the clients' event loops.
+ * when no arrivals are due. Each wake-up includes a round trip through a pipe and the clients'
+ * event loops, which shows how long an answer waits to be read.
  */
 final class TimerProbe implements Runnable {
   private static final long EVERY = DelayHistory.Delay.PROBE_MICROS * 1_000;
@@ -15,13 +17,18 @@ final class TimerProbe implements Runnable {
   /** How long after its due time a wake-up is recorded by another thread. */
   private static final long OVERDUE = 10 * EVERY;
 
+  /** Bounds the wait for a loop that was closed after it had accepted the task. */
+  private static final long MAX_ROUND_TRIP = 1_000_000_000L;
+
   private final Clock clock;
   private final MetricsRecorder recorder;
+  private final EventLoops loops;
+
   private final AtomicLong next;
   private final long tick;
   private final WindowsTimer timer = new WindowsTimer();
   private final Thread thread = Thread.ofVirtual().name("orca-probe").unstarted(this);
-  private volatile EventLoops loops = new EventLoops();
+
   private volatile boolean stopped;
 
   /**
@@ -31,15 +38,13 @@ final class TimerProbe implements Runnable {
    * @param tick the timer's resolution in nanoseconds. It is not counted as lag, because it does
    *     not delay a thread that waits for a response.
    */
-  TimerProbe(Clock clock, MetricsRecorder recorder, long from, long tick) {
+  TimerProbe(Clock clock, MetricsRecorder recorder, EventLoops loops, long from, long tick) {
+
+    this.loops = loops;
     this.tick = tick;
     this.clock = clock;
     this.recorder = recorder;
     this.next = new AtomicLong(from);
-  }
-
-  void watch(EventLoops watched) {
-    loops = watched;
   }
 
   void start() {
@@ -72,10 +77,19 @@ final class TimerProbe implements Runnable {
 
   @Override
   public void run() {
+    try (SocketLoop sockets = SocketLoop.start()) {
+      loops.add(sockets);
+      measure();
+    } catch (IOException e) {
+      measure(); // out of open files: timers still show most delays
+    }
+  }
+
+  private void measure() {
     try {
       while (!stopped) {
         clock.sleepUntil(next.get());
-        loops.roundTrip();
+        loops.roundTrip(MAX_ROUND_TRIP);
         long now = clock.nanos();
         recordUpTo(now, now);
       }

@@ -28,6 +28,7 @@ public final class WorkloadRun {
   private final long t0;
   private final MeasuredPeriod measured;
   private final MetricsRecorder recorder;
+  private final Pauses pauses;
   private final WorkloadRecorder counts;
   private final List<ScenarioRecorder> scenarios;
   private final InFlight inFlight = new InFlight();
@@ -41,6 +42,18 @@ public final class WorkloadRun {
       Lease lease,
       long t0,
       MetricsRecorder recorder) {
+    this(schedule, partition, clock, lease, t0, recorder, new Pauses(clock, new EventLoops()));
+  }
+
+  WorkloadRun(
+      Schedule schedule,
+      Partition partition,
+      Clock clock,
+      Lease lease,
+      long t0,
+      MetricsRecorder recorder,
+      Pauses pauses) {
+    this.pauses = pauses;
     this.schedule = schedule;
     this.partition = schedule.effective(partition);
     this.clock = clock;
@@ -89,6 +102,15 @@ public final class WorkloadRun {
 
   WorkloadRecorder counts() {
     return counts;
+  }
+
+  /** Pauses from a time of the clock for a length in nanoseconds, and records how late it ends. */
+  void pause(long begin, long length) throws InterruptedException {
+    pauses.pause(begin, length);
+    if (length > 0 && measured.contains(begin + length)) {
+      long took = clock.nanos() - begin;
+      counts.paused(took, Math.max(0, took - length - WindowsTimer.TICK_NANOS));
+    }
   }
 
   LoadEnd loadEnd() {

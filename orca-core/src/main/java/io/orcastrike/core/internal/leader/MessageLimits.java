@@ -25,6 +25,9 @@ import java.util.Map;
  * <p>Used by one thread at a time, for one message.
  */
 final class MessageLimits {
+  /** In milliseconds, this is three days of a million users. */
+  private static final long MAX_PAUSE_SUM = 1L << 48;
+
   private static final long SECOND = 1_000_000_000L;
 
   /** The tolerated clock offset between leader and drone, followed by the tolerated drift. */
@@ -218,6 +221,15 @@ final class MessageLimits {
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.excess());
     generator.shortages().values().forEach(times -> count("shortages", times));
+    generator
+        .pauses()
+        .forEach(
+            (workload, pauses) -> {
+              names.requireWorkload(workload);
+              for (long sum : List.of(pauses.count(), pauses.millis(), pauses.lateMillis())) {
+                rule(sum >= 0 && sum <= MAX_PAUSE_SUM, "sum of pauses", MAX_PAUSE_SUM, sum);
+              }
+            });
     DroneHealth health = generator.health();
     share("cpuShare", health.cpuShare());
     share("gcShare", health.gcShare());

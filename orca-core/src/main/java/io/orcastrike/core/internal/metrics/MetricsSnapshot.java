@@ -143,6 +143,7 @@ public record MetricsSnapshot(
    * @param excess iterations so far that started early because a load change arrived late
    * @param shortages how many iterations failed up to then because of a resource shortage on the
    *     drone
+   * @param pauses by workload, up to then
    * @param namesOverflowed whether names above the limit were put under "other"
    */
   @RecordBuilder
@@ -154,13 +155,15 @@ public record MetricsSnapshot(
       long oldestMicros,
       long excess,
       Map<Shortage, Long> shortages,
+      Map<String, PauseSums> pauses,
       boolean namesOverflowed) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN = inFlight(0);
 
-    /** Copies the shortages. */
+    /** Copies the maps. */
     public DroneStats {
       shortages = Map.copyOf(shortages);
+      pauses = Map.copyOf(pauses);
     }
 
     /** Returns stats with only the in-flight count. */

@@ -42,7 +42,8 @@ public final class MeasuredPeriod {
     return judgesByEnd ? !isWarmUp(end) && begin - to <= 0 : !isWarmUp(begin);
   }
 
-  boolean contains(long nanos) {
+  /** Tells whether an instant is within the period. */
+  public boolean contains(long nanos) {
     return !isWarmUp(nanos) && nanos - to <= 0;
   }
 }

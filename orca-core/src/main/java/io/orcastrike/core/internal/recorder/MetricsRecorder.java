@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.NameLimit;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepNameLimit;
 import io.orcastrike.result.CheckResult;
@@ -19,6 +20,7 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -220,6 +222,7 @@ public final class MetricsRecorder {
                     .oldestMicros(oldestMicros)
                     .excess(excess.sum())
                     .shortages(shortages())
+                    .pauses(pauses())
                     .namesOverflowed(stepNames.overflowed())
                     .build())
             .build();
@@ -229,6 +232,13 @@ public final class MetricsRecorder {
 
   private <T> List<T> cut(Function<ScenarioRecorder, List<T>> part) {
     return scenarios.values().stream().flatMap(each -> part.apply(each).stream()).toList();
+  }
+
+  private Map<String, PauseSums> pauses() {
+    Map<String, PauseSums> pauses = new HashMap<>();
+    workloads.forEach((name, workload) -> pauses.put(name, workload.pauses()));
+    pauses.values().removeIf(PauseSums.NONE::equals);
+    return pauses;
   }
 
   private Map<Shortage, Long> shortages() {

@@ -1,10 +1,12 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.result.Totals;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Counts a workload's iterations that were due, begun and dropped.
@@ -27,6 +29,9 @@ public final class WorkloadRecorder {
   private final long t0;
   private final Counts judged = new Counts();
   private final Counts warmUp = new Counts();
+  private final LongAdder pauses = new LongAdder();
+  private final LongAdder pausedMicros = new LongAdder();
+  private final LongAdder lateMicros = new LongAdder();
 
   private static final class Counts {
     private final SecondCounter planned = new SecondCounter();
@@ -62,6 +67,18 @@ public final class WorkloadRecorder {
   /** Counts iterations that were due and not begun. */
   public void dropped(boolean warm, Cause cause, long nowNanos, long amount) {
     counts(warm).dropped(cause).add(MetricsRecorder.second(t0, nowNanos), amount);
+  }
+
+  /** Counts a pause of the measured load, with its real length and its delay in nanoseconds. */
+  public void paused(long took, long late) {
+    pauses.increment();
+    pausedMicros.add(took / 1_000);
+    lateMicros.add(late / 1_000);
+  }
+
+  /** Returns the pauses so far. */
+  PauseSums pauses() {
+    return new PauseSums(pauses.sum(), pausedMicros.sum() / 1_000, lateMicros.sum() / 1_000);
   }
 
   MetricsSnapshot.WorkloadCounts cut(boolean warm, int second, boolean all) {

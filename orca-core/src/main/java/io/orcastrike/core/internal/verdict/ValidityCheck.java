@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -62,18 +63,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       }
     }
     if (!addFrozen(reasons) && wakeUps().count() >= MIN_WAKE_UPS) {
-      for (Schedule workload : run.plan().schedules()) {
-        if (workload.profile() instanceof Users users && users.pacing().isZero()) {
-          addDelayed(reasons, workload);
-        }
-      }
+      run.plan().schedules().forEach(workload -> addDelayed(reasons, workload));
     }
     return reasons;
   }
 
   /** Tells whether the drones' lag can explain that a closed workload did this share too little. */
   boolean explainsShortfall(Schedule workload, double share) {
-    return delayedShare(workload) >= share;
+    return Math.max(delayedShare(workload), lateShare(workload)) >= share;
   }
 
   /** Reports the drone that was frozen longest, and tells whether that was too long. */
@@ -184,7 +181,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   /** Reports drone lag that reduced the users' load without causing drops. */
   private void addDelayed(List<String> reasons, Schedule workload) {
-    double share = delayedShare(workload);
+    boolean isClosed = workload.profile() instanceof Users users && users.pacing().isZero();
+    double share = Math.max(isClosed ? delayedShare(workload) : 0, lateShare(workload));
     if (share > MAX_DELAYED) {
       reasons.add(
           String.format(
@@ -195,6 +193,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                   workload.workload().name())
               + REMEDY);
     }
+  }
+
+  private double lateShare(Schedule workload) {
+    PauseSums pauses = run.pauses(workload);
+    double ignored =
+        (double) pauses.count()
+            * Math.max(maxLag.toNanos() / 1_000, DelayHistory.Delay.PROMPT_MICROS);
+    return pauses.lateMillis() * 1e3 > ignored ? run.lateShare(workload) : 0;
   }
 
   /**

@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Counts;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -138,14 +139,18 @@ class IterationRunTest {
                 it -> {
                   it.pause(Duration.ofMillis(300));
                 }));
-    bench.at(0).until(() -> bench.clock.isAwaited(bench.t0 + 300 * Bench.MILLI));
+    bench.at(0).until(bench::hasLongPause);
     // The pause ends 50 ms late: that too is pause.
     bench.at(350);
-    SeriesStats series = bench.ended().series().get(0);
+    MetricsSnapshot snapshot = bench.ended();
+    SeriesStats series = snapshot.series().get(0);
 
     assertThat(series.service().max()).isZero();
     assertThat(series.response().max()).isZero();
     assertThat(series.pausedMicros()).isEqualTo(350_000);
+    assertThat(snapshot.drone().pauses().values())
+        .containsExactly(
+            new PauseSums(1, 350, (50 * Bench.MILLI - WindowsTimer.TICK_NANOS) / Bench.MILLI));
   }
 
   @Test

@@ -21,7 +21,7 @@ class TimerProbeTest {
     ManualClock clock = new ManualClock();
     long from = clock.nanos() + 5 * Bench.MILLI;
     MetricsRecorder recorder = new MetricsRecorder(clock.nanos(), Set.of(), text -> text);
-    TimerProbe probe = new TimerProbe(clock, recorder, from, 0);
+    TimerProbe probe = new TimerProbe(clock, recorder, new EventLoops(), from, 0);
     probe.start();
     clock.set(from);
     Distribution seen = Distribution.EMPTY;
@@ -57,8 +57,7 @@ class TimerProbeTest {
           clock.set(from + 5 * Bench.MILLI);
           task.run();
         });
-    TimerProbe probe = new TimerProbe(clock, recorder, from, 0);
-    probe.watch(loops);
+    TimerProbe probe = new TimerProbe(clock, recorder, loops, from, 0);
 
     probe.start();
     Distribution seen = Distribution.EMPTY;
@@ -77,7 +76,7 @@ class TimerProbeTest {
     ManualClock clock = new ManualClock();
     long from = clock.nanos();
     MetricsRecorder recorder = new MetricsRecorder(from, Set.of(), text -> text);
-    TimerProbe probe = new TimerProbe(clock, recorder, from, 15_625_000);
+    TimerProbe probe = new TimerProbe(clock, recorder, new EventLoops(), from, 15_625_000);
     clock.set(from + lateMillis * Bench.MILLI);
 
     probe.start();

@@ -154,7 +154,10 @@ class WaitingTest {
   private static MetricsSnapshot run(Scenario.Body body, long... wakeUps) {
     Bench bench = Bench.started(Plans.of(iterations(1), body)).at(0);
     for (long millis : wakeUps) {
-      bench.until(() -> bench.clock.isAwaited(bench.t0 + millis * Bench.MILLI)).at(millis);
+      bench
+          .until(
+              () -> bench.clock.isAwaited(bench.t0 + millis * Bench.MILLI) || bench.hasLongPause())
+          .at(millis);
     }
     return bench.ended();
   }

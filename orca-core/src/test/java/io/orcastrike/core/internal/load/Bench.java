@@ -65,6 +65,11 @@ public final class Bench {
     return clock.isAwaitedBeyond(nanos, "orca-arrivals");
   }
 
+  /** Tells whether somebody is in a pause that has no timer of its own. */
+  public boolean hasLongPause() {
+    return clock.isAwaitedBeyond(clock.nanos(), "orca-pauses");
+  }
+
   long notReached() {
     return load.notReached().values().stream().mapToLong(Long::longValue).sum();
   }

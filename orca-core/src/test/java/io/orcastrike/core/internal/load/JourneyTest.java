@@ -271,7 +271,8 @@ class JourneyTest {
     bench.until(
         () ->
             bench.clock.isAwaitedBeyond(end - 1, "orca-user-")
-                || bench.clock.isAwaitedBeyond(end - 1, "orca-iteration-"));
+                || bench.clock.isAwaitedBeyond(end - 1, "orca-iteration-")
+                || bench.hasLongPause());
   }
 
   private static List<String> once(Scenario.Body body) {

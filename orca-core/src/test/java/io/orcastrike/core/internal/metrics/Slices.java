@@ -178,6 +178,13 @@ public final class Slices {
         Distribution.EMPTY, times(100, millis * 1_000), DroneHealthData.UNKNOWN, false);
   }
 
+  /** Sets the pauses so far of the workload "load", each of which was planned to take a second. */
+  public Slices paused(long count, long lateMillis) {
+    PauseSums sums = new PauseSums(count, count * (1_000 + lateMillis), count * lateMillis);
+    generator = DroneStatsBuilder.builder(generator).pauses(Map.of("load", sums)).build();
+    return this;
+  }
+
   /** Sets the age of the oldest iteration that is still running. */
   public Slices oldest(long millis) {
     generator = DroneStatsBuilder.builder(generator).oldestMicros(millis * 1_000).build();

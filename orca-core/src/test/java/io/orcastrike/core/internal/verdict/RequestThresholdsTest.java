@@ -10,11 +10,16 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Thresholds on the requests of ten visitors a second, for ten seconds. */
@@ -179,6 +184,73 @@ class RequestThresholdsTest {
             .second(s -> s.iterations(0, 10, 5_000).error("", 10).oldest(4_000));
 
     assertThat(run.aborts()).isTrue();
+  }
+
+  @Test
+  void doesNotExcuseASlowTargetByAShortPauseEveryFewSeconds() {
+    assertThat(afterPauses(120, Metric.p95().step("page")).state()).isEqualTo(State.FAILED);
+    assertThat(afterPauses(120, Metric.p95().allRequests()).state()).isEqualTo(State.FAILED);
+    assertThat(afterPauses(120, Metric.mean().step("page")).state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void excusesTheSecondAfterALongPause() {
+    assertThat(afterPauses(400, Metric.p95().step("page")).state()).isEqualTo(State.UNDECIDED);
+  }
+
+  @Test
+  void excusesAFewSlowRequestsInTheSecondAfterAShortPause() {
+    Distribution wakeUps = wakeUps(120);
+    ScriptedRun run =
+        ScriptedRun.of(LOAD, Metric.max().step("page").below(ofMillis(20)))
+            .second(s -> s.generator(Distribution.EMPTY, wakeUps, DroneHealthData.UNKNOWN, false))
+            .second(s -> s.requests("page", 4_600, 0, 1))
+            .second(s -> s.requests("page", 4_600, 0, 1).requests("page", 400, 0, 120));
+
+    assertThat(run.state()).isEqualTo(State.UNDECIDED);
+  }
+
+  @Test
+  void doesNotBlameTheTargetForUsersWhosePausesEndLate() {
+    assertThat(thinking(0).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(thinking(70).state()).isEqualTo(State.UNDECIDED);
+    assertThat(thinking(70).report().reasons())
+        .noneMatch(reason -> reason.text().contains("less load than planned"));
+    assertThat(thinking(200).report().reasons())
+        .anyMatch(
+            reason -> reason.text().contains("generator lag took up to 17% of the users' time"));
+  }
+
+  /** A hundred users think for a second, and make 93 requests a second instead of 96. */
+  private static ScriptedRun thinking(long lateMillis) {
+    return ScriptedRun.of(
+            LoadProfile.users(100).hold(Duration.ofSeconds(10)),
+            Metric.throughput().allRequests().above(perSecond(96)))
+        .seconds(
+            10,
+            s -> s.iterations(93, 0, 0).requests("page", 93, 0, 0).late(0).paused(930, lateMillis));
+  }
+
+  /** Returns the wake-ups that a single pause delays. */
+  private static Distribution wakeUps(long millis) {
+    DistributionBuilder wakeUps = new DistributionBuilder();
+    LongStream.iterate(millis, late -> late > 0, late -> late - 10)
+        .forEach(late -> wakeUps.record(late * 1_000));
+    return wakeUps.build();
+  }
+
+  /** Requests take 100 ms against a limit of 20, and the drone stops in every other second. */
+  private static ScriptedRun afterPauses(long millis, Metric.Latency metric) {
+    Distribution wakeUps = wakeUps(millis);
+    ScriptedRun run = ScriptedRun.of(LOAD, metric.below(ofMillis(20)));
+    for (int i = 0; i < 5; i++) {
+      run.second(
+              s ->
+                  s.requests("page", 1_000, 0, 100)
+                      .generator(Distribution.EMPTY, wakeUps, DroneHealthData.UNKNOWN, false))
+          .second(s -> s.requests("page", 1_000, 0, 100));
+    }
+    return run;
   }
 
   @Test
