@@ -25,17 +25,6 @@ function scenarios() {
       return { cold: atRate(0, COLD), warm: atRate(COLD, SECONDS) };
     case 'stall':
       return { all: atRate(0, SECONDS) };
-    case 'users':
-      return {
-        all: {
-          executor: 'ramping-vus',
-          stages: [
-            { target: USERS, duration: `${COLD}s` },
-            { target: USERS, duration: `${SECONDS - COLD}s` },
-          ],
-          gracefulStop: '0s',
-        },
-      };
     default:
       return { all: { executor: 'constant-vus', vus: USERS, duration: `${SECONDS}s` } };
   }

@@ -44,7 +44,8 @@ public class PeerSimulation extends Simulation {
                   .injectOpen(
                       nothingFor(COLD), constantUsersPerSec(RATE).during(LENGTH.minus(COLD))));
       case "stall" -> List.of(once("all").injectOpen(constantUsersPerSec(RATE).during(LENGTH)));
-      case "users" -> List.of(loop().injectOpen(rampUsers(CONNECTIONS).during(COLD)));
+      case "users-random", "users-tls" -> List.of(thinking(pause(1, 3)));
+      case "users-fixed" -> List.of(thinking(pause(2)));
       case "websocket-busy" -> List.of(socket(echo()).injectOpen(atOnceUsers(CONNECTIONS)));
       case "websocket-open" ->
           List.of(socket(echo().pause(1)).injectOpen(rampUsers(CONNECTIONS).during(COLD)));
@@ -60,6 +61,12 @@ public class PeerSimulation extends Simulation {
   /** Requests one after another until the time of all is over. */
   private static ScenarioBuilder loop() {
     return scenario("all").forever().on(get("all"));
+  }
+
+  private static PopulationBuilder thinking(ChainBuilder pause) {
+    long warmAt = System.nanoTime() + COLD.toNanos();
+    HttpRequestActionBuilder get = http(session -> System.nanoTime() - warmAt < 0 ? "cold" : "warm").get("/");
+    return scenario("all").forever().on(exec(get.check(status().is(200))), pause).injectOpen(rampUsers(CONNECTIONS).during(15));
   }
 
   private static ScenarioBuilder socket(ChainBuilder round) {

@@ -24,9 +24,9 @@ record Options(
       """
       benchmarks/peers/run [OPTIONS] [CASE...]
 
-      Cases: highest, constant (constant-1000, constant-5000), stall, users, start, size, cost (cost-plain,
-      cost-tls, cost-large, cost-json, cost-handshake, cost-h2c, cost-h2-tls), websocket (websocket-busy,
-      websocket-open); all by default.
+      Cases: highest, constant (constant-1000, constant-5000), stall, start, size, websocket (websocket-busy,
+      websocket-open), users (users-random, users-fixed, users-tls), cost (cost-plain, cost-tls, cost-large,
+      cost-json, cost-handshake, cost-h2c, cost-h2-tls); all by default.
         --rounds N     ask everybody N times, in turn; by default 1 to 3, as the case needs
         --seconds N    how long each measurement takes, 10 by default, at least 4
         --warm-up N    the warm-up of JVM tools in seconds, 60 by default
@@ -68,7 +68,6 @@ record Options(
             new ConstantRate(1_000, warmUp, seconds),
             new ConstantRate(5_000, warmUp, seconds),
             new Stall(),
-            new SlowUsers(users, seconds),
             new FirstRequest(),
             new InstallSize(),
             WebSocketCost.busy(warmUp, seconds),
@@ -76,7 +75,8 @@ record Options(
     Stream<Case> costs =
         Stream.of(Exchange.values()).map(one -> new RequestCost(one, warmUp, seconds));
     List<Case> chosen =
-        Stream.concat(general.stream(), costs)
+        Stream.of(general.stream(), ThinkingUsers.all(users, warmUp, seconds).stream(), costs)
+            .flatMap(some -> some)
             .filter(one -> cases.isEmpty() || cases.stream().anyMatch(one.name()::startsWith))
             .toList();
     if (chosen.isEmpty()) {

@@ -7,9 +7,9 @@ import java.util.Map;
  * What a peer is to do; it is given in the environment of its script.
  *
  * @param kind {@code highest}: as fast as it can with so many connections; {@code constant}: at a
- *     rate, cold and then warm; {@code stall}: at a rate; {@code users}: so many users, each with a
- *     connection of its own, one request after another; {@code start}: one request as soon as it
- *     can; or that of an {@link Exchange}: as fast as it can; or that of a {@link WebSocketCost}
+ *     rate, cold and then warm; {@code stall}: at a rate; that of {@link ThinkingUsers}; {@code
+ *     start}: one request as soon as it can; or that of an {@link Exchange}: as fast as it can; or
+ *     that of a {@link WebSocketCost}
  * @param scheme {@code http}, {@code https} or {@code ws}
  * @param rate of requests per second
  * @param connections how many there are, or at most

@@ -8,6 +8,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
 import io.orcastrike.http.Response;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -28,6 +29,9 @@ public final class OrcaHttpLoad implements LoadTest {
         switch (parameters.text("work")) {
           case "large" -> this::discard;
           case "json" -> this::readJson;
+          case "users-random", "users-tls" ->
+              it -> getAndThink(it, it.random().nextInt(1_000, 3_000));
+          case "users-fixed" -> it -> getAndThink(it, 2_000);
           default -> this::get;
         });
   }
@@ -39,8 +43,8 @@ public final class OrcaHttpLoad implements LoadTest {
     int connections = parameters.integer("connections", 1);
     HttpBuilder builder =
         switch (parameters.text("work")) {
-          case "users", "plain" -> target.connectionsPerUser(1);
-          case "tls", "large", "json" -> target.connectionsPerUser(1).trustAll();
+          case "users-random", "users-fixed", "plain" -> target.connectionsPerUser(1);
+          case "users-tls", "tls", "large", "json" -> target.connectionsPerUser(1).trustAll();
           case "handshake" -> target.connectionsPerUser(1).trustAll().withoutKeepAlive();
           case "h2c" -> target.sharedConnections(connections).http2();
           case "h2-tls" -> target.connectionsPerUser(1).trustAll().http2();
@@ -51,6 +55,11 @@ public final class OrcaHttpLoad implements LoadTest {
 
   private void get(Iteration iteration) throws Exception {
     http.user(iteration).get("/");
+  }
+
+  private void getAndThink(Iteration iteration, int millis) throws Exception {
+    get(iteration);
+    iteration.pause(Duration.ofMillis(millis));
   }
 
   private void discard(Iteration iteration) throws Exception {

@@ -5,24 +5,24 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Prints what a result of Orca says of its iterations, as the comparison wants it. */
+/** Prints what a result of Orca says of its requests, as the comparison wants it. */
 public final class ReportedTimes {
   private ReportedTimes() {}
 
   /** Runs it; the arguments are a {@code result.json} and the work that was done. */
   public static void main(String... arguments) throws IOException {
     JsonNode result = new ObjectMapper().readTree(Path.of(arguments[0]).toFile());
-    boolean constant = arguments[1].equals("constant");
-    if (constant) {
+    boolean hasWarmUp = arguments[1].equals("constant") || arguments[1].startsWith("users-");
+    if (hasWarmUp) {
       print("cold", result, true);
     }
-    print(constant ? "warm" : "all", result, false);
+    print(hasWarmUp ? "warm" : "all", result, false);
   }
 
   private static void print(String part, JsonNode result, boolean warmUp) {
     long errors = 0;
     for (JsonNode series : result.get("series")) {
-      if (series.at("/key/step").asText().isEmpty()
+      if (series.at("/key/kind").asText().equals("ALL_REQUESTS")
           && series.at("/key/warmUp").asBoolean() == warmUp) {
         if (series.at("/key/outcome").asText().equals("SUCCEEDED")) {
           print(part, series);

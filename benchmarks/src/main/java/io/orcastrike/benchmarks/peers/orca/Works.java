@@ -14,6 +14,7 @@ import java.time.Duration;
 /** The works of the comparison as plans of Orca. */
 final class Works {
   private static final int STREAMS = 10;
+  private static final Duration RAMP = Duration.ofSeconds(15);
 
   private Works() {}
 
@@ -34,7 +35,9 @@ final class Works {
       case "h2c" -> users(connections * STREAMS).hold(length);
       case "constant" -> arrivalRate(perSecond(rate)).hold(length).warmUp(cold);
       case "stall" -> arrivalRate(perSecond(rate)).hold(length);
-      case "users", "websocket-open" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
+      case "users-random", "users-fixed", "users-tls" ->
+          users(0).rampTo(connections, RAMP).hold(length.minus(RAMP)).warmUp(cold);
+      case "websocket-open" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
       case "start" -> iterations(1).users(1);
       default -> throw new IllegalArgumentException("unknown workload: " + work);
     };

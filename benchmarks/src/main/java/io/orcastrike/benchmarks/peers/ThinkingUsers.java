@@ -1,0 +1,111 @@
+package io.orcastrike.benchmarks.peers;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What many users cost who think between requests, and what times are reported for them. The target
+ * is nginx, which answers in a fraction of a millisecond.
+ *
+ * @param thinkTime describes the pauses, which take 2 s on average
+ * @param warmUp a JVM's warm-up after the ramp, in seconds
+ */
+record ThinkingUsers(
+    String name, String thinkTime, Exchange exchange, int users, int warmUp, int seconds)
+    implements Case {
+  private static final Duration RAMP = Duration.ofSeconds(15);
+  private static final double THINK_SECONDS = 2;
+
+  /** Keeps the measurement clear of the end of the load. */
+  private static final int SLACK = 3;
+
+  static List<Case> all(int users, int warmUp, int seconds) {
+    return List.of(
+        new ThinkingUsers("users-random", "1 to 3 s", Exchange.PLAIN, users, warmUp, seconds),
+        new ThinkingUsers("users-fixed", "2 s", Exchange.PLAIN, users, warmUp, seconds),
+        // Half as many, since BoringSSL's connections take three open files each.
+        new ThinkingUsers("users-tls", "1 to 3 s", Exchange.TLS, users / 2, warmUp, seconds));
+  }
+
+  @Override
+  public String title() {
+    return String.format(
+        Locale.ROOT,
+        "Thinking users: %,d with a connection each, pauses of %s, %s, on one processor",
+        users,
+        thinkTime,
+        exchange.title());
+  }
+
+  @Override
+  public String work() {
+    return name;
+  }
+
+  @Override
+  public int rounds() {
+    return 1;
+  }
+
+  @Override
+  public Map<String, Double> ask(Peer peer, Site site) throws IOException, InterruptedException {
+    Duration cold = RAMP.plusSeconds(warmUp);
+    Work work =
+        new Work(name, exchange.scheme(), 0, users, cold, cold.plusSeconds(seconds + SLACK));
+    try (Nginx nginx = Nginx.start(site, exchange);
+        ProcessTree tree = peer.start(work, nginx.port())) {
+      Patience patience = new Patience(peer, tree);
+      patience.untilFirst(nginx::hasRequests);
+      long memory = peakBytes(tree, patience, cold.toSeconds());
+      double cpuBefore = tree.cpuSeconds();
+      Instant begin = Instant.now();
+      memory = Math.max(memory, peakBytes(tree, patience, seconds));
+      double cpu = tree.cpuSeconds() - cpuBefore;
+      Instant end = Instant.now();
+      patience.untilEnded(SLACK);
+      long requests = nginx.stop(begin, end).requests();
+      double planned = Duration.between(begin, end).toMillis() / 1e3 * users / THINK_SECONDS;
+      Reported reported = peer.reported(work, nginx.port());
+      return Map.of(
+          "p95",
+          reported.figure("warm", "p95"),
+          "p99",
+          reported.figure("warm", "p99"),
+          "errors",
+          reported.figure("warm", "errors"),
+          "load",
+          requests / planned * 100,
+          "cpu",
+          cpu / requests * 1e6,
+          "memory",
+          memory / 1e6);
+    }
+  }
+
+  /** Waits, and returns the most memory that was in use meanwhile. */
+  private static long peakBytes(ProcessTree tree, Patience patience, long seconds)
+      throws IOException, InterruptedException {
+    long peak = 0;
+    for (long second = 0; second < seconds; second++) {
+      patience.sleep(1);
+      peak = Math.max(peak, tree.residentBytes());
+    }
+    return peak;
+  }
+
+  @Override
+  public List<Column> columns() {
+    return List.of(
+        new Column.Of("reported p95 ms", "p95"),
+        new Column.Of("p99 ms", "p99"),
+        new Column.Of("errors", "errors"),
+        new Column.Of("load % of plan", "load"),
+        new Column.Of("CPU µs per request", "cpu"),
+        new Column.Of("memory MB", "memory"),
+        new Column.Times("memory × Gatling", "memory", "gatling"));
+  }
+}
