@@ -7,6 +7,7 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +139,7 @@ public final class PolledSocket implements ClientSocket {
 
   private boolean hasRead() {
     try {
-      count = read(room);
+      count = read(Objects.requireNonNull(room));
       return count != 0;
     } catch (IOException e) {
       failure = e;
