@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.load.ManualClock;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -111,7 +112,7 @@ class PausesTest {
                     ended.add(-millis);
                   }
                 });
-    until(() -> user.getState() == Thread.State.WAITING);
+    until(() -> Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(user.getState()));
     return user;
   }
 
