@@ -43,17 +43,20 @@ class TrustTest {
 
   @Test
   void doesNotBlameGeneratorForSlowTarget() throws Exception {
-    try (StubServer server = StubServer.start(StubScript.after(Duration.ofSeconds(1)));
-        StubClient client = new StubClient(server)) {
-      var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
+    Patience.untilUndisturbed(
+        () -> {
+          try (StubServer server = StubServer.start(StubScript.after(Duration.ofSeconds(1)));
+              StubClient client = new StubClient(server)) {
+            var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
 
-      RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+            RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
 
-      assertThat(report).doesNotHaveVerdict(Verdict.INVALID).isBalanced();
-      assertThat(report.totals().dropped().limit()).isGreaterThan(80);
-      assertThat(report.totals().dropped().generator()).isZero();
-      assertThat(report).started().isEqualTo(server.log().size());
-    }
+            assertThat(report).doesNotHaveVerdict(Verdict.INVALID).isBalanced();
+            assertThat(report.totals().dropped().limit()).isGreaterThan(80);
+            assertThat(report.totals().dropped().generator()).isZero();
+            assertThat(report).started().isEqualTo(server.log().size());
+          }
+        });
   }
 
   @Test
