@@ -81,7 +81,8 @@ final class TimerProbe implements Runnable {
       loops.add(sockets);
       measure();
     } catch (IOException e) {
-      measure(); // out of open files: timers still show most delays
+      // Out of open files: timers still show most delays. After stop(), this returns at once.
+      measure();
     }
   }
 

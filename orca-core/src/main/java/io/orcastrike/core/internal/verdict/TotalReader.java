@@ -104,11 +104,11 @@ final class TotalReader implements MetricReader {
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample().add(seconds);
     if (!isCounter()) {
-      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(slowdowns.workloads(run, of));
+      var workloads = slowdowns.workloads(run, of);
+      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(workloads);
       whole.count = slowdowns.throughput(run, of) * whole.total;
       // Users whose pauses end late send less, as if the drone had stalled for that share.
-      double late =
-          slowdowns.workloads(run, of).stream().mapToDouble(run::lateShare).max().orElse(0);
+      double late = workloads.stream().mapToDouble(run::lateShare).max().orElse(0);
       whole.stalledMicros = Math.max(whole.stalledMicros, Math.round(late * whole.total * 1e6));
     }
     return whole;

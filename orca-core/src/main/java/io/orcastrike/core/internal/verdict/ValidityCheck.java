@@ -70,7 +70,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   /** Tells whether the drones' lag can explain that a closed workload did this share too little. */
   boolean explainsShortfall(Schedule workload, double share) {
-    return Math.max(delayedShare(workload), lateShare(workload)) >= share;
+    return Math.max(delayedShare(workload), excessiveLateShare(workload)) >= share;
   }
 
   /** Reports the drone that was frozen longest, and tells whether that was too long. */
@@ -182,7 +182,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Reports drone lag that reduced the users' load without causing drops. */
   private void addDelayed(List<String> reasons, Schedule workload) {
     boolean isClosed = workload.profile() instanceof Users users && users.pacing().isZero();
-    double share = Math.max(isClosed ? delayedShare(workload) : 0, lateShare(workload));
+    double share = Math.max(isClosed ? delayedShare(workload) : 0, excessiveLateShare(workload));
     if (share > MAX_DELAYED) {
       reasons.add(
           String.format(
@@ -195,7 +195,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
   }
 
-  private double lateShare(Schedule workload) {
+  /** Returns the share lost to late pauses, or 0 if their mean delay is within {@code maxLag}. */
+  private double excessiveLateShare(Schedule workload) {
     PauseSums pauses = run.pauses(workload);
     double ignored =
         (double) pauses.count()
