@@ -68,7 +68,8 @@ final class Pauses {
     Pause pause = add(begin + length);
     while (clock.nanos() - pause.due < 0) {
       if (MONITORS_PIN) {
-        LockSupport.parkNanos(this, length + MAX_PINNED);
+        LockSupport.parkNanos(
+            this, Math.min(pause.due - clock.nanos(), Long.MAX_VALUE - MAX_PINNED) + MAX_PINNED);
       } else {
         LockSupport.park(this);
       }

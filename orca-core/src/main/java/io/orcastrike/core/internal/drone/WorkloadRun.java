@@ -108,8 +108,7 @@ public final class WorkloadRun {
   void pause(long begin, long length) throws InterruptedException {
     pauses.pause(begin, length);
     if (length > 0 && measured.contains(begin + length)) {
-      long took = clock.nanos() - begin;
-      counts.paused(took, Math.max(0, took - length - WindowsTimer.TICK_NANOS));
+      counts.paused(Math.max(0, clock.nanos() - begin - length - WindowsTimer.TICK_NANOS));
     }
   }
 

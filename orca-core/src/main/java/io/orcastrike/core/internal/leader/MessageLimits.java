@@ -226,7 +226,7 @@ final class MessageLimits {
         .forEach(
             (workload, pauses) -> {
               names.requireWorkload(workload);
-              for (long sum : List.of(pauses.count(), pauses.millis(), pauses.lateMillis())) {
+              for (long sum : List.of(pauses.count(), pauses.lateMillis())) {
                 rule(sum >= 0 && sum <= MAX_PAUSE_SUM, "sum of pauses", MAX_PAUSE_SUM, sum);
               }
             });

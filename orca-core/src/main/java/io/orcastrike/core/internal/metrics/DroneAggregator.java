@@ -4,6 +4,8 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.internal.DroneHealthData;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Aggregates the snapshots of one drone.
@@ -32,6 +34,14 @@ public final class DroneAggregator {
       worst = worst.worst(last.health());
       namesOverflowed |= last.namesOverflowed();
     }
+  }
+
+  /** Returns the pauses that the drone's next snapshot adds, by workload. */
+  Map<String, PauseSums> newPauses(MetricsSnapshot.DroneStats next) {
+    Map<String, PauseSums> added = new HashMap<>(next.pauses());
+    added.replaceAll(
+        (workload, sums) -> sums.since(last.pauses().getOrDefault(workload, PauseSums.NONE)));
+    return added;
   }
 
   RecentLosses losses() {

@@ -1,19 +1,27 @@
 package io.orcastrike.core.internal.metrics;
 
+import java.time.Duration;
+
 /**
- * The pauses of a workload that were due to end during its measured load.
+ * The pauses of one drone's share of a workload that were due to end during its measured load.
  *
  * <p>Immutable.
  *
- * @param millis their total length, including the delays
  * @param lateMillis by how much they ended late, in total
  */
-public record PauseSums(long count, long millis, long lateMillis) {
+public record PauseSums(long count, long lateMillis) {
   /** No pauses. */
-  public static final PauseSums NONE = new PauseSums(0, 0, 0);
+  public static final PauseSums NONE = new PauseSums(0, 0);
 
-  /** Returns the sums of both. */
-  public PauseSums plus(PauseSums other) {
-    return new PauseSums(count + other.count, millis + other.millis, lateMillis + other.lateMillis);
+  /** Returns the pauses that were added to the earlier sums. */
+  PauseSums since(PauseSums earlier) {
+    return new PauseSums(
+        Math.max(0, count - earlier.count), Math.max(0, lateMillis - earlier.lateMillis));
+  }
+
+  /** Returns the total delay in seconds, or 0 if the mean delay is within the tolerated lag. */
+  public double lateSeconds(Duration maxLag) {
+    long ignored = Math.max(maxLag.toNanos() / 1_000, DelayHistory.Delay.PROMPT_MICROS);
+    return lateMillis * 1e3 > (double) count * ignored ? lateMillis / 1e3 : 0;
   }
 }

@@ -35,6 +35,7 @@ public final class RunAggregator {
   private final List<DroneAggregator> drones = new ArrayList<>();
   private final MetricsAggregator whole = new MetricsAggregator();
   private final TreeMap<Integer, MetricsAggregator> seconds = new TreeMap<>();
+  private final Map<Integer, List<Map<String, PauseSums>>> pauses = new HashMap<>();
   private final DelayHistory delays = new DelayHistory();
   private final Timeline timeline = new Timeline();
   private final TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
@@ -79,10 +80,15 @@ public final class RunAggregator {
    * @return what was added: step names above the limit are under "other"
    */
   public MetricsSnapshot add(int drone, MetricsSnapshot received, boolean closes) {
+    // Late data must not change seconds that were passed on; the totals include it.
+    int second = Math.max(covered, received.from());
+    if (closes) {
+      pauses
+          .computeIfAbsent(second, unused -> new ArrayList<>())
+          .add(drones.get(drone).newPauses(received.drone()));
+    }
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
-    // Late data must not change seconds that were passed on; the totals include it.
-    int second = Math.max(covered, added.from());
     whole.add(added);
     seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
     drones.get(drone).losses().add(second, added);
@@ -117,8 +123,11 @@ public final class RunAggregator {
       coveredSnapshotsEnd = Math.max(coveredSnapshotsEnd, counts.to());
       List<Second.Losses> losses =
           drones.stream().flatMap(drone -> drone.losses().release(covered).stream()).toList();
+      List<Map<String, PauseSums>> paused =
+          Objects.requireNonNullElse(pauses.remove(covered), List.of());
       Second second =
-          new Second(covered, counts, whole, delays, losses, coveredSnapshotsEnd <= covered + 1);
+          new Second(
+              covered, counts, whole, delays, losses, paused, coveredSnapshotsEnd <= covered + 1);
 
       Interval interval = interval(second);
       timeline.add(interval);

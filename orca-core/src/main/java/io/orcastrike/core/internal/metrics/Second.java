@@ -4,6 +4,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.internal.RequestSeries;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
  * @param whole the run so far
  * @param delays how late the drones were, up to and including this second
  * @param losses of each drone that lost connections in it
+ * @param pauses that ended in it, for each drone by workload
  * @param endsExactly false if a snapshot of several seconds extends beyond it
  */
 public record Second(
@@ -22,6 +24,7 @@ public record Second(
     MetricsAggregator whole,
     DelayHistory delays,
     List<Losses> losses,
+    List<Map<String, PauseSums>> pauses,
     boolean endsExactly) {
   /**
    * The connections that one drone lost.

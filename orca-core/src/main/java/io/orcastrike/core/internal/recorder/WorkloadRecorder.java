@@ -30,7 +30,7 @@ public final class WorkloadRecorder {
   private final Counts judged = new Counts();
   private final Counts warmUp = new Counts();
   private final LongAdder pauses = new LongAdder();
-  private final LongAdder pausedMicros = new LongAdder();
+
   private final LongAdder lateMicros = new LongAdder();
 
   private static final class Counts {
@@ -69,16 +69,16 @@ public final class WorkloadRecorder {
     counts(warm).dropped(cause).add(MetricsRecorder.second(t0, nowNanos), amount);
   }
 
-  /** Counts a pause of the measured load, with its real length and its delay in nanoseconds. */
-  public void paused(long took, long late) {
+  /** Counts a pause of the measured load, with its delay in nanoseconds. */
+  public void paused(long late) {
     pauses.increment();
-    pausedMicros.add(took / 1_000);
+
     lateMicros.add(late / 1_000);
   }
 
   /** Returns the pauses so far. */
   PauseSums pauses() {
-    return new PauseSums(pauses.sum(), pausedMicros.sum() / 1_000, lateMicros.sum() / 1_000);
+    return new PauseSums(pauses.sum(), lateMicros.sum() / 1_000);
   }
 
   MetricsSnapshot.WorkloadCounts cut(boolean warm, int second, boolean all) {

@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.ConnectionResult;
@@ -15,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongToDoubleFunction;
 
 /**
@@ -39,6 +43,33 @@ record GeneratorLag(Second second, Duration maxLag) {
   /** Returns the iterations that the drones dropped for reasons of their own. */
   static long lost(Totals load, Duration maxLag) {
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
+  }
+
+  /**
+   * Returns the share of their time that a workload's users lost because pauses ended late.
+   * Arrivals lose nothing, since the next one starts on time.
+   *
+   * @param pauses of each drone, by workload
+   */
+  static double lateShare(
+      Schedule workload,
+      List<Map<String, PauseSums>> pauses,
+      Duration maxLag,
+      DoubleSupplier userSeconds) {
+    String name = workload.workload().name();
+    double late =
+        pauses.stream()
+            .mapToDouble(drone -> drone.getOrDefault(name, PauseSums.NONE).lateSeconds(maxLag))
+            .sum();
+    return late == 0 || workload.profile() instanceof ArrivalRate
+        ? 0
+        : Math.min(1, late / userSeconds.getAsDouble());
+  }
+
+  /** Returns the share of this second that a workload's users lost because pauses ended late. */
+  double lateShare(Schedule workload) {
+    return lateShare(
+        workload, second.pauses(), maxLag, () -> workload.targetAt(second.number() + 0.5));
   }
 
   /** Returns the connections that drones lost just after they were frozen for at least so long. */

@@ -1,18 +1,16 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
-import io.orcastrike.api.Users;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
-import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Totals;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -94,29 +92,10 @@ public record Measurements(
                 && key.scenario().equals(scenario));
   }
 
-  /** Returns the pauses of a workload's measured load on all drones. */
-  PauseSums pauses(Schedule workload) {
-    return drones.stream()
-        .map(
-            drone -> drone.last().pauses().getOrDefault(workload.workload().name(), PauseSums.NONE))
-        .reduce(PauseSums.NONE, PauseSums::plus);
-  }
-
   /** Returns the share of its users' time that a workload lost because pauses ended late. */
-  double lateShare(Schedule workload) {
-    PauseSums pauses = pauses(workload);
-    if (pauses.lateMillis() == 0) {
-      return 0;
-    }
-    Distribution busy =
-        whole.judged(
-            key ->
-                key.isIteration()
-                    && !key.warmUp()
-                    && key.workload().equals(workload.workload().name()));
-    double recorded = pauses.millis() + busy.mean() * busy.count() / 1e3;
-    double planned = workload.profile() instanceof Users ? userSeconds(workload) * 1e3 : 1;
-    return pauses.lateMillis() / Math.max(planned, recorded);
+  double lateShare(Schedule workload, Duration maxLag) {
+    var pauses = drones.stream().map(drone -> drone.last().pauses()).toList();
+    return GeneratorLag.lateShare(workload, pauses, maxLag, () -> userSeconds(workload));
   }
 
   /** Returns the number of users multiplied by the seconds of a workload's measured load. */
@@ -125,7 +104,7 @@ public record Measurements(
     double step = seconds(workload) / steps;
     double sum = 0;
     for (long i = 0; i < steps; i++) {
-      sum += step * workload.target(start(workload) + (i + 0.5) * step);
+      sum += step * workload.targetAt(start(workload) + (i + 0.5) * step);
     }
     return sum;
   }

@@ -47,11 +47,28 @@ final class TotalReader implements MetricReader {
     // What ends after the load is not in the rate of steps, so later stalls excuse nothing.
     if (of.scope() == Selector.Scope.ITERATIONS
         || workloads.stream().anyMatch(each -> second.number() < each.end() / 1e9)) {
-      sample.stalledMicros = lag.stalled();
+      sample.stalledMicros = Math.max(lag.stalled(), Math.round(lateShare(workloads, lag) * 1e6));
       sample.delayMicros = lag.stalledDuring(of);
     }
     watchLoad(workloads, second, sample);
     return sample;
+  }
+
+  /** Returns the share of the rate that is missing because users' pauses ended late. */
+  private double lateShare(List<Schedule> workloads, GeneratorLag lag) {
+    MetricsAggregator whole = lag.second().whole();
+    Predicate<SeriesKey> selected = key -> Selection.matches(of, key);
+    double share = 0;
+    for (Schedule workload : workloads) {
+      double late = lag.lateShare(workload);
+      if (late > 0) {
+        long all = whole.count(selected);
+        long its =
+            whole.count(selected.and(key -> key.workload().equals(workload.workload().name())));
+        share += all == 0 ? late : late * its / all;
+      }
+    }
+    return share;
   }
 
   private long successes(MetricsAggregator counts) {
@@ -104,12 +121,8 @@ final class TotalReader implements MetricReader {
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample().add(seconds);
     if (!isCounter()) {
-      var workloads = slowdowns.workloads(run, of);
-      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(workloads);
+      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(slowdowns.workloads(run, of));
       whole.count = slowdowns.throughput(run, of) * whole.total;
-      // Users whose pauses end late send less, as if the drone had stalled for that share.
-      double late = workloads.stream().mapToDouble(run::lateShare).max().orElse(0);
-      whole.stalledMicros = Math.max(whole.stalledMicros, Math.round(late * whole.total * 1e6));
     }
     return whole;
   }

@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
-import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -70,7 +69,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   /** Tells whether the drones' lag can explain that a closed workload did this share too little. */
   boolean explainsShortfall(Schedule workload, double share) {
-    return Math.max(delayedShare(workload), excessiveLateShare(workload)) >= share;
+    return Math.max(delayedShare(workload), run.lateShare(workload, maxLag)) >= share;
   }
 
   /** Reports the drone that was frozen longest, and tells whether that was too long. */
@@ -182,7 +181,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Reports drone lag that reduced the users' load without causing drops. */
   private void addDelayed(List<String> reasons, Schedule workload) {
     boolean isClosed = workload.profile() instanceof Users users && users.pacing().isZero();
-    double share = Math.max(isClosed ? delayedShare(workload) : 0, excessiveLateShare(workload));
+    double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
     if (share > MAX_DELAYED) {
       reasons.add(
           String.format(
@@ -193,15 +192,6 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                   workload.workload().name())
               + REMEDY);
     }
-  }
-
-  /** Returns the share lost to late pauses, or 0 if their mean delay is within {@code maxLag}. */
-  private double excessiveLateShare(Schedule workload) {
-    PauseSums pauses = run.pauses(workload);
-    double ignored =
-        (double) pauses.count()
-            * Math.max(maxLag.toNanos() / 1_000, DelayHistory.Delay.PROMPT_MICROS);
-    return pauses.lateMillis() * 1e3 > ignored ? run.lateShare(workload) : 0;
   }
 
   /**

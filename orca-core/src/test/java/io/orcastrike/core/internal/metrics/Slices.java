@@ -180,7 +180,7 @@ public final class Slices {
 
   /** Sets the pauses so far of the workload "load", each of which was planned to take a second. */
   public Slices paused(long count, long lateMillis) {
-    PauseSums sums = new PauseSums(count, count * (1_000 + lateMillis), count * lateMillis);
+    PauseSums sums = new PauseSums(count, count * lateMillis);
     generator = DroneStatsBuilder.builder(generator).pauses(Map.of("load", sums)).build();
     return this;
   }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Thresholds on the requests of ten visitors a second, for ten seconds. */
 class RequestThresholdsTest {
+  private static final LoadProfile USERS = LoadProfile.users(100).hold(Duration.ofSeconds(10));
+  private static final Threshold RATE = Metric.throughput().allRequests().above(perSecond(96));
   private static final LoadProfile LOAD = arrivalRate(perSecond(10)).hold(ofSeconds(10));
 
   /** Each visitor makes nine requests of 100 ms, and one of 900 ms. */
@@ -218,17 +220,37 @@ class RequestThresholdsTest {
         .noneMatch(reason -> reason.text().contains("less load than planned"));
     assertThat(thinking(200).report().reasons())
         .anyMatch(
-            reason -> reason.text().contains("generator lag took up to 17% of the users' time"));
+            reason -> reason.text().contains("generator lag took up to 19% of the users' time"));
+  }
+
+  @Test
+  void doesNotFailAWindowForUsersWhosePausesEndLate() {
+    Threshold windowed = RATE.over(Duration.ofSeconds(3));
+
+    assertThat(thinking(USERS, windowed, 0).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(thinking(USERS, windowed, 70).state()).isEqualTo(State.UNDECIDED);
+  }
+
+  @Test
+  void latePausesDoNotReduceTheLoadOfArrivals() {
+    var arrivals = LoadProfile.arrivalRate(perSecond(93)).hold(Duration.ofSeconds(10));
+
+    assertThat(thinking(arrivals, RATE, 200).verdict()).isEqualTo(Verdict.FAILED);
   }
 
   /** A hundred users think for a second, and make 93 requests a second instead of 96. */
   private static ScriptedRun thinking(long lateMillis) {
-    return ScriptedRun.of(
-            LoadProfile.users(100).hold(Duration.ofSeconds(10)),
-            Metric.throughput().allRequests().above(perSecond(96)))
-        .seconds(
-            10,
-            s -> s.iterations(93, 0, 0).requests("page", 93, 0, 0).late(0).paused(930, lateMillis));
+    return thinking(USERS, RATE, lateMillis);
+  }
+
+  private static ScriptedRun thinking(LoadProfile load, Threshold threshold, long lateMillis) {
+    ScriptedRun run = ScriptedRun.of(load, threshold);
+    for (long pauses = 93; pauses <= 930; pauses += 93) {
+      long soFar = pauses;
+      run.second(
+          s -> s.iterations(93, 0, 0).requests("page", 93, 0, 0).late(0).paused(soFar, lateMillis));
+    }
+    return run;
   }
 
   /** Returns the wake-ups that a single pause delays. */
