@@ -99,7 +99,18 @@ class EventStreamEndsTest {
 
   @Test
   void failsWhenRefusedCallsHaveUsedUpAllReconnects() throws Exception {
-    serve("retry: 1\ndata: 1\n\n");
+    // A kept connection that the target closes could add a retry of its own.
+    target.on(
+        "/s",
+        exchange ->
+            Target.answer(
+                exchange,
+                200,
+                "retry: 1\ndata: 1\n\n",
+                "Content-Type",
+                TYPE,
+                "Connection",
+                "close"));
     EventStream stream = call(it).events("GET", "/s").reconnects(3);
     until(() -> !stream.isOpen());
     target.close();
