@@ -196,7 +196,7 @@ final class EventCall {
 
     NoEventStreamException(Response response) {
       super(
-          "expected text/event-stream, got %s with %s; check the path, and that the request asks for a stream, or accept it with status(%s)"
+          "expected text/event-stream, got %s with %s; check the path, and that the request asks for a stream, or accept it with acceptStatus(%s)"
               .formatted(
                   response,
                   response.header("Content-Type").orElse("no Content-Type"),

@@ -153,7 +153,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
 
   /**
    * Returns the latest response. It has a body only if its status was accepted with {@link
-   * HttpCall#status} and it is no event stream; there are no events then.
+   * HttpCall#acceptStatus} and it is no event stream; there are no events then.
    *
    * @throws IllegalStateException if {@linkplain HttpCall#lateHeaders the headers} are yet to come
    */

@@ -170,7 +170,7 @@ public final class HttpBuilder {
   /**
    * Sends nothing to any server but the target and these, so that no third party gets load. A call,
    * form or redirect that leads elsewhere fails its step. A call that expects such a redirect
-   * accepts it with {@link HttpCall#status}, and gets it as the response.
+   * accepts it with {@link HttpCall#acceptStatus}, and gets it as the response.
    *
    * @param url such as {@code https://login.example}; only scheme, host and port count, and {@code
    *     http} on the default port includes {@code https}

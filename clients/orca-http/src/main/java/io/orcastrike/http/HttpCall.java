@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpCall {
   private static final String JSON = "application/json";
-  private static final int[] NONE = {};
 
   private HttpUser user;
   private final @Nullable String step;
@@ -40,7 +38,7 @@ public final class HttpCall {
   private List<HeaderField> headers = List.of();
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
-  private int[] accepted = NONE;
+  private List<Integer> accepted = List.of();
   private List<HttpCheck> checks = List.of();
   private List<HttpCheck> requirements = List.of();
   private @Nullable BodyReader reader;
@@ -217,11 +215,12 @@ public final class HttpCall {
    * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
    * that {@link HttpBuilder#restrictTo} forbids to follow.
    *
-   * <p>To demand a status, use {@link #require}. Since {@code status(201)} is easily mistaken for
-   * that, a step fails with this advice if all are below 300 and the response has none of them.
+   * <p>Other statuses below 400 still pass. To demand a status, {@link #require} it.
    */
-  public HttpCall status(int... alsoAccepted) {
-    accepted = alsoAccepted.clone();
+  public HttpCall acceptStatus(int... statuses) {
+    for (int each : statuses) {
+      accepted = plus(accepted, each);
+    }
     return this;
   }
 
@@ -233,10 +232,18 @@ public final class HttpCall {
     return this;
   }
 
-  /** Adds checks that run within the step. The first one that fails also fails the step. */
+  /**
+   * Adds checks that run within the step. The first one that fails also fails the step. A required
+   * {@linkplain HttpCheck#status status} of 300 or above is also {@linkplain #acceptStatus
+   * accepted}.
+   */
   public HttpCall require(HttpCheck... more) {
     for (HttpCheck each : more) {
       requirements = plus(requirements, each);
+      if (each instanceof StatusCheck status) {
+        // Accepting a 200 would let any page pass for an event stream.
+        status.expected().stream().filter(code -> code >= 300).forEach(this::acceptStatus);
+      }
     }
     return this;
   }
@@ -331,7 +338,7 @@ public final class HttpCall {
    * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
    * response headers, so checks see no body.
    *
-   * @throws IOException also if the response is no event stream, unless {@link #status} accepts it
+   * @throws IOException also if the response is no event stream, unless {@link #acceptStatus} accepts it
    */
   public EventStream events(String method, String path, Object... values)
       throws IOException, InterruptedException {
@@ -447,22 +454,7 @@ public final class HttpCall {
   }
 
   boolean expects(int status) {
-    return Arrays.stream(accepted).anyMatch(also -> also == status);
-  }
-
-  /**
-   * Throws if {@link #status} can only have been meant to demand another status than this one. For
-   * an event stream it has a use: it accepts a response without events.
-   */
-  void rejectMistakenStatus(int status) {
-    if (accepted.length > 0
-        && eventCall == null
-        && !expects(status)
-        && Arrays.stream(accepted).allMatch(each -> each < 300)) {
-      throw new IllegalArgumentException(
-          "the response has status %s, and status(%s) only accepts more statuses; to demand one, write require(HttpCheck.status(%2$s))"
-              .formatted(status, accepted[0]));
-    }
+    return accepted.contains(status);
   }
 
   List<HttpCheck> checks() {

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * An assertion on a response. Its name identifies a series, so use {@link #that} to keep values
@@ -25,12 +24,7 @@ public interface HttpCheck {
 
   /** Checks that the status is one of these. */
   static HttpCheck status(int... expected) {
-    String name =
-        Arrays.stream(expected).mapToObj(Integer::toString).collect(Collectors.joining(" or "));
-    return new NamedCheck(
-        "status " + name,
-        response -> Arrays.stream(expected).anyMatch(status -> status == response.status()),
-        response -> "was " + response.status());
+    return new StatusCheck(Arrays.stream(expected).boxed().toList());
   }
 
   /**

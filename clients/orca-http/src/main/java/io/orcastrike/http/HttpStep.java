@@ -113,7 +113,6 @@ final class HttpStep {
             found.isEmpty() ? each.name() : each.name() + ", " + found, received);
       }
     }
-    call.rejectMistakenStatus(received.status());
     if (call.loadsResources()) {
       long begin = System.nanoTime();
       boolean isWhole = new PageResources(call.user(), received).load();

@@ -249,7 +249,7 @@ class AccessTokenTest {
   @Test
   void stopsRenewingWhileEveryTokenIsRejected() throws Exception {
     target.on("/never", exchange -> Target.answer(exchange, 401, ""));
-    user.request().bearer(login.token()).status(401).get("/never");
+    user.request().bearer(login.token()).acceptStatus(401).get("/never");
     assertThat(granted).as("when 401 is expected").hasValue(1);
 
     for (int i = 0; i < 10; i++) {

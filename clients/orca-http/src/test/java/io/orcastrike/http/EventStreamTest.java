@@ -166,7 +166,7 @@ class EventStreamTest {
         .withMessageStartingWith("expected text/event-stream, got http 200 from GET /");
     target.on("/busy", exchange -> Target.answer(exchange, 429, "later"));
     assertThatThrownBy(() -> events("/busy")).isInstanceOf(HttpStatusException.class);
-    EventStream refused = user.step("s").status(429).events("GET", "/busy");
+    EventStream refused = user.step("s").acceptStatus(429).events("GET", "/busy");
     assertThat(all(refused)).isEmpty();
     assertThat(refused.response().text()).isEqualTo("later");
     assertThat(it.failedSteps()).containsExactly("s", "s");
@@ -175,7 +175,7 @@ class EventStreamTest {
   @Test
   void returnsJsonIfItsStatusIsAccepted() throws Exception {
     target.on("/rpc", exchange -> Target.answer(exchange, 200, "{\"result\": 1}"));
-    EventStream reply = user.step("s").status(200).events("POST", "/rpc");
+    EventStream reply = user.step("s").acceptStatus(200).events("POST", "/rpc");
     assertThat(all(reply)).isEmpty();
     assertThat(reply.response().json("/result")).contains("1");
     assertThat(it.openedConnections()).isEmpty();

@@ -179,27 +179,37 @@ class HttpCallTest {
         .hasMessage("http 410 from GET /gone/{id}");
     assertThat(it.failedSteps()).containsExactly("gone");
     assertThat(it.steps()).contains("gone > first byte", "gone > body");
-    assertThat(user.step("known").status(404, 410).get("/gone").status()).isEqualTo(410);
+    assertThat(user.step("known").acceptStatus(404, 410).get("/gone").status()).isEqualTo(410);
     assertThat(it.failedSteps()).containsExactly("gone");
   }
 
   @Test
-  void rejectsStatusThatIsMeantAsAnAssertion() {
-    assertThatThrownBy(() -> user.step("order").status(201).get("/"))
-        .isExactlyInstanceOf(IllegalArgumentException.class)
-        .hasMessageEndingWith("write require(HttpCheck.status(201))");
-    assertThat(it.failedSteps()).containsExactly("order");
+  void acceptsTheStatusesOfSeveralCallsAndStillPassesOthersBelow400() throws Exception {
+    target.on("/gone", exchange -> Target.answer(exchange, 404, "no"));
+
+    user.request().acceptStatus(404).acceptStatus(410).get("/gone");
+    user.request().acceptStatus(201).get("/");
+
+    assertThat(it.failedSteps()).isEmpty();
   }
 
   @Test
-  void acceptsStatusThatVariesWithTheData() throws Exception {
-    target.on("/200", exchange -> Target.answer(exchange, 200, "yes"));
-    target.on("/404", exchange -> Target.answer(exchange, 404, "no"));
+  void acceptsARequiredStatusButNotACheckedOne() throws Exception {
+    target.on("/account", exchange -> Target.answer(exchange, 401, "who?"));
 
-    for (int expected : new int[] {200, 404}) {
-      assertThat(user.request().status(expected).get("/{status}", expected).status())
-          .isEqualTo(expected);
-    }
+    user.step("required").require(HttpCheck.status(401)).get("/account");
+    assertThatThrownBy(() -> user.step("open").require(HttpCheck.status(401, 403)).get("/"))
+        .hasMessage("required: status 401 or 403, was 200");
+    assertThatThrownBy(() -> user.step("checked").check(HttpCheck.status(401)).get("/account"))
+        .isInstanceOf(HttpStatusException.class);
+
+    assertThat(it.failedSteps()).containsExactly("open", "checked");
+  }
+
+  @Test
+  void rejectsAPageInPlaceOfEventsEvenIfItsStatusIsRequired() {
+    assertThatThrownBy(() -> user.request().require(HttpCheck.status(200)).events("GET", "/"))
+        .hasMessageStartingWith("expected text/event-stream");
   }
 
   @Test
@@ -209,7 +219,7 @@ class HttpCallTest {
         exchange ->
             Target.answer(exchange, 200, "data: a\n\n", "Content-Type", "text/event-stream"));
 
-    try (EventStream news = user.step("news").status(204).events("GET", "/news")) {
+    try (EventStream news = user.step("news").acceptStatus(204).events("GET", "/news")) {
       assertThat(news.next().data()).isEqualTo("a");
     }
 

@@ -116,7 +116,7 @@ class RedirectsTest {
       HttpUser visitor = restricted.user(it);
 
       assertThat(visitor.get("/in").status()).isEqualTo(200);
-      assertThat(visitor.request().status(302).get("/away").status()).isEqualTo(302);
+      assertThat(visitor.request().acceptStatus(302).get("/away").status()).isEqualTo(302);
       visitor.request().withResources().get("/page");
       assertThatThrownBy(() -> visitor.get("/away"))
           .hasMessageStartingWith("redirect to %s refused", other.url());

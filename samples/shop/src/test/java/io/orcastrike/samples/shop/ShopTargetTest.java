@@ -153,7 +153,7 @@ class ShopTargetTest {
   }
 
   private static boolean isRefused(HttpUser client) throws Exception {
-    int status = client.request().status(503).get("/catalog").status();
+    int status = client.request().acceptStatus(503).get("/catalog").status();
     assertThat(status).isIn(200, 503);
     return status == 503;
   }

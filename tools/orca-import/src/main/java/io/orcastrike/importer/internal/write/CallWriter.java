@@ -91,7 +91,7 @@ final class CallWriter {
     }
     Poll poll = exchange.poll();
     if (poll != null && !poll.errorStatuses().isEmpty()) {
-      options.add(call("status", poll.errorStatuses().stream().map(Expression::number).toList()));
+      options.add(call("acceptStatus", poll.errorStatuses().stream().map(Expression::number).toList()));
     }
     // The call ends where it left the application, or where the recorded one ended.
     Optional<URI> location = exchange.location();
@@ -104,7 +104,7 @@ final class CallWriter {
   }
 
   private Call acceptRecordedStatus(String reason) {
-    return call("status", new Numeral(exchange.status(), reason));
+    return call("acceptStatus", new Numeral(exchange.status(), reason));
   }
 
   private Optional<Call> require(Optional<RecordedForm> form) {
