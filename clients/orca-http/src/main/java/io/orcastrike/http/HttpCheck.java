@@ -2,9 +2,9 @@ package io.orcastrike.http;
 
 import io.orcastrike.http.internal.encoding.AddressPattern;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * An assertion on a response. Its name identifies a series, so use {@link #that} to keep values
@@ -70,8 +70,36 @@ public interface HttpCheck {
     return new NamedCheck(
         "body contains " + text,
         response -> response.text().contains(text),
+        NamedCheck::notFound);
+  }
+
+  /**
+   * Checks that a regular expression is found somewhere in the body, as by {@link Response#match}.
+   *
+   * @throws java.util.regex.PatternSyntaxException if the expression is invalid
+   */
+  static HttpCheck bodyMatches(String expression) {
+    Pattern pattern = Pattern.compile(expression);
+    return new NamedCheck(
+        "body matches " + expression,
+        response -> pattern.matcher(response.text()).find(),
+        NamedCheck::notFound);
+  }
+
+  /**
+   * Checks that the body is one GraphQL result that has {@code data} and no {@code errors}. Servers
+   * send most errors with status 200.
+   */
+  static HttpCheck noGraphQlErrors() {
+    return new NamedCheck(
+        "no GraphQL errors",
+        response -> response.json("/errors/0").isEmpty() && response.json("/data").isPresent(),
         response ->
-            String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length));
+            response
+                .json("/errors/0/message")
+                .or(() -> response.json("/errors/0"))
+                .map(error -> "found: " + error)
+                .orElse("data was missing"));
   }
 
   /**

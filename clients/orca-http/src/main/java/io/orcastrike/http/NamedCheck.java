@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -34,6 +35,10 @@ record NamedCheck(String name, Predicate<Response> check, Function<Response, Str
             .redirect()
             .map(to -> "redirected to " + to.target().replaceAll("\\?.*|;[^/?]*", ""))
             .or(() -> Optional.of("status " + response.status())));
+  }
+
+  static String notFound(Response response) {
+    return String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length);
   }
 
   static String was(Optional<String> value) {

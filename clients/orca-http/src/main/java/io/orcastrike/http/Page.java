@@ -54,6 +54,11 @@ public final class Page {
     return first(selector).text();
   }
 
+  /** Returns the text of every matching element, without its tags. The list may be empty. */
+  public List<String> texts(String selector) {
+    return document.select(selector).stream().map(Element::text).toList();
+  }
+
   /**
    * Returns an attribute of the first matching element. Links such as {@code href} become absolute
    * URLs.

@@ -19,7 +19,9 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -154,7 +156,20 @@ public final class Response extends JsonText implements ResponseDetails {
               call,
               text().length()));
     }
-    return found.group(Math.min(1, found.groupCount()));
+    return value(found);
+  }
+
+  /**
+   * Returns all matches of a regular expression in the body, each as by {@link #match}, in their
+   * order. The list is unmodifiable, and may be empty.
+   */
+  public List<String> matchAll(String expression) {
+    return Pattern.compile(expression).matcher(text()).results().map(Response::value).toList();
+  }
+
+  /** A group that took no part in the match is empty. */
+  private static String value(MatchResult match) {
+    return Objects.requireNonNullElse(match.group(Math.min(1, match.groupCount())), "");
   }
 
   /**
