@@ -7,14 +7,18 @@ import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header fields that every request has.
+ * The header fields that every request of a client, or of one user, has.
  *
  * <p>Immutable.
  */
 final class DefaultHeaders {
+  private static final List<String> OF_THE_WIRE =
+      List.of("Connection", "Content-Length", "Host", "Transfer-Encoding");
+
   private final List<HeaderField> fields;
 
   DefaultHeaders(List<HeaderField> fields) {
@@ -36,6 +40,34 @@ final class DefaultHeaders {
     }
     sent.addAll(configured);
     return new DefaultHeaders(sent);
+  }
+
+  /**
+   * Returns a field that may be a default.
+   *
+   * @throws IllegalArgumentException if it cannot be sent, or depends on the request
+   */
+  static HeaderField field(String name, String value) {
+    HeaderField field = new HeaderField(name, value);
+    if (OF_THE_WIRE.stream().anyMatch(field::is) && !field.is("Connection", "keep-alive")) {
+      throw new IllegalArgumentException(
+          "header %s is set for each request and cannot be a default".formatted(name));
+    }
+    return field;
+  }
+
+  /** Returns a copy in which a field takes the place of those with its name. */
+  DefaultHeaders with(HeaderField field) {
+    return new DefaultHeaders(Stream.concat(except(field.name()), Stream.of(field)).toList());
+  }
+
+  /** Returns a copy without the fields of a name. */
+  DefaultHeaders without(String name) {
+    return new DefaultHeaders(except(name).toList());
+  }
+
+  private Stream<HeaderField> except(String name) {
+    return fields.stream().filter(field -> !field.is(name));
   }
 
   /** Returns Orca's version. In a named module, the module holds it, not the package. */

@@ -50,7 +50,7 @@ public final class Http implements AutoCloseable {
   private final BoundedCache<OAuth.TokenKey, AccessToken> tokens =
       new BoundedCache<>(OAuth.TokenKey::newToken);
 
-  /** Whether any user ever had cookies or a cache: until then, no state is looked for. */
+  /** Whether any user ever had cookies, headers or a cache: until then, no state is looked for. */
   private volatile boolean hasUserState;
 
   Http(HttpSettings settings) {
@@ -183,6 +183,6 @@ public final class Http implements AutoCloseable {
 
   UserState newUser() {
     return new UserState(
-        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null);
+        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null, settings.headers());
   }
 }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,8 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class HttpBuilder {
   private static final int MAX_CONNECTIONS = 1_000_000;
   private static final int MAX_HEAD_BYTES = 64 * 1024;
-  private static final List<String> OF_THE_WIRE =
-      List.of("Connection", "Content-Length", "Host", "Transfer-Encoding");
 
   private final List<String> errors = new ArrayList<>();
   private final List<HeaderField> headers = new ArrayList<>();
@@ -108,11 +107,13 @@ public final class HttpBuilder {
     if (name.equalsIgnoreCase("Connection") && value.equalsIgnoreCase("close")) {
       return withoutKeepAlive();
     }
-    if (OF_THE_WIRE.stream().anyMatch(name::equalsIgnoreCase)) {
-      errors.add("header %s is set for each request and cannot be a default".formatted(name));
-    } else {
-      tried(() -> headers.add(new HeaderField(name, value)));
-    }
+    tried(() -> headers.add(DefaultHeaders.field(name, value)));
+    return this;
+  }
+
+  /** Adds each of a set of headers, as {@link #header}. */
+  public HttpBuilder headers(Map<String, String> fields) {
+    fields.forEach(this::header);
     return this;
   }
 
@@ -399,6 +400,9 @@ public final class HttpBuilder {
     }
     if (maxBody < 0 || maxBody > Integer.MAX_VALUE - 8) {
       errors.add("maxBody must be 0 to 2,147,483,639 bytes, was " + maxBody);
+    }
+    if (!keepAlive && DefaultHeaders.isAmong(headers, "Connection")) {
+      errors.add("withoutKeepAlive() contradicts the header Connection: keep-alive");
     }
     errors.addAll(security.conflicts());
     if (proxy != null && addresses.overridesOtherThan(proxy.address().host())) {

@@ -59,7 +59,7 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a header field; it takes the place of a default one. A {@code Cookie} header is merged
+   * Adds a header field; it takes the place of the user's or the client's. A {@code Cookie} header is merged
    * with the user's cookies, and wins where names are equal. With {@code Connection: close} the
    * connection is not used again.
    */
@@ -67,11 +67,20 @@ public final class HttpCall {
     HeaderField field = new HeaderField(name, value);
     if (field.is("Content-Length")
         || field.is("Transfer-Encoding")
-        || (field.is("Connection") && !value.equalsIgnoreCase("close"))) {
+        || (field.is("Connection") && !value.matches("(?i)close|keep-alive"))) {
       throw new IllegalArgumentException(
           "header %s is managed by the client and cannot be set".formatted(name));
     }
+    if (field.is("Content-Type") && !headers.isEmpty()) {
+      headers.removeIf(earlier -> earlier.is(name)); // such as that of json(...)
+    }
     headers = plus(headers, field);
+    return this;
+  }
+
+  /** Adds each of a set of headers, as {@link #header}. */
+  public HttpCall headers(Map<String, String> fields) {
+    fields.forEach(this::header);
     return this;
   }
 
@@ -443,6 +452,10 @@ public final class HttpCall {
 
   List<HeaderField> headers() {
     return headers;
+  }
+
+  boolean closesConnection() {
+    return "close".equalsIgnoreCase(DefaultHeaders.first(headers, "Connection"));
   }
 
   @Nullable CallBody body() {

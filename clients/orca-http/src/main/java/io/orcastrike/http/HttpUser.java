@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user's HTTP session within an iteration. Each call is a step, named by default after its method
  * and path template, such as {@code GET /items/{item}}, so all items share one step. The user keeps
- * its cookies, and its own connections, from iteration to iteration.
+ * its cookies, headers and own connections from iteration to iteration.
  *
  * <p>Safe for use by many threads that the iteration starts, as a browser loads what a page needs.
  */
@@ -75,6 +75,32 @@ public final class HttpUser {
   }
 
   /**
+   * Sets a header for the user's later calls, also in later iterations, such as the token of a
+   * login. It replaces the user's or the client's header of that name. Other origins get it only as
+   * {@link HttpBuilder#header} describes.
+   *
+   * @throws IllegalArgumentException if it cannot be sent, or depends on the request, as {@code
+   *     Content-Length} does
+   */
+  public HttpUser header(String name, String value) {
+    HeaderField field = DefaultHeaders.field(name, value);
+    requiredState().changeHeaders(headers -> headers.with(field));
+    return this;
+  }
+
+  /** Sets each of a set of headers, as {@link #header}. */
+  public HttpUser headers(Map<String, String> fields) {
+    fields.forEach(this::header);
+    return this;
+  }
+
+  /** Leaves a header of the user or the client out of the user's later calls, as after a logout. */
+  public HttpUser removeHeader(String name) {
+    requiredState().changeHeaders(headers -> headers.without(name));
+    return this;
+  }
+
+  /**
    * Returns the value of one of the user's cookies, such as a CSRF token that scripts copy into a
    * header.
    *
@@ -119,6 +145,11 @@ public final class HttpUser {
 
   Iteration iteration() {
     return iteration;
+  }
+
+  DefaultHeaders defaultHeaders() {
+    UserState kept = state();
+    return kept == null ? http.settings().headers() : kept.headers();
   }
 
   Connections connections() {

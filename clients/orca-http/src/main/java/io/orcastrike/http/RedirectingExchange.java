@@ -35,6 +35,7 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final ClientIteration iteration;
   private final HttpSettings settings;
+  private final DefaultHeaders defaults;
   private final StepTimings parts = new StepTimings();
   private final long begin = System.nanoTime();
 
@@ -48,6 +49,7 @@ final class RedirectingExchange {
     this.user = call.user();
     this.iteration = user.iteration().forClient();
     this.settings = user.http().settings();
+    this.defaults = user.defaultHeaders();
   }
 
   /** Returns the phase timings so far. */
@@ -80,7 +82,7 @@ final class RedirectingExchange {
       WireResponse received = null;
       try (WireResponse reply = user.connections().exchange(origin, request, timings)) {
         received = reply;
-        if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
+        if (call.closesConnection()) {
           reply.last();
         }
         keepCookies(hop, reply.head());
@@ -140,7 +142,7 @@ final class RedirectingExchange {
     }
     String written = DefaultHeaders.first(call.headers(), Traceparent.NAME);
     if (written == null) {
-      written = settings.headers().first(Traceparent.NAME);
+      written = defaults.first(Traceparent.NAME);
     }
     if (written == null) {
       trace = Traceparent.fresh(settings.tracing() == Tracing.SAMPLED);
@@ -196,7 +198,7 @@ final class RedirectingExchange {
     List<HeaderField> fields = fields(hop);
     String cookies = user.cookies(hop.address());
     if (DefaultHeaders.isAmong(fields, "Cookie")
-        || (cookies != null && isOwn && settings.headers().has("Cookie"))) {
+        || (cookies != null && isOwn && defaults.has("Cookie"))) {
       fields = withCookies(fields, cookies);
       cookies = null;
     }
@@ -206,12 +208,13 @@ final class RedirectingExchange {
         && trace == null
         && cookies == null
         && fields.isEmpty()
+        && defaults.equals(settings.headers())
         && call.isPlain()) {
       return plain;
     }
     CallBody body = hop.hasBody() ? call.body() : null;
     RequestHead head = new RequestHead(hop.method(), hop.address().target());
-    settings.headers().addTo(head, hop.origin(), isOwn, fields);
+    defaults.addTo(head, hop.origin(), isOwn, fields);
     fields.forEach(head::field);
     head.trace(trace).cookies(cookies);
     if (body != null) {
@@ -222,13 +225,13 @@ final class RedirectingExchange {
     return head.request(body);
   }
 
-  /** Merges the user's cookies and the call's, or else the client's, into one header. */
+  /** Merges the user's cookies and the call's, or else the default ones, into one header. */
   private List<HeaderField> withCookies(List<HeaderField> fields, @Nullable String ofUser) {
     List<String> own =
         fields.stream().filter(field -> field.is("Cookie")).map(HeaderField::value).toList();
     String written =
         own.isEmpty()
-            ? Objects.requireNonNull(settings.headers().first("Cookie"))
+            ? Objects.requireNonNull(defaults.first("Cookie"))
             : String.join("; ", own);
     List<HeaderField> merged = new ArrayList<>(fields);
     merged.removeIf(field -> field.is("Cookie"));

@@ -59,6 +59,25 @@ class HttpCallTest {
   }
 
   @Test
+  void sendsOneContentTypeIfASetOfHeadersFollowsTheBody() throws Exception {
+    user.request().json("{}").headers(Map.of("content-type", "a/b", "X-Id", "7")).post("/");
+
+    assertThat(target.last().header("Content-Type")).isEqualTo("a/b");
+    assertThat(target.last().header("X-Id")).isEqualTo("7");
+  }
+
+  @Test
+  void keepsTheConnectionIfAHeaderAsksForIt() throws Exception {
+    Map<String, String> recorded = Map.of("Connection", "keep-alive");
+    try (Http browser = Protocol.to(target.url()).sharedConnections(1).headers(recorded).open()) {
+      browser.user(it).request().headers(recorded).get("/");
+      browser.user(it).get("/");
+    }
+
+    assertThat(target.last().from()).isEqualTo(target.asked().getFirst().from());
+  }
+
+  @Test
   void rejectsHeadersThatTheClientManages() {
     for (String name : new String[] {"content-length", "Transfer-Encoding", "Connection"}) {
       assertThatThrownBy(() -> user.request().header(name, "5"))

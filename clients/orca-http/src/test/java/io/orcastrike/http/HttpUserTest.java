@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,37 @@ class HttpUserTest {
     http.close();
     it.close();
     target.close();
+  }
+
+  @Test
+  void sendsAUsersHeaderUntilItIsRemovedAndNotForOtherUsers() throws Exception {
+    http.user(it).header("Authorization", "old").header("authorization", "ann").get("/");
+    http.user(it).get("/");
+    http.user(it).request().header("Authorization", "once").get("/");
+    try (FakeIteration other = new FakeIteration()) {
+      http.user(other).get("/");
+    }
+    http.user(it).removeHeader("Authorization").get("/");
+
+    assertThat(target.asked())
+        .extracting(asked -> asked.header("Authorization"))
+        .containsExactly("ann", "ann", "once", null, null);
+  }
+
+  @Test
+  void keepsAUsersSecretHeadersFromOtherOrigins() throws Exception {
+    try (Target other = new Target()) {
+      target.on("/away", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
+      HttpUser user = http.user(it).headers(Map.of("X-Key", "secret", "User-Agent", "phone"));
+
+      user.get("/away");
+      user.get(other.url());
+
+      assertThat(target.last().header("X-Key")).isEqualTo("secret");
+      assertThat(other.asked())
+          .extracting(asked -> asked.header("X-Key") + " " + asked.header("User-Agent"))
+          .containsExactly("null phone", "null phone");
+    }
   }
 
   @Test

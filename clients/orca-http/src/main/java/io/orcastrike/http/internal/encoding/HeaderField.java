@@ -39,6 +39,11 @@ public record HeaderField(String name, String value) {
     return name.equalsIgnoreCase(other);
   }
 
+  /** Tells whether the field has this name and value, ignoring the case of both. */
+  public boolean is(String otherName, String otherValue) {
+    return is(otherName) && value.equalsIgnoreCase(otherValue);
+  }
+
   /** Tells whether any origin may see this header. Other headers may hold secrets. */
   public boolean isSafeForAnyOrigin() {
     return HARMLESS.stream().anyMatch(this::is);
