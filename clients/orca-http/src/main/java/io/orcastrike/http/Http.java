@@ -11,6 +11,7 @@ import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -138,6 +139,10 @@ public final class Http implements AutoCloseable {
 
   int openConnections() {
     return wire.openConnections();
+  }
+
+  void watchFor(Duration timeout) {
+    wire.watchFor(timeout);
   }
 
   void count(Traffic traffic, long amount) {

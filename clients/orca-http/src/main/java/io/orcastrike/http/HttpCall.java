@@ -11,6 +11,7 @@ import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.PageContext;
 import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,7 @@ public final class HttpCall {
   private @Nullable BodyReader reader;
   private @Nullable EventCall eventCall;
   private @Nullable Duration lateHeaders;
+  private Timeouts timeouts;
   private boolean resources;
   private boolean discards;
   private int redirects;
@@ -56,6 +58,7 @@ public final class HttpCall {
     this.step = step;
     this.built = user.iteration().forClient().built(step == null ? "" : step);
     this.redirects = user.http().settings().redirects();
+    this.timeouts = user.http().settings().wire().timeouts();
   }
 
   /**
@@ -143,7 +146,7 @@ public final class HttpCall {
   /** Sets the header for the current token, if the call has one, and waits for it if necessary. */
   void authorize(long callBegin) throws IOException, InterruptedException {
     if (token != null) {
-      grant = token.current(user.iteration(), user.http().settings().wire().timeouts(), callBegin);
+      grant = token.current(user.iteration(), timeouts, callBegin);
       headers = new ArrayList<>(headers);
       headers.removeIf(field -> field.is("Authorization"));
       bearer(grant.token());
@@ -276,6 +279,19 @@ public final class HttpCall {
   /** Streams the body of an accepted response to a reader. */
   public HttpCall streaming(BodyReader bodyReader) {
     reader = bodyReader;
+    return this;
+  }
+
+  /**
+   * Sets how long this call may take, in place of the client's {@link HttpBuilder#callTimeout} and
+   * {@link HttpBuilder#firstByteTimeout}. It may be longer than these. The other timeouts still
+   * apply, and the resources of a page keep the client's.
+   *
+   * @param timeout 1 ms to 1 day
+   */
+  public HttpCall timeout(Duration timeout) {
+    timeouts = timeouts.ofCall(WaitTimes.requireTime("timeout", timeout));
+    user.http().watchFor(timeout);
     return this;
   }
 
@@ -492,6 +508,10 @@ public final class HttpCall {
 
   boolean discards() {
     return discards;
+  }
+
+  Timeouts timeouts() {
+    return timeouts;
   }
 
   int redirects() {

@@ -55,7 +55,7 @@ final class HttpStep {
     client.request(
         name,
         () -> {
-          client.stepTimeout(call.user().http().settings().wire().timeouts().whole());
+          client.stepTimeout(call.timeouts().whole());
           exchangeUnlessCancelled();
           exchange.parts().endStep(iteration);
           return true;

@@ -76,7 +76,7 @@ final class RedirectingExchange {
       WireRequest asked = request(hop, followed == 0);
       WireRequest request =
           call.reader() instanceof Upgrade to ? asked.upgrading(to.fields(asked)) : asked;
-      PhaseTimings timings = new PhaseTimings(begin);
+      PhaseTimings timings = new PhaseTimings(begin, call.timeouts());
       Origin origin = hop.origin();
       boolean isSafe = hop.isSafe();
       WireResponse received = null;

@@ -12,9 +12,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -243,6 +246,44 @@ class HttpCallTest {
     }
 
     assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void endsACallAfterItsOwnTimeout() throws Exception {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    target.on("/held", exchange -> released.join());
+    Duration brief = Duration.ofMillis(50);
+
+    try {
+      assertThatThrownBy(() -> user.request().timeout(brief).get("/held"))
+          .hasMessageStartingWith("call timed out after 50 ms: ");
+      assertThat(user.get("/").status()).isEqualTo(200);
+    } finally {
+      released.complete(null);
+    }
+  }
+
+  @Test
+  void letsACallWaitLongerThanTheClientWould() throws Exception {
+    Duration brief = Duration.ofMillis(1);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    target.on(
+        "/report",
+        exchange -> {
+          released.completeOnTimeout(null, 100, TimeUnit.MILLISECONDS).join(); // a slow target
+          Target.answer(exchange, 200, "done");
+        });
+
+    try (Http hasty =
+        Protocol.to(target.url())
+            .sharedConnections(1)
+            .firstByteTimeout(brief)
+            .callTimeout(brief)
+            .open()) {
+      Response report = hasty.user(it).request().timeout(Duration.ofMinutes(1)).get("/report");
+
+      assertThat(report.text()).isEqualTo("done");
+    }
   }
 
   @Test

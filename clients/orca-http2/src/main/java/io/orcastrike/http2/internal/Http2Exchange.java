@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.wire.Http2Connector;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.ResponseHead;
+import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import io.orcastrike.http2.internal.Inbox.Failure;
@@ -33,6 +34,7 @@ final class Http2Exchange extends Blocked {
   private final Http2Connection connection;
   private final WireRequest request;
   private final PhaseTimings timings;
+  private final Timeouts timeouts;
   private final Inbox inbox = new Inbox();
   private final AtomicInteger unsent = new AtomicInteger();
   private final StreamState stream = new StreamState(this);
@@ -49,6 +51,7 @@ final class Http2Exchange extends Blocked {
     this.connection = connection;
     this.request = request;
     this.timings = timings;
+    this.timeouts = timings.timeouts(connector.settings());
   }
 
   Inbox inbox() {
@@ -58,7 +61,7 @@ final class Http2Exchange extends Blocked {
   /** Sends the request with this body, and waits for the head of the response. */
   WireResponse run(@Nullable RequestBody body) throws IOException {
     connector.watcher().add(this);
-    connector.settings().timeouts().limit(this, timings);
+    timeouts.limit(this, timings);
     boolean kept = false;
     try {
       WireResponse response = response(body == null ? sendHead() : send(body));
@@ -169,7 +172,7 @@ final class Http2Exchange extends Blocked {
   /** Waits for a condition, within the timeout of a phase. */
   void await(ExchangePhase phase, BooleanSupplier condition) throws IOException {
     part = phase;
-    dueAt(System.nanoTime() + phase.limit(connector.settings().timeouts()).toNanos());
+    dueAt(System.nanoTime() + phase.limit(timeouts).toNanos());
     await(condition);
     notDue();
   }
@@ -191,7 +194,7 @@ final class Http2Exchange extends Blocked {
     return cause instanceof Http2Connector.NotOfferedException
         ? connector.notOffered()
         : part.failure(
-            this, connector.origin(), connector.settings().timeouts(), pool.isClosed(), cause, "");
+            this, connector.origin(), timeouts, pool.isClosed(), cause, "");
   }
 
   private boolean isAborted() {

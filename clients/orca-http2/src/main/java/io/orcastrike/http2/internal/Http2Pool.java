@@ -90,7 +90,7 @@ final class Http2Pool implements Connections.Pool {
         } else {
           timings.retry(resend != Resend.IF_IDEMPOTENT);
         }
-        connector.settings().timeouts().requireTimeLeft(timings, connector.origin());
+        timings.timeouts(connector.settings()).requireTimeLeft(timings, connector.origin());
       }
     }
   }
@@ -115,7 +115,7 @@ final class Http2Pool implements Connections.Pool {
   }
 
   private void await(Claim claim, PhaseTimings timings) throws IOException, InterruptedException {
-    Timeouts timeouts = connector.settings().timeouts();
+    Timeouts timeouts = timings.timeouts(connector.settings());
     long begin = System.nanoTime();
     connector.watcher().add(claim);
     timeouts.limit(claim, timings);

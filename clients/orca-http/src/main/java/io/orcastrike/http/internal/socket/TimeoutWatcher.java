@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.socket;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -16,13 +17,27 @@ public final class TimeoutWatcher implements AutoCloseable {
   private static final long SELDOM = Duration.ofMillis(100).toNanos();
 
   private final Set<Expirable> watched = ConcurrentHashMap.newKeySet();
+  private final AtomicLong every;
   private final Thread thread;
   private volatile boolean closed;
 
   /** Checks 20 times per shortest timeout, limited to 10 to 100 times a second. */
   public TimeoutWatcher(Duration shortestTimeout) {
-    long every = Math.clamp(shortestTimeout.toNanos() / CHECKS_PER_TIMEOUT, OFTEN, SELDOM);
-    thread = Thread.ofPlatform().daemon().name("orca-http watcher").start(() -> watch(every));
+    every = new AtomicLong(interval(shortestTimeout));
+    thread = Thread.ofPlatform().daemon().name("orca-http watcher").start(this::watch);
+  }
+
+  /** Checks more often from now on, if this timeout is the shortest so far. */
+  public void watchFor(Duration timeout) {
+    long needed = interval(timeout);
+    if (needed < every.get()) {
+      every.accumulateAndGet(needed, Math::min);
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private static long interval(Duration timeout) {
+    return Math.clamp(timeout.toNanos() / CHECKS_PER_TIMEOUT, OFTEN, SELDOM);
   }
 
   public void add(Expirable one) {
@@ -48,9 +63,9 @@ public final class TimeoutWatcher implements AutoCloseable {
     }
   }
 
-  private void watch(long every) {
+  private void watch() {
     while (!closed) {
-      LockSupport.parkNanos(this, every);
+      LockSupport.parkNanos(this, every.get());
       long now = System.nanoTime();
       for (Expirable one : watched) {
         one.expireIfDue(now);

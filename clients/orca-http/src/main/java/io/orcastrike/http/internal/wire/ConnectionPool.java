@@ -221,10 +221,11 @@ final class ConnectionPool implements Connections.Pool {
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     watcher.add(waiter);
-    settings.timeouts().limit(waiter, timings);
-    waiter.dueAt(begin + settings.timeouts().waiting().toNanos());
+    Timeouts timeouts = timings.timeouts(settings);
+    timeouts.limit(waiter, timings);
+    waiter.dueAt(begin + timeouts.waiting().toNanos());
     try {
-      return waiter.await();
+      return waiter.await(timeouts);
     } finally {
       watcher.remove(waiter);
       timings.waited(System.nanoTime() - begin);

@@ -27,10 +27,12 @@ final class HttpConnection extends Expirable {
   private final SocketChannel channel = SocketChannel.open();
   private volatile ClientSocket socket;
   private ReceiveBuffer input;
+  private Timeouts timeouts;
   private boolean fresh = true;
 
   HttpConnection(ConnectionPool pool) throws IOException {
     this.pool = pool;
+    this.timeouts = pool.settings().timeouts();
     this.socket = new PlainSocket(channel);
     this.input = input(socket);
   }
@@ -122,12 +124,13 @@ final class HttpConnection extends Expirable {
 
   /** Applies the call's timeout until the exchange is done. */
   void beginCall(PhaseTimings timings) {
-    settings().timeouts().limit(this, timings);
+    timeouts = timings.timeouts(settings());
+    timeouts.limit(this, timings);
   }
 
   /** Sets the deadline for a phase that starts at the given time. */
   void dueIn(ExchangePhase part, long begin) {
-    dueAt(begin + part.limit(settings().timeouts()).toNanos());
+    dueAt(begin + part.limit(timeouts).toNanos());
   }
 
   /** Tells whether the client aborted the connection. */
@@ -176,7 +179,7 @@ final class HttpConnection extends Expirable {
 
   /** Returns such an exception with a detail appended to its message. */
   IOException failed(ExchangePhase part, IOException cause, String detail) {
-    return part.failure(this, origin(), settings().timeouts(), pool.isClosed(), cause, detail);
+    return part.failure(this, origin(), timeouts, pool.isClosed(), cause, detail);
   }
 
   /** Closes an idle connection gracefully. */

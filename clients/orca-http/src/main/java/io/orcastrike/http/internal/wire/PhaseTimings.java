@@ -1,5 +1,7 @@
 package io.orcastrike.http.internal.wire;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The phase timings of an exchange in nanoseconds; -1 for a phase that did not occur. They are set
  * as the exchange proceeds, so a failed exchange still has its completed phases.
@@ -10,6 +12,7 @@ public final class PhaseTimings {
   private static final long NONE = -1;
 
   private final long callBegin;
+  private final @Nullable Timeouts timeouts;
   private long waited = NONE;
   private long connect = NONE;
   private long tls = NONE;
@@ -31,7 +34,18 @@ public final class PhaseTimings {
 
   /** Creates the timings for an exchange of a call that began at a {@link System#nanoTime}. */
   public PhaseTimings(long callBegin) {
+    this(callBegin, null);
+  }
+
+  /** Creates such timings for a call that has its own timeouts, unless they are null. */
+  public PhaseTimings(long callBegin, @Nullable Timeouts timeouts) {
     this.callBegin = callBegin;
+    this.timeouts = timeouts;
+  }
+
+  /** Returns the call's own timeouts, or else those of the client. */
+  public Timeouts timeouts(WireSettings client) {
+    return timeouts == null ? client.timeouts() : timeouts;
   }
 
   long callBegin() {

@@ -55,6 +55,11 @@ public record Timeouts(
     return new Timeouts(thirty, ten, ten, thirty, thirty);
   }
 
+  /** Returns a copy for a call that may take this long, and may spend it all on the first byte. */
+  public Timeouts ofCall(Duration timeout) {
+    return new Timeouts(waiting, connect, tls, timeout, body, timeout);
+  }
+
   public Duration shortest() {
     return Stream.of(waiting, connect, tls, firstByte, body, whole())
         .min(naturalOrder())

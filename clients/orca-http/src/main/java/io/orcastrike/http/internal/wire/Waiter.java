@@ -48,7 +48,7 @@ final class Waiter extends Expirable {
   }
 
   /** Waits for a connection. Returns null if the caller may open a new one. */
-  @Nullable HttpConnection await() throws IOException, InterruptedException {
+  @Nullable HttpConnection await(Timeouts timeouts) throws IOException, InterruptedException {
     while (state == State.WAITING) {
       LockSupport.park(pool);
       if (Thread.interrupted()) {
@@ -59,13 +59,12 @@ final class Waiter extends Expirable {
     }
     return switch (state) {
       case WAITING, SERVED -> given;
-      case LATE -> throw timedOut();
+      case LATE -> throw timedOut(timeouts);
       case REFUSED -> throw pool.closedException();
     };
   }
 
-  private HttpTimeoutException timedOut() {
-    Timeouts timeouts = pool.settings().timeouts();
+  private HttpTimeoutException timedOut(Timeouts timeouts) {
     String what =
         String.format(
             Locale.ROOT, "waiting for one of %,d connections to %s", pool.limit(), pool.origin());

@@ -4,6 +4,7 @@ import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -116,8 +117,13 @@ public final class WireClient implements AutoCloseable {
     }
   }
 
-  Timeouts timeouts() {
-    return settings.timeouts();
+  /** Makes sure that a timeout is noticed in time, even if it is shorter than the client's. */
+  public void watchFor(Duration timeout) {
+    watcher.watchFor(timeout);
+  }
+
+  Timeouts timeouts(PhaseTimings call) {
+    return call.timeouts(settings);
   }
 
   Connections.Pool pool(Origin origin, int limit, boolean spreads) {

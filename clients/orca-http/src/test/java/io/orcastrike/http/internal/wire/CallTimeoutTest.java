@@ -48,6 +48,10 @@ class CallTimeoutTest {
         WireResponse held = connections.exchange(server.origin(), Sent.get(), new PhaseTimings())) {
       assertThatThrownBy(() -> connections.exchange(server.origin(), Sent.get(), almostOver()))
           .hasMessageStartingWith("call timed out after 60 s: ");
+      PhaseTimings own =
+          new PhaseTimings(System.nanoTime(), Timeouts.standard().ofCall(Duration.ofMillis(50)));
+      assertThatThrownBy(() -> connections.exchange(server.origin(), Sent.get(), own))
+          .hasMessageStartingWith("call timed out after 50 ms: ");
       assertThat(held.readAll(10)).asString().isEqualTo("ok");
     }
   }
