@@ -6,8 +6,8 @@ import io.orcastrike.http.internal.wire.RequestBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -43,24 +43,13 @@ sealed interface CallBody extends RequestBody {
     }
   }
 
-  /** A file on disk, with its size at the time the call was built. */
-  record File(Path file, long size) implements CallBody {
-    /**
-     * Creates a body from a file.
-     *
-     * @throws IllegalArgumentException if it cannot be read
-     */
-    static File of(Path file) {
-      try {
-        if (Files.isRegularFile(file) && Files.isReadable(file)) {
-          return new File(file, Files.size(file));
-        }
-      } catch (IOException e) {
-        // thrown below
-      }
-      throw new IllegalArgumentException("cannot read request body file: " + file);
-    }
+  /** Opens a file. */
+  interface Source {
+    InputStream open() throws IOException;
+  }
 
+  /** A file that is read as it is sent, with the size that it had when it was found. */
+  record File(Path file, long size, Source source) implements CallBody {
     @Override
     public OptionalLong length() {
       return OptionalLong.of(size);
@@ -69,7 +58,7 @@ sealed interface CallBody extends RequestBody {
     @Override
     public void writeTo(OutputStream out) throws IOException {
       byte[] buffer = new byte[(int) Math.min(64 * 1024, Math.max(1, size))];
-      try (InputStream in = Files.newInputStream(file)) {
+      try (InputStream in = source.open()) {
         for (long left = size; left > 0; ) {
           int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
           if (count < 0) {
@@ -102,41 +91,34 @@ sealed interface CallBody extends RequestBody {
     }
   }
 
-  /** The parts of a form (RFC 7578). */
-  record Multipart(String boundary, List<Part> parts) implements CallBody {
-    private static final byte[] LINE_END = "\r\n".getBytes(US_ASCII);
+  /** A form (RFC 7578), as the contents of its parts and the text between them. */
+  record Multipart(List<CallBody> pieces) implements CallBody {
+    private static final CallBody LINE_END = new Bytes("\r\n".getBytes(US_ASCII));
+
+    static Multipart of(String boundary, List<Part> parts, BodyFiles files) {
+      List<CallBody> pieces = new ArrayList<>();
+      for (Part part : parts) {
+        pieces.addAll(List.of(new Bytes(part.head(boundary)), part.content(files), LINE_END));
+      }
+      pieces.add(new Bytes(("--" + boundary + "--\r\n").getBytes(US_ASCII)));
+      return new Multipart(pieces);
+    }
 
     @Override
     public OptionalLong length() {
-      long length = end().length;
-      for (Part part : parts) {
-        length += part.head(boundary).length + LINE_END.length;
-        length += part.content().length().orElseThrow();
-      }
-      return OptionalLong.of(length);
+      return OptionalLong.of(pieces.stream().mapToLong(each -> each.length().orElseThrow()).sum());
     }
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-      for (Part part : parts) {
-        out.write(part.head(boundary));
-        part.content().writeTo(out);
-        out.write(LINE_END);
+      for (CallBody piece : pieces) {
+        piece.writeTo(out);
       }
-      out.write(end());
     }
 
     @Override
     public boolean mayContain(String text) {
-      return parts.stream()
-          .anyMatch(
-              part ->
-                  new Bytes(part.head(boundary)).mayContain(text)
-                      || part.content().mayContain(text));
-    }
-
-    private byte[] end() {
-      return ("--" + boundary + "--\r\n").getBytes(US_ASCII);
+      return pieces.stream().anyMatch(each -> each.mayContain(text));
     }
   }
 }

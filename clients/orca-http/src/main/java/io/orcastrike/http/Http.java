@@ -39,6 +39,7 @@ public final class Http implements AutoCloseable {
   private final WireClient wire;
   private final ObjLongConsumer<String> counters;
   private final OpenStreams streams = new OpenStreams();
+  private final BodyFiles files = new BodyFiles();
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -151,6 +152,10 @@ public final class Http implements AutoCloseable {
 
   HttpSettings settings() {
     return settings;
+  }
+
+  BodyFiles files() {
+    return files;
   }
 
   OpenStreams streams() {

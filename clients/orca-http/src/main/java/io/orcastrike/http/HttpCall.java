@@ -193,7 +193,7 @@ public final class HttpCall {
   public HttpCall multipart(Part... parts) {
     String boundary = "orca-" + UUID.randomUUID();
     return body(
-        new CallBody.Multipart(boundary, List.of(parts)),
+        CallBody.Multipart.of(boundary, List.of(parts), user.http().files()),
         "multipart/form-data; boundary=" + boundary);
   }
 
@@ -202,9 +202,15 @@ public final class HttpCall {
     return body(new CallBody.Bytes(content), type);
   }
 
-  /** Sends a file, using its current size as the length. */
+  /**
+   * Sends a file of any size. A relative path names a file that travels with the test, as that of a
+   * feeder does: next to the {@code .java} file, or on the test's class path. An absolute path
+   * names a file on the drone's own disk.
+   *
+   * @throws io.orcastrike.api.UsageException if the file is missing, which ends the run
+   */
   public HttpCall body(Path file, String type) {
-    return body(CallBody.File.of(file), type);
+    return body(user.http().files().find(file), type);
   }
 
   /** Streams the body from a writer, with chunked encoding. */

@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.html.WebCharsets;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +21,18 @@ public final class Part {
   private final String name;
   private final @Nullable String fileName;
   private final @Nullable String type;
-  private final CallBody content;
+  private final Function<BodyFiles, CallBody> content;
   private final Charset charset;
 
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
-    this(name, fileName, type, content, UTF_8);
+    this(name, fileName, type, files -> content, UTF_8);
   }
 
   private Part(
       String name,
       @Nullable String fileName,
       @Nullable String type,
-      CallBody content,
+      Function<BodyFiles, CallBody> content,
       Charset charset) {
     this.charset = charset;
     this.name = name;
@@ -60,14 +61,22 @@ public final class Part {
     return new Part(name, null, type, new CallBody.Bytes(content.clone()));
   }
 
-  /** Returns a file part with the file's own name. The file is read when it is sent. */
+  /**
+   * Returns a file part with the file's own name. The call that sends it finds the file as {@link
+   * HttpCall#body(Path, String)} does.
+   */
   public static Part file(String name, Path file) {
     return file(name, file, BINARY);
   }
 
   /** Returns a file part with the given content type. */
   public static Part file(String name, Path file, String type) {
-    return new Part(name, String.valueOf(file.getFileName()), type, CallBody.File.of(file));
+    return file(name, String.valueOf(file.getFileName()), file, type);
+  }
+
+  /** Returns a file part that is sent under another name. */
+  public static Part file(String name, String fileName, Path file, String type) {
+    return new Part(name, fileName, type, files -> files.find(file), UTF_8);
   }
 
   /** Returns a file made of bytes. */
@@ -101,8 +110,8 @@ public final class Part {
     return fileName == null ? "" : fileName;
   }
 
-  CallBody content() {
-    return content;
+  CallBody content(BodyFiles files) {
+    return content.apply(files);
   }
 
   /** Escapes quotes and line breaks as browsers do. */

@@ -4,16 +4,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CallBodyTest {
   @TempDir Path folder;
@@ -34,12 +42,13 @@ class CallBodyTest {
   void multipartBodyMatchesDeclaredLength() throws IOException {
     Path file = Files.writeString(folder.resolve("pic \"1\".txt"), "picture");
     CallBody body =
-        new CallBody.Multipart(
+        CallBody.Multipart.of(
             "edge",
             List.of(
                 Part.field("name", "Jörg"),
                 Part.file("picture", file, "text/plain"),
-                Part.file("raw", "r.bin", new byte[] {1, 2}, "application/octet-stream")));
+                Part.file("raw", "r.bin", new byte[] {1, 2}, "application/octet-stream")),
+            new BodyFiles());
 
     byte[] written = written(body);
 
@@ -81,7 +90,7 @@ class CallBodyTest {
   @Test
   void sendsFileWithItsOriginalSize() throws IOException {
     Path file = Files.writeString(folder.resolve("f"), "0123456789");
-    CallBody body = CallBody.File.of(file);
+    CallBody body = new BodyFiles().find(file);
 
     Files.writeString(file, "0123456789 and more");
     assertThat(new String(written(body), UTF_8)).isEqualTo("0123456789");
@@ -91,10 +100,44 @@ class CallBodyTest {
   }
 
   @Test
-  void rejectsMissingFile() {
-    assertThatThrownBy(() -> CallBody.File.of(folder))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("cannot read request body file: " + folder);
+  void rejectsAFolderOrMissingFileAsAMistakeInTheTest() {
+    for (Path path : List.of(folder, folder.resolve("no"), Path.of("no.json"), Path.of("io"))) {
+      assertThatThrownBy(() -> new BodyFiles().find(path))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("body file \"%s\"", path);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "64000, true", "64001, false", "1000000, false"})
+  void readsAFileFromTheTestsJarAndKeepsOnlyASmallOne(int size, boolean isKept) throws IOException {
+    byte[] content = new byte[size];
+    new Random(size).nextBytes(content);
+    Path jar = folder.resolve("test.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new JarEntry("bodies/a b.bin"));
+      out.write(content);
+    }
+
+    try (URLClassLoader test = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+      CallBody body = filesOf(test).find(Path.of("./bodies/a b.bin"));
+
+      assertThat(body.length()).hasValue(size);
+      assertThat(written(body)).isEqualTo(content);
+      assertThat(written(body)).isEqualTo(content);
+      assertThat(body instanceof CallBody.Bytes).isEqualTo(isKept);
+    }
+  }
+
+  private static BodyFiles filesOf(ClassLoader test) {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(test);
+    try {
+      return new BodyFiles();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
   }
 
   private static byte[] written(CallBody body) throws IOException {

@@ -39,15 +39,10 @@ public record TestFiles(
   private static final Pattern ARRAY = Pattern.compile("\ufeff?\\s*\\[");
   private static final int MAX_BYTES_BEFORE_ARRAY = 100;
 
-  /**
-   * A text in the code that names a data file, or a feeder's file or gRPC descriptor set with any
-   * extension.
-   */
+  /** A text in the code that may name a file: it has an extension, or is given to a feeder. */
   private static final Pattern NAMED =
       Pattern.compile(
-          "\"((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\")[^\"\\n]+|[^\"\\n]+(?:"
-              + DATA
-              + "|\\.json|\\.txt|\\.protoset))\"");
+          "\"/?((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\"/?)[^\"\\\\\n]+|[^\"\\\\\n]+\\.\\w+)\"");
 
   /** Copies the collections. */
   public TestFiles {
@@ -183,7 +178,7 @@ public record TestFiles(
   }
 
   /**
-   * Returns the feeder files: CSV and JSON files next to the source, and those that it names. Other
+   * Returns the data files: CSV and JSON files next to the source, and those that it names. Other
    * files may be large and unrelated to the test.
    */
   private List<Path> data(Path folder) throws IOException {
@@ -194,13 +189,19 @@ public record TestFiles(
           .filter(file -> file.toString().matches(".*" + DATA) || isJsonArray(file))
           .forEach(data::add);
     }
-    NAMED
-        .matcher(Files.readString(main))
-        .results()
-        .flatMap(named -> Platform.resolve(folder, named.group(1).replaceFirst("^/", "")).stream())
-        .filter(file -> file.startsWith(folder))
-        .forEach(data::add);
+    data.addAll(namedIn(main));
     return data.stream().filter(Files::isRegularFile).toList();
+  }
+
+  /** Returns the files in or below a source's folder that it names, as absolute paths. */
+  public static List<Path> namedIn(Path source) throws IOException {
+    Path folder = source.toAbsolutePath().normalize().resolveSibling("");
+    return NAMED
+        .matcher(Files.readString(source))
+        .results()
+        .flatMap(named -> Platform.resolve(folder, named.group(1)).stream())
+        .filter(file -> file.startsWith(folder) && Files.isRegularFile(file))
+        .toList();
   }
 
   /** Tells data from other JSON files, such as settings and the results of earlier runs. */

@@ -123,14 +123,18 @@ class JavaSourceTest {
   }
 
   @Test
-  void seesDataFilesNextToItAndFeederFilesThatItNames() throws Exception {
+  void seesDataFilesNextToItAndFilesThatItNames() throws Exception {
     Files.createDirectories(folder.resolve("data"));
-    for (String name : List.of("data/rows.dat", "rows.json", "notes.txt")) {
+    for (String name : List.of("data/rows.dat", "rows.json", "notes.txt", "7.png", "order.xml")) {
       Files.writeString(folder.resolve(name), "[]");
     }
     Files.writeString(folder.resolve("baseline.json"), "{}");
     Path source =
-        Files.writeString(folder.resolve("Calls.java"), CALLS + "// Feeder.csv(\"data/rows.dat\")");
+        Files.writeString(
+            folder.resolve("Calls.java"),
+            CALLS + "// Feeder.csv(\"data/rows.dat\"), Path.of(\"7.png\"), \"/order.xml\"");
+    assertThat(new JavaSource(source, MavenLoader.builder().build()).files())
+        .containsKeys("7.png", "order.xml");
 
     try (LoadedBundle loaded =
         new JavaSource(source, MavenLoader.builder().build())
@@ -138,6 +142,8 @@ class JavaSourceTest {
             .load("Calls.java")) {
       assertThat(loaded.classLoader().getResource("data/rows.dat")).isNotNull();
       assertThat(loaded.classLoader().getResource("rows.json")).isNotNull();
+      assertThat(loaded.classLoader().getResource("7.png")).isNotNull();
+      assertThat(loaded.classLoader().getResource("order.xml")).isNotNull();
       assertThat(loaded.classLoader().getResource("notes.txt")).isNull();
       assertThat(loaded.classLoader().getResource("baseline.json")).isNull();
     }

@@ -3,7 +3,6 @@ package io.orcastrike.cli.source;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.TestErrorExplainer;
-import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
@@ -26,8 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -47,9 +44,6 @@ public final class JavaSource {
   private static final String DEPENDENCIES = "//DEPS ";
   private static final String FILES = "//FILES ";
 
-  /** A text in the code that may name a file, such as {@code "data/users.csv"}. */
-  private static final Pattern NAME = Pattern.compile("\"([^\"\\\\\n]+\\.\\w+)\"");
-
   private final Path file;
   private final MavenLoader maven;
 
@@ -67,7 +61,7 @@ public final class JavaSource {
     }
     List<Path> libraries = libraries();
     List<Path> classPath = new ArrayList<>(libraries);
-    classPath.add(file.toAbsolutePath().normalize().getParent()); // for feeder files
+    classPath.add(file.toAbsolutePath().normalize().getParent()); // for data files
     return TestFiles.compiled(file, compile(libraries), classPath, className)::find;
   }
 
@@ -91,11 +85,8 @@ public final class JavaSource {
   public Map<String, Path> files() throws CliException, IOException {
     Map<String, Path> files = new TreeMap<>();
     Path folder = file.toAbsolutePath().resolveSibling("").normalize();
-    Matcher names = NAME.matcher(Files.readString(file));
-    while (names.find()) {
-      Platform.resolve(folder, names.group(1))
-          .filter(named -> named.startsWith(folder) && Files.isRegularFile(named))
-          .ifPresent(named -> files.put(folder.relativize(named).toString(), named));
+    for (Path named : TestFiles.namedIn(file)) {
+      files.put(folder.relativize(named).toString(), named);
     }
     for (String named : named(FILES)) {
       String[] parts = named.split("=", 2);

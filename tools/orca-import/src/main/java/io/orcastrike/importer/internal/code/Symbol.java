@@ -17,7 +17,6 @@ public enum Symbol implements Expression.Name {
   // Types
   BASE64("Base64", "java.util.Base64"),
   CALL_OPERATOR("UnaryOperator<HttpCall>", "java.util.function.UnaryOperator"),
-  FILES("Files", "java.nio.file.Files"),
   LONG("Long"),
   PART("Part"),
   PATH("Path", "java.nio.file.Path"),
