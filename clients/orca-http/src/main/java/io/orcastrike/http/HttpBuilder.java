@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class HttpBuilder {
   private final List<String> errors = new ArrayList<>();
   private final List<HeaderField> headers = new ArrayList<>();
   private final List<Origin> allowed = new ArrayList<>();
+  private final List<Pattern> excludedResources = new ArrayList<>();
   private final String url;
   private @Nullable Owner owner;
   private int limit;
@@ -179,6 +181,17 @@ public final class HttpBuilder {
   public HttpBuilder restrictTo(String url, String... more) {
     Stream.concat(Stream.of(url), Stream.of(more))
         .forEach(each -> tried(() -> allowed.add(RequestAddress.of(each).origin())));
+    return this;
+  }
+
+  /**
+   * Makes {@link HttpCall#withResources} leave out some resources.
+   *
+   * @param paths regular expressions that match a whole path, without its query, such as {@code
+   *     .*\.ico} or {@code /videos/.*}
+   */
+  public HttpBuilder excludeResources(String... paths) {
+    Stream.of(paths).forEach(each -> tried(() -> excludedResources.add(Pattern.compile(each))));
     return this;
   }
 
@@ -431,6 +444,7 @@ public final class HttpBuilder {
         .http2(http2)
         .redirects(redirects)
         .allowed(List.copyOf(allowed))
+        .excludedResources(List.copyOf(excludedResources))
         .maxBody(maxBody)
         .json(json == null ? new BuiltInCodec() : json)
         .parts(parts)

@@ -268,8 +268,9 @@ public final class HttpCall {
 
   /**
    * Also loads the page's styles, scripts, images and icons within the step, if they are on the
-   * client's target. Each user caches and revalidates them as a browser does. The check {@code
-   * resources loaded} fails if any of them fails to load.
+   * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches and
+   * revalidates them as a browser does. If any fails to load, the step still succeeds, but the
+   * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
    */
   public HttpCall withResources() {
     resources = true;

@@ -4,6 +4,7 @@ import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The settings of an HTTP client.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param http2 whether the target must speak HTTP/2
  * @param redirects the maximum number to follow
  * @param allowed the only origins that may be called; empty: any
+ * @param excludedResources the paths of the resources that pages do not load
  * @param maxBody the most bytes of a body that are kept
  * @param json converts objects to JSON and back
  * @param parts whether the phases of steps are recorded
@@ -31,6 +33,7 @@ record HttpSettings(
     boolean http2,
     int redirects,
     List<Origin> allowed,
+    List<Pattern> excludedResources,
     long maxBody,
     JsonCodec json,
     boolean parts,

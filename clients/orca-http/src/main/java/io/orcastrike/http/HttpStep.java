@@ -115,9 +115,9 @@ final class HttpStep {
     }
     if (call.loadsResources()) {
       long begin = System.nanoTime();
-      boolean isWhole = new PageResources(call.user(), received).load();
-      exchange.parts().resources(System.nanoTime() - begin);
-      iteration.check("resources loaded", isWhole);
+      IOException failure = new PageResources(call.user(), received).load();
+      exchange.parts().resources(System.nanoTime() - begin, failure);
+      iteration.check("resources loaded", failure == null);
     }
   }
 
@@ -156,8 +156,8 @@ final class HttpStep {
     Http http = call.user().http();
     if (http.settings().parts()) {
       exchange.parts().recordTo(iteration, name);
-    } else if (exchange.parts().waited()) {
-      exchange.parts().recordWaitTo(iteration, name);
+    } else {
+      exchange.parts().recordTroubleTo(iteration, name);
     }
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());

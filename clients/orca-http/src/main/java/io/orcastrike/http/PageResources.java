@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads a page's styles, scripts, images and icons from the client's target. They load in parallel,
@@ -31,6 +34,8 @@ final class PageResources {
   private static final int MAX_RESOURCES = 2_000;
 
   private static final int MAX_CHARACTERS = 1_000_000;
+
+  private static final int MAX_NAMED = 5;
 
   private static final String LINKS =
       "link[rel~=(?i)(^|\\s)(stylesheet|icon|modulepreload)(\\s|$)]";
@@ -50,16 +55,17 @@ final class PageResources {
   }
 
   /**
-   * Loads the resources that the user has not cached, and tells whether all succeeded.
+   * Loads the resources that the user has not cached.
    *
+   * @return an exception that names the first few that failed; null if none did
    * @throws IOException if the page has too many
    */
-  boolean load() throws IOException, InterruptedException {
-    List<Callable<Boolean>> loads = new ArrayList<>();
+  @Nullable IOException load() throws IOException, InterruptedException {
+    List<Callable<Optional<String>>> loads = new ArrayList<>();
     long characters = 0;
     for (Iterator<RequestAddress> all = addresses().iterator(); all.hasNext(); ) {
       RequestAddress address = all.next();
-      loads.add(() -> load(address));
+      loads.add(() -> load(address).map(why -> "%s (%s)".formatted(path(address), why)));
       characters += address.target().length();
       if (loads.size() > MAX_RESOURCES || characters > MAX_CHARACTERS) {
         throw new IOException(
@@ -71,16 +77,34 @@ final class PageResources {
                 MAX_CHARACTERS));
       }
     }
-    boolean isWhole = true;
+    List<String> failures = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Boolean> one : threads.invokeAll(loads)) {
-        isWhole &= one.get();
+      for (Future<Optional<String>> one : threads.invokeAll(loads)) {
+        one.get().ifPresent(failures::add);
       }
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
     user.iteration().count("http resources", requests.get());
-    return isWhole;
+    return failures.isEmpty() ? null : new IOException(describe(failures));
+  }
+
+  private static String describe(List<String> failures) {
+    int named = Math.min(failures.size(), MAX_NAMED);
+    return "cannot load %s%s; fix the page, or use excludeResources(...)"
+        .formatted(
+            String.join(", ", failures.subList(0, named)),
+            named < failures.size() ? " and %s more".formatted(failures.size() - named) : "");
+  }
+
+  /** Returns the path without the parts that may hold a session. */
+  private static String path(RequestAddress address) {
+    return RequestAddress.withoutQuery(address.target()).replaceAll(";[^/]*", "");
+  }
+
+  private boolean isExcluded(RequestAddress address) {
+    return user.http().settings().excludedResources().stream()
+        .anyMatch(pattern -> pattern.matcher(path(address)).matches());
   }
 
   private Stream<RequestAddress> addresses() {
@@ -90,7 +114,7 @@ final class PageResources {
         .map(PageResources::url)
         .filter(url -> !url.isBlank())
         .flatMap(this::resolve)
-        .filter(address -> address.origin().equals(origin))
+        .filter(address -> address.origin().equals(origin) && !isExcluded(address))
         .distinct();
   }
 
@@ -117,8 +141,11 @@ final class PageResources {
     }
   }
 
-  /** Follows redirects here, because each response on the way has its own lifetime. */
-  private boolean load(RequestAddress address) throws InterruptedException {
+  /**
+   * Loads a resource, and returns why that failed. Follows redirects here, because each response on
+   * the way has its own lifetime.
+   */
+  private Optional<String> load(RequestAddress address) throws InterruptedException {
     int limit = user.http().settings().redirects();
     RedirectStep hop = new RedirectStep("GET", address, false, false, "", false);
     try {
@@ -126,13 +153,13 @@ final class PageResources {
         StoredResponse response = fetch(hop.address());
         RedirectStep next = limit == 0 ? null : hop.next(response.status(), response.location());
         if (next == null || !next.origin().equals(address.origin())) {
-          return response.status() < 400;
+          return response.status() < 400 ? Optional.empty() : Optional.of("http " + response.status());
         }
         hop = next;
       }
-      return false;
+      return Optional.of("too many redirects");
     } catch (IOException e) {
-      return false;
+      return Optional.of(Objects.requireNonNullElse(e.getMessage(), e.toString()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.http.internal.wire.PhaseTimings;
+import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class StepTimings {
   private long firstByte = NONE;
   private long body = NONE;
   private long resources = NONE;
+  private @Nullable IOException resourcesFailure;
   private @Nullable PhaseTimings last;
   private int retries;
   private int failedAddresses;
@@ -41,9 +43,10 @@ final class StepTimings {
     return one < 0 ? other : other < 0 ? one : one + other;
   }
 
-  /** Records how long the page's resources took to load. */
-  void resources(long nanos) {
+  /** Records how long the page's resources took to load, and what failed. */
+  void resources(long nanos, @Nullable IOException failure) {
     resources = nanos;
+    resourcesFailure = failure;
   }
 
   /** Ends the step when its last byte was read, which may have been on another thread. */
@@ -62,25 +65,31 @@ final class StepTimings {
     return failedAddresses;
   }
 
-  /** Tells whether the step had to wait for a connection. */
-  boolean waited() {
-    return wait >= 0;
-  }
-
-  /** Records the wait for a connection, if there was one. */
-  void recordWaitTo(Iteration it, String step) {
+  /** Records only a wait for a connection, and resources that failed. */
+  void recordTroubleTo(Iteration it, String step) {
     record(it, step, Phase.POOL_WAIT, wait);
+    if (resourcesFailure != null) {
+      recordResources(it, step);
+    }
   }
 
   /** Records the phases that occurred. */
   void recordTo(Iteration it, String step) {
-    recordWaitTo(it, step);
+    record(it, step, Phase.POOL_WAIT, wait);
     record(it, step, Phase.CONNECT, connect);
     record(it, step, Phase.TLS, tls);
     record(it, step, Phase.SEND, send);
     record(it, step, Phase.FIRST_BYTE, firstByte);
     record(it, step, Phase.BODY, body);
-    record(it, step, Phase.RESOURCES, resources);
+    recordResources(it, step);
+  }
+
+  private void recordResources(Iteration it, String step) {
+    if (resources >= 0) {
+      long now = System.nanoTime();
+      it.forClient()
+          .recordPhase(step, Phase.RESOURCES.label(), now - resources, now, resourcesFailure);
+    }
   }
 
   private static void record(Iteration it, String step, Phase phase, long nanos) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.util.List;
@@ -90,6 +91,37 @@ class PageTest {
       browser.user(it).step("old").withResources().get("/old");
       assertThat(it.failedChecks()).containsExactly("resources loaded");
     }
+  }
+
+  @Test
+  void namesTheFirstResourcesThatFailWithoutTheirSessions() throws Exception {
+    String images = "<img src=/gone/%s.png;jsessionid=s?key=k>".repeat(7);
+    target.on(
+        "/home", exchange -> Target.answer(exchange, 200, images.formatted(1, 2, 3, 4, 5, 6, 7)));
+    target.on("/gone", exchange -> Target.answer(exchange, 404, "no"));
+
+    user.step("home").withResources().get("/home");
+
+    assertThat(it.failedSteps()).containsExactly("home > resources");
+    assertThat(it.events())
+        .filteredOn(IterationEvent.Step.class::isInstance)
+        .flatMap(step -> ((IterationEvent.Step) step).failure().stream().toList())
+        .singleElement()
+        .asString()
+        .contains("cannot load /gone/1.png (http 404), /gone/2.png", "5.png (http 404) and 2 more");
+  }
+
+  @Test
+  void leavesOutResourcesWhoseWholePathIsExcluded() throws Exception {
+    String page = "<link rel=icon href=a.ico?v=1><img src=/ads/b.png><img src=/img/ads/c.png>";
+    target.on("/home", exchange -> Target.answer(exchange, 200, page));
+    HttpBuilder builder = Protocol.to(target.url()).connectionsPerUser(6);
+
+    try (Http browser = builder.excludeResources(".*\\.ico", "/ads/.*").open()) {
+      browser.user(it).request().withResources().get("/home");
+    }
+
+    assertThat(paths()).containsExactly("/home", "/img/ads/c.png");
   }
 
   private List<String> paths() {
