@@ -62,6 +62,17 @@ class HttpUserTest {
   }
 
   @Test
+  void fetchesATokenFromAPathOnTheTarget() throws Exception {
+    target.on("/api/token", exchange -> Target.answer(exchange, 200, "{\"access_token\":\"t1\"}"));
+
+    try (Http api = Protocol.to(target.url() + "/api").sharedConnections(1).open()) {
+      api.user(it).request().bearer(api.oauth("/token", "shop", "x").token()).get("/orders");
+    }
+
+    assertThat(target.last().header("Authorization")).isEqualTo("Bearer t1");
+  }
+
+  @Test
   void namesStepAfterMethodAndPathTemplate() throws Exception {
     HttpUser user = http.user(it);
 
