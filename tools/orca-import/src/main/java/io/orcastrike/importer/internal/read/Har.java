@@ -8,7 +8,10 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -28,6 +31,8 @@ import java.util.stream.Stream;
 public final class Har {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+  private static final Pattern OPENAPI_YAML = Pattern.compile("(?m)^(openapi|swagger):");
+  private static final String NO_OPENAPI = "OpenAPI is not supported";
 
   private Har() {}
 
@@ -37,9 +42,11 @@ public final class Har {
    * @throws IOException if it is not a HAR
    */
   public static List<Exchange> read(Path file) throws IOException {
-    JsonNode entries = parse(file).at("/log/entries");
+    JsonNode root = parse(file);
+    JsonNode entries = root.at("/log/entries");
     if (!entries.isArray()) {
-      throw new IOException("not a HAR file: \"log.entries\" is missing");
+      boolean isOpenApi = root.has("openapi") || root.has("swagger");
+      throw new IOException(isOpenApi ? NO_OPENAPI : "not a HAR file: \"log.entries\" is missing");
     }
     Set<String> cookiesSet = new HashSet<>();
     entries.forEach(entry -> cookiesSet.addAll(cookiesSetBy(entry.path("response"))));
@@ -64,9 +71,18 @@ public final class Har {
     try {
       return JSON.readTree(file.toFile());
     } catch (JsonParseException e) {
+      if (isOpenApiYaml(file)) {
+        throw new IOException(NO_OPENAPI);
+      }
       JsonLocation at = e.getLocation(); // e quotes the text there, which may be a credential
       throw new IOException(
           "invalid JSON at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr()));
+    }
+  }
+
+  private static boolean isOpenApiYaml(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return OPENAPI_YAML.matcher(new String(in.readNBytes(8_192), StandardCharsets.UTF_8)).find();
     }
   }
 
