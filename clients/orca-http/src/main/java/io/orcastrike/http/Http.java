@@ -119,14 +119,16 @@ public final class Http implements AutoCloseable {
    * Returns a source of access tokens that uses this client and its TLS settings. An endpoint on
    * the client's target also gets the client's headers.
    *
-   * @param url the URL of the token endpoint, or its path on the client's target, such as {@code /token}
+   * @param url the URL of the token endpoint, or its path on the client's target, such as {@code
+   *     /token}
    * @param client the client id
    * @param secret the client secret, or empty if there is none
    */
   public OAuth oauth(String url, String client, String secret) {
     Origin target = settings.origin();
     String base = target.scheme() + "://" + target.authority() + settings.basePath();
-    return new OAuth(this, url.startsWith("/") ? base + url : url, client, secret, System::nanoTime);
+    return new OAuth(
+        this, url.startsWith("/") ? base + url : url, client, secret, System::nanoTime);
   }
 
   /** Closes all connections. Waiting or reading threads get an exception. */
@@ -195,6 +197,7 @@ public final class Http implements AutoCloseable {
 
   UserState newUser() {
     return new UserState(
-        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null, settings.headers());
+        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null,
+        settings.headers());
   }
 }

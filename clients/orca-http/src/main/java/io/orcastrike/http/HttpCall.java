@@ -62,9 +62,9 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a header field; it takes the place of the user's or the client's. A {@code Cookie} header is merged
-   * with the user's cookies, and wins where names are equal. With {@code Connection: close} the
-   * connection is not used again.
+   * Adds a header field; it takes the place of the user's or the client's. A {@code Cookie} header
+   * is merged with the user's cookies, and wins where names are equal. With {@code Connection:
+   * close} the connection is not used again.
    */
   public HttpCall header(String name, String value) {
     HeaderField field = new HeaderField(name, value);
@@ -268,8 +268,8 @@ public final class HttpCall {
 
   /**
    * Also loads the page's styles, scripts, images and icons within the step, if they are on the
-   * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches and
-   * revalidates them as a browser does. If any fails to load, the step still succeeds, but the
+   * client's target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches
+   * and revalidates them as a browser does. If any fails to load, the step still succeeds, but the
    * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
    */
   public HttpCall withResources() {
@@ -370,7 +370,8 @@ public final class HttpCall {
    * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
    * response headers, so checks see no body.
    *
-   * @throws IOException also if the response is no event stream, unless {@link #acceptStatus} accepts it
+   * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
+   *     accepts it
    */
   public EventStream events(String method, String path, Object... values)
       throws IOException, InterruptedException {

@@ -68,9 +68,7 @@ public interface HttpCheck {
   /** Checks that the body contains the text. */
   static HttpCheck bodyContains(String text) {
     return new NamedCheck(
-        "body contains " + text,
-        response -> response.text().contains(text),
-        NamedCheck::notFound);
+        "body contains " + text, response -> response.text().contains(text), NamedCheck::notFound);
   }
 
   /**

@@ -153,7 +153,9 @@ final class PageResources {
         StoredResponse response = fetch(hop.address());
         RedirectStep next = limit == 0 ? null : hop.next(response.status(), response.location());
         if (next == null || !next.origin().equals(address.origin())) {
-          return response.status() < 400 ? Optional.empty() : Optional.of("http " + response.status());
+          return response.status() < 400
+              ? Optional.empty()
+              : Optional.of("http " + response.status());
         }
         hop = next;
       }

@@ -230,9 +230,7 @@ final class RedirectingExchange {
     List<String> own =
         fields.stream().filter(field -> field.is("Cookie")).map(HeaderField::value).toList();
     String written =
-        own.isEmpty()
-            ? Objects.requireNonNull(defaults.first("Cookie"))
-            : String.join("; ", own);
+        own.isEmpty() ? Objects.requireNonNull(defaults.first("Cookie")) : String.join("; ", own);
     List<HeaderField> merged = new ArrayList<>(fields);
     merged.removeIf(field -> field.is("Cookie"));
     merged.add(new HeaderField("Cookie", CookieJar.merge(ofUser, written)));

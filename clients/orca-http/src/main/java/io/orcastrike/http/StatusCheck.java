@@ -7,7 +7,9 @@ import java.util.stream.Collectors;
 record StatusCheck(List<Integer> expected) implements HttpCheck {
   @Override
   public String name() {
-    return expected.stream().map(String::valueOf).collect(Collectors.joining(" or ", "status ", ""));
+    return expected.stream()
+        .map(String::valueOf)
+        .collect(Collectors.joining(" or ", "status ", ""));
   }
 
   @Override

@@ -188,7 +188,8 @@ class Http2FaultsTest {
         };
     try (FrameServer server = serving(early);
         Http http = server.client().sharedConnections(1).open()) {
-      HttpCall call = http.user(it).request().acceptStatus(status).body(endless(new AtomicLong()), "a/b");
+      HttpCall call =
+          http.user(it).request().acceptStatus(status).body(endless(new AtomicLong()), "a/b");
       assertThat(call.post("/").status()).isEqualTo(status);
     }
   }

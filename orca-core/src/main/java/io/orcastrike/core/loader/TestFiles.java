@@ -42,7 +42,9 @@ public record TestFiles(
   /** A text in the code that may name a file: it has an extension, or is given to a feeder. */
   private static final Pattern NAMED =
       Pattern.compile(
-          "\"/?((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\"/?)[^\"\\\\\n]+|[^\"\\\\\n]+\\.\\w+)\"");
+          "\"/?((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\"/?)[^\"\\\\\n"
+              + "]+|[^\"\\\\\n"
+              + "]+\\.\\w+)\"");
 
   /** Copies the collections. */
   public TestFiles {

@@ -130,7 +130,9 @@ class TestFromRecordingTest {
         .isEqualTo(Map.of("loginHost", "http://login.test", "apiHost", "http://api.test"));
     assertThat(test.source())
         .contains(
-            ".restrictTo(target, loginHost, apiHost)", "(apiHost + \"/stock\")", ".acceptStatus(302 ")
+            ".restrictTo(target, loginHost, apiHost)",
+            "(apiHost + \"/stock\")",
+            ".acceptStatus(302 ")
         .doesNotContain("ads.test", "bank.test");
   }
 

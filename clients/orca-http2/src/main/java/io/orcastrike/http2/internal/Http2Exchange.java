@@ -193,8 +193,7 @@ final class Http2Exchange extends Blocked {
   IOException failed(IOException cause) {
     return cause instanceof Http2Connector.NotOfferedException
         ? connector.notOffered()
-        : part.failure(
-            this, connector.origin(), timeouts, pool.isClosed(), cause, "");
+        : part.failure(this, connector.origin(), timeouts, pool.isClosed(), cause, "");
   }
 
   private boolean isAborted() {

@@ -160,7 +160,8 @@ public final class ImportCommand implements Callable<Integer> {
               what,
               where,
               "wrong format, or truncated",
-              "import curl commands, or a browser's recording: in its network tools, \"save all as HAR with content\"")
+              "import curl commands, or a browser's recording: in its network tools, \"save all as"
+                  + " HAR with content\"")
           : CliException.of(
               what,
               where,

@@ -91,7 +91,8 @@ final class CallWriter {
     }
     Poll poll = exchange.poll();
     if (poll != null && !poll.errorStatuses().isEmpty()) {
-      options.add(call("acceptStatus", poll.errorStatuses().stream().map(Expression::number).toList()));
+      options.add(
+          call("acceptStatus", poll.errorStatuses().stream().map(Expression::number).toList()));
     }
     // The call ends where it left the application, or where the recorded one ended.
     Optional<URI> location = exchange.location();

@@ -223,7 +223,8 @@ final class RequestWriter {
     return switch (part.content()) {
       case InFile file when file.path().replaceFirst(".*/", "").equals(fileName) ->
           Symbol.PART.invoke("file", name, path(file), type);
-      case InFile file -> Symbol.PART.invoke("file", name, text(String.valueOf(fileName)), path(file), type);
+      case InFile file ->
+          Symbol.PART.invoke("file", name, text(String.valueOf(fileName)), path(file), type);
       case Inline content when fileName != null ->
           Symbol.PART.invoke(
               "file", name, text(fileName), bytes(values.embed(content.text()), content), type);
