@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,12 +40,17 @@ public record TestFiles(
   private static final Pattern ARRAY = Pattern.compile("\ufeff?\\s*\\[");
   private static final int MAX_BYTES_BEFORE_ARRAY = 100;
 
-  /** A text in the code that may name a file: it has an extension, or is given to a feeder. */
+  private static final String TEXT = "[^\"\\\\\\n]+";
+
+  /**
+   * A text in the code that may name a file: it is read from the class path, or is a relative path
+   * with an extension. Others with a leading slash are URL paths or JSON pointers, and must not
+   * send a file of that name to the drones.
+   */
   private static final Pattern NAMED =
       Pattern.compile(
-          "\"/?((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\"/?)[^\"\\\\\n"
-              + "]+|[^\"\\\\\n"
-              + "]+\\.\\w+)\"");
+          "(?:Feeder\\.(?:csv|json|jsonLines)|fromDescriptorSet|getResource(?:AsStream)?)"
+              + "\\(\\s*\"/?(%1$s)\"|\"(?!/)(%1$s\\.\\w+)\"".formatted(TEXT));
 
   /** Copies the collections. */
   public TestFiles {
@@ -201,7 +207,8 @@ public record TestFiles(
     return NAMED
         .matcher(Files.readString(source))
         .results()
-        .flatMap(named -> Platform.resolve(folder, named.group(1)).stream())
+        .map(named -> Objects.requireNonNullElse(named.group(1), named.group(2)))
+        .flatMap(name -> Platform.resolve(folder, name).stream())
         .filter(file -> file.startsWith(folder) && Files.isRegularFile(file))
         .toList();
   }

@@ -123,6 +123,17 @@ class JavaSourceTest {
   }
 
   @Test
+  void leavesOutFilesNamedLikeAUrlPathOrAJsonPointer() throws Exception {
+    Files.writeString(folder.resolve("token"), "secret");
+    Files.writeString(folder.resolve("config.yml"), "secret");
+    Path source =
+        Files.writeString(
+            folder.resolve("Calls.java"), CALLS + "// get(\"/config.yml\").json(\"/token\")");
+
+    assertThat(new JavaSource(source, MavenLoader.builder().build()).files()).isEmpty();
+  }
+
+  @Test
   void seesDataFilesNextToItAndFilesThatItNames() throws Exception {
     Files.createDirectories(folder.resolve("data"));
     for (String name : List.of("data/rows.dat", "rows.json", "notes.txt", "7.png", "order.xml")) {
@@ -132,7 +143,9 @@ class JavaSourceTest {
     Path source =
         Files.writeString(
             folder.resolve("Calls.java"),
-            CALLS + "// Feeder.csv(\"data/rows.dat\"), Path.of(\"7.png\"), \"/order.xml\"");
+            CALLS
+                + "// Feeder.csv(\"data/rows.dat\"), Path.of(\"7.png\"),"
+                + " getResource(\"/order.xml\")");
     assertThat(new JavaSource(source, MavenLoader.builder().build()).files())
         .containsKeys("7.png", "order.xml");
 
