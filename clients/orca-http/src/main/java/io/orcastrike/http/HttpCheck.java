@@ -96,7 +96,7 @@ public interface HttpCheck {
             response
                 .json("/errors/0/message")
                 .or(() -> response.json("/errors/0"))
-                .map(error -> "found: " + error)
+                .map(error -> "found: " + NamedCheck.shortened(error))
                 .orElse("data was missing"));
   }
 

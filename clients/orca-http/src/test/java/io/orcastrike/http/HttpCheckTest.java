@@ -50,6 +50,13 @@ class HttpCheckTest {
     assertThat(noGraphQlErrors().found(response)).contains(found);
   }
 
+  @Test
+  void shortensALongGraphQlError() throws Exception {
+    Response response = response("{\"errors\": [\"%s\"]}".formatted("x".repeat(10_000)));
+
+    assertThat(noGraphQlErrors().found(response)).hasSizeLessThan(100).endsWith("x…");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "<s:Envelope><s:Body><s:Fault>no</s:Fault></s:Body></s:Envelope>, false",
