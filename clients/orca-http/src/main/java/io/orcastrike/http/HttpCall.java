@@ -62,9 +62,10 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a header field; it takes the place of the user's or the client's. A {@code Cookie} header
-   * is merged with the user's cookies, and wins where names are equal. With {@code Connection:
-   * close} the connection is not used again.
+   * Adds a header field; it takes the place of the user's or the client's. A name that the call
+   * already has is sent twice, but a later {@code Content-Type} or {@code Connection} replaces the
+   * earlier one. A {@code Cookie} header is merged with the user's cookies, and wins where names
+   * are equal. With {@code Connection: close} the connection is not used again.
    */
   public HttpCall header(String name, String value) {
     HeaderField field = new HeaderField(name, value);
@@ -74,8 +75,8 @@ public final class HttpCall {
       throw new IllegalArgumentException(
           "header %s is managed by the client and cannot be set".formatted(name));
     }
-    if (field.is("Content-Type") && !headers.isEmpty()) {
-      headers.removeIf(earlier -> earlier.is(name)); // such as that of json(...)
+    if ((field.is("Content-Type") || field.is("Connection")) && !headers.isEmpty()) {
+      headers.removeIf(earlier -> earlier.is(name));
     }
     headers = plus(headers, field);
     return this;
@@ -203,9 +204,9 @@ public final class HttpCall {
   }
 
   /**
-   * Sends a file of any size. A relative path names a file that travels with the test, as that of a
-   * feeder does: next to the {@code .java} file, or on the test's class path. An absolute path
-   * names a file on the drone's own disk.
+   * Sends a file. A relative path names a file that travels with the test, as that of a feeder
+   * does: next to the {@code .java} file, or on the test's class path. An absolute path names a
+   * file on the drone's own disk, which may have any size.
    *
    * @throws io.orcastrike.api.UsageException if the file is missing, which ends the run
    */

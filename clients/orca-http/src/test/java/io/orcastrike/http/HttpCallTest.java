@@ -81,6 +81,15 @@ class HttpCallTest {
   }
 
   @Test
+  void closesTheConnectionIfThatIsAskedForAfterASetOfHeaders() throws Exception {
+    Map<String, String> recorded = Map.of("Connection", "keep-alive");
+    user.request().headers(recorded).header("Connection", "close").get("/");
+    user.get("/");
+
+    assertThat(target.last().from()).isNotEqualTo(target.asked().getFirst().from());
+  }
+
+  @Test
   void rejectsHeadersThatTheClientManages() {
     for (String name : new String[] {"content-length", "Transfer-Encoding", "Connection"}) {
       assertThatThrownBy(() -> user.request().header(name, "5"))
