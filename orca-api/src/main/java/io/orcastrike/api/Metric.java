@@ -1,12 +1,17 @@
 package io.orcastrike.api;
 
+import static io.orcastrike.api.Threshold.Comparison.ABOVE;
+import static io.orcastrike.api.Threshold.Comparison.AT_LEAST;
+import static io.orcastrike.api.Threshold.Comparison.AT_MOST;
+import static io.orcastrike.api.Threshold.Comparison.BELOW;
+
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A measurement that a threshold checks. Call {@code below} or {@code above} to create the
- * threshold.
+ * A measurement that a threshold checks. To create the threshold, call {@code below} or {@code
+ * atMost} for a maximum, and {@code above} or {@code atLeast} for a minimum.
  *
  * <p>Times and throughput are those of whole iterations, unless they are narrowed:
  *
@@ -199,8 +204,8 @@ public sealed interface Metric {
    * or of two or more in a row, divided by the median of the fastest tenth. Slow calls that chance
    * or a single stall can explain do not count.
    *
-   * <p>Times below 500 ms count as 500 ms, and the factor is at least 1. Not available for fixed
-   * iterations, or in windows.
+   * <p>Times below 500 ms count as 500 ms, and the factor is at least 1. A bound must be above 1. Not
+   * available for fixed iterations, or in windows.
    */
   static Slowdown slowdown() {
     return new Slowdown(Selector.ALL);
@@ -328,6 +333,32 @@ public sealed interface Metric {
     };
   }
 
+  /** A plain number or a share that can be too high. */
+  sealed interface WithMaximum extends Metric {
+    /** Passes if the metric is below the bound. For a share, 0.01 is 1%, and 1 is rejected. */
+    default Threshold below(double bound) {
+      return Threshold.of(this, BELOW, bound);
+    }
+
+    /** Passes if the metric is at most the bound. For a share, 1 allows everything. */
+    default Threshold atMost(double bound) {
+      return Threshold.of(this, AT_MOST, bound);
+    }
+  }
+
+  /** A plain number or a share that can be too low. */
+  sealed interface WithMinimum extends Metric {
+    /** Passes if the metric is above the bound. For a share, 0.99 is 99%, and 1 is rejected. */
+    default Threshold above(double bound) {
+      return Threshold.of(this, ABOVE, bound);
+    }
+
+    /** Passes if the metric is at least the bound. For a share, 0 allows everything. */
+    default Threshold atLeast(double bound) {
+      return Threshold.of(this, AT_LEAST, bound);
+    }
+  }
+
   /**
    * Response time of iterations or of all requests, or service time of a step.
    *
@@ -363,7 +394,16 @@ public sealed interface Metric {
 
     /** Passes if the metric is below the bound. */
     public Threshold below(Duration bound) {
-      return Threshold.below(this, bound.getSeconds() * 1e3 + bound.getNano() / 1e6);
+      return Threshold.of(this, BELOW, millis(bound));
+    }
+
+    /** Passes if the metric is at most the bound. */
+    public Threshold atMost(Duration bound) {
+      return Threshold.of(this, AT_MOST, millis(bound));
+    }
+
+    private static double millis(Duration time) {
+      return time.getSeconds() * 1e3 + time.getNano() / 1e6;
     }
 
     @Override
@@ -372,21 +412,8 @@ public sealed interface Metric {
     }
   }
 
-  /** A share of something unwanted, 0 to 1. */
-  sealed interface Share extends Metric {
-    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
-    default Threshold below(double share) {
-      return Threshold.below(this, share);
-    }
-
-    /** Passes if the metric is at most the given share, 0 to 1. With 1, everything is allowed. */
-    default Threshold atMost(double share) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
-    }
-  }
-
   /** The share of iterations, requests or calls of a step that failed. */
-  record ErrorRate(Selector of) implements Share {
+  record ErrorRate(Selector of) implements WithMaximum {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public ErrorRate step(String step) {
@@ -410,7 +437,7 @@ public sealed interface Metric {
   }
 
   /** The share of sockets and streams that were lost, in one scenario or else in all. */
-  record LostConnections(Selector of) implements Share {
+  record LostConnections(Selector of) implements WithMaximum {
     @Override
     public String toString() {
       return "lostConnections" + of;
@@ -418,17 +445,7 @@ public sealed interface Metric {
   }
 
   /** The pass rate of the named check. */
-  record CheckRate(String check) implements Metric {
-
-    /** Passes if the metric is above the given share: 0.99 is 99%, and 1 is rejected. */
-    public Threshold above(double share) {
-      return Threshold.above(this, share);
-    }
-
-    /** Passes if the metric is at least the given share, 0 to 1. With 0, every check may fail. */
-    public Threshold atLeast(double share) {
-      return Threshold.of(this, Threshold.Comparison.AT_LEAST, share);
-    }
+  record CheckRate(String check) implements WithMinimum {
 
     @Override
     public String toString() {
@@ -456,12 +473,22 @@ public sealed interface Metric {
 
     /** Passes if throughput is above the given rate. */
     public Threshold above(Rate rate) {
-      return Threshold.above(this, rate.perSecond());
+      return Threshold.of(this, ABOVE, rate.perSecond());
+    }
+
+    /** Passes if throughput is at least the given rate. */
+    public Threshold atLeast(Rate rate) {
+      return Threshold.of(this, AT_LEAST, rate.perSecond());
     }
 
     /** Passes if throughput is below the given rate. */
     public Threshold below(Rate rate) {
-      return Threshold.below(this, rate.perSecond());
+      return Threshold.of(this, BELOW, rate.perSecond());
+    }
+
+    /** Passes if throughput is at most the given rate. */
+    public Threshold atMost(Rate rate) {
+      return Threshold.of(this, AT_MOST, rate.perSecond());
     }
 
     @Override
@@ -475,7 +502,7 @@ public sealed interface Metric {
    *
    * @param workload empty: all workloads
    */
-  record Dropped(Optional<String> workload) implements Share {
+  record Dropped(Optional<String> workload) implements WithMaximum {
 
     @Override
     public String toString() {
@@ -484,7 +511,7 @@ public sealed interface Metric {
   }
 
   /** The share of arrivals that were cut off, in one scenario or else in all. */
-  record Interrupted(Selector of) implements Share {
+  record Interrupted(Selector of) implements WithMaximum {
     @Override
     public String toString() {
       return "interrupted" + of;
@@ -492,7 +519,7 @@ public sealed interface Metric {
   }
 
   /** The share of a workload's user time that was spent in failed iterations. */
-  record FailedTime(String workload) implements Share {
+  record FailedTime(String workload) implements WithMaximum {
     @Override
     public String toString() {
       return "failedTime(" + workload + ")";
@@ -500,12 +527,7 @@ public sealed interface Metric {
   }
 
   /** The factor by which the worst of the selected steps slowed down during the run. */
-  record Slowdown(Selector of) implements Metric {
-    /** Passes if the metric is below the given factor, which must be above 1. */
-    public Threshold below(double factor) {
-      return Threshold.below(this, factor);
-    }
-
+  record Slowdown(Selector of) implements WithMaximum {
     @Override
     public String toString() {
       return "slowdown" + of;
@@ -513,17 +535,7 @@ public sealed interface Metric {
   }
 
   /** The total of a custom counter. */
-  record Counter(String name) implements Metric {
-
-    /** Passes if the metric is below the bound. */
-    public Threshold below(double bound) {
-      return Threshold.below(this, bound);
-    }
-
-    /** Passes if the metric is above the bound. */
-    public Threshold above(double bound) {
-      return Threshold.above(this, bound);
-    }
+  record Counter(String name) implements WithMaximum, WithMinimum {
 
     @Override
     public String toString() {
@@ -536,17 +548,7 @@ public sealed interface Metric {
    *
    * @param isMax whether its highest value counts, or else its mean
    */
-  record OfTarget(boolean isMax, String name) implements Metric {
-
-    /** Passes if the metric is below the bound. */
-    public Threshold below(double bound) {
-      return Threshold.below(this, bound);
-    }
-
-    /** Passes if the metric is above the bound. */
-    public Threshold above(double bound) {
-      return Threshold.above(this, bound);
-    }
+  record OfTarget(boolean isMax, String name) implements WithMaximum, WithMinimum {
 
     @Override
     public String toString() {
@@ -559,12 +561,7 @@ public sealed interface Metric {
    *
    * @param name the {@linkplain Cost#id id} of a well-known cost, or a counter
    */
-  record PerIteration(String name) implements Metric {
-    /** Passes if the metric is at most the bound. */
-    public Threshold atMost(double bound) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, bound);
-    }
-
+  record PerIteration(String name) implements WithMaximum {
     @Override
     public String toString() {
       return "perIteration(" + name + ")";
@@ -572,7 +569,7 @@ public sealed interface Metric {
   }
 
   /** The number of anomalies of one kind in the named ledger. */
-  record OfLedger(Anomaly anomaly, String ledger) implements Metric {
+  record OfLedger(Anomaly anomaly, String ledger) implements WithMaximum {
     /** A difference between a ledger and what was found. */
     public enum Anomaly {
       /** Acknowledged, but not found. */
@@ -583,11 +580,6 @@ public sealed interface Metric {
       UNEXPECTED
     }
 
-    /** Passes if the metric is at most the given number. */
-    public Threshold atMost(long count) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, (double) count);
-    }
-
     @Override
     public String toString() {
       return anomaly.name().toLowerCase(Locale.ROOT) + "(" + ledger + ")";
@@ -595,17 +587,7 @@ public sealed interface Metric {
   }
 
   /** A custom distribution. */
-  record Distribution(Statistic statistic, String name) implements Metric {
-
-    /** Passes if the metric is below the bound. */
-    public Threshold below(double bound) {
-      return Threshold.below(this, bound);
-    }
-
-    /** Passes if the metric is above the bound. */
-    public Threshold above(double bound) {
-      return Threshold.above(this, bound);
-    }
+  record Distribution(Statistic statistic, String name) implements WithMaximum, WithMinimum {
 
     @Override
     public String toString() {

@@ -6,8 +6,7 @@ import java.util.Optional;
 
 /**
  * A pass/fail rule on the merged results. It compares a metric with a bound, over the whole run or
- * at the end of every sliding window. Create one with {@code below} or {@code above} on a {@link
- * Metric}.
+ * at the end of every sliding window. Create one from a {@link Metric}.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
  *
@@ -177,14 +176,6 @@ public record Threshold(
 
   static Threshold of(Metric metric, Comparison comparison, double bound) {
     return new Threshold(metric, comparison, bound, Optional.empty(), Duration.ZERO, false);
-  }
-
-  static Threshold below(Metric metric, double bound) {
-    return of(metric, Comparison.BELOW, bound);
-  }
-
-  static Threshold above(Metric metric, double bound) {
-    return of(metric, Comparison.ABOVE, bound);
   }
 
   /**

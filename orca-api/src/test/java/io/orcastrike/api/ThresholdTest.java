@@ -26,11 +26,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.orcastrike.api.Threshold.Comparison;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ThresholdTest {
@@ -38,6 +41,14 @@ class ThresholdTest {
   static Stream<Arguments> expressions() {
     return Stream.of(
         arguments(p50().below(ofMillis(800)), "p50 < 800 ms"),
+        arguments(p95().atMost(ofMillis(200)), "p95 <= 200 ms"),
+        arguments(throughput().atLeast(perSecond(100)), "throughput >= 100/s"),
+        arguments(throughput().atMost(perSecond(100)), "throughput <= 100/s"),
+        arguments(counter("retries").atMost(0), "counter(retries) <= 0"),
+        arguments(meanOf("size").atLeast(1), "mean(size) >= 1"),
+        arguments(Metric.slowdown().atMost(3), "slowdown <= 3"),
+        arguments(Metric.perIteration("gets").below(5), "perIteration(gets) < 5"),
+        arguments(Metric.lost(Ledger.named("orders")).below(5), "lost(orders) < 5"),
         arguments(p90("pay").below(ofSeconds(2)), "p90(pay) < 2000 ms"),
         arguments(p95("pay").step("card").below(ofMillis(800)), "p95(pay, step card) < 800 ms"),
         arguments(p99().step("card").below(ofMillis(1)), "p99(step card) < 1 ms"),
@@ -102,5 +113,27 @@ class ThresholdTest {
   @Test
   void acceptsArbitrarilyLongDuration() {
     assertThat(p95().below(FOREVER.getDuration()).bound()).isGreaterThan(9.2e21).isFinite();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "p95, 200 ms, <", "errorRate, 1%, <", "lostConnections, 1%, <", "interrupted, 1%, <",
+    "dropped, 1%, <", "failedTime(a), 1%, <", "slowdown, 2, <", "perIteration(a), 2, <",
+    "lost(a), 2, <", "checkRate(a), 1%, >", "throughput, 2/s, <>", "counter(a), 2, <>",
+    "targetMax(a), 2, <>", "p95(a), 2, <>"
+  })
+  void offersEachBoundStrictAndInclusive(String metric, String bound, String sides) {
+    Map<String, String> methods =
+        Map.of("<", "below", "<=", "atMost", ">", "above", ">=", "atLeast");
+
+    for (String side : sides.split("")) {
+      for (String operator : List.of(side, side + "=")) {
+        String text = String.join(" ", metric, operator, bound);
+        Threshold parsed = Threshold.parse(text);
+
+        assertThat(parsed).hasToString(text);
+        assertThat(parsed.metric().getClass()).hasPublicMethods(methods.get(operator));
+      }
+    }
   }
 }
