@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.List;
 
@@ -50,16 +51,19 @@ public record ArrivalRate(
   }
 
   /** Ramps linearly to the target rate. */
+  @CheckReturnValue
   public ArrivalRate rampTo(Rate target, Duration duration) {
     return then(new Stage(target.perSecond(), duration));
   }
 
   /** Holds the current rate. */
+  @CheckReturnValue
   public ArrivalRate hold(Duration duration) {
     return then(new Stage(rateReached(), duration));
   }
 
   /** Jumps to a rate, keeps it for a time, and jumps back. */
+  @CheckReturnValue
   public ArrivalRate spike(Rate peak, Duration duration) {
     return then(
         new Stage(peak.perSecond(), Duration.ZERO),
@@ -72,6 +76,7 @@ public record ArrivalRate(
    *
    * @throws IllegalArgumentException if the count is below 1
    */
+  @CheckReturnValue
   public ArrivalRate steps(int count, Rate increment, Duration each) {
     if (count < 1) {
       throw new IllegalArgumentException("steps must be >= 1, was " + count);
@@ -87,26 +92,31 @@ public record ArrivalRate(
   }
 
   /** Spaces arrivals randomly, keeping the same average rate. */
+  @CheckReturnValue
   public ArrivalRate poisson() {
     return new ArrivalRate(start, stages, Spacing.POISSON, maxInFlight, whenFull, bounds);
   }
 
   /** Limits the iterations in flight in the whole swarm. */
+  @CheckReturnValue
   public ArrivalRate maxInFlight(int limit, WhenFull whenFull) {
     return new ArrivalRate(start, stages, spacing, limit, whenFull, bounds);
   }
 
   @Override
+  @CheckReturnValue
   public ArrivalRate maxDuration(Duration maximum) {
     return with(bounds.withMaxDuration(maximum));
   }
 
   @Override
+  @CheckReturnValue
   public ArrivalRate grace(Duration grace) {
     return with(bounds.withGrace(grace));
   }
 
   @Override
+  @CheckReturnValue
   public ArrivalRate warmUp(Duration warmUp) {
     return with(bounds.withWarmUp(warmUp));
   }

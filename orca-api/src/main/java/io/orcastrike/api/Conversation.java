@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.io.IOException;
 
 /**
@@ -16,6 +17,7 @@ import java.io.IOException;
  */
 public interface Conversation<M> extends AutoCloseable {
   /** Starts a timed wait for a message, with the given step name. */
+  @CheckReturnValue
   Wait<M> step(String name);
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
 
 /**
@@ -117,21 +118,25 @@ public final class Feeder<T> {
    * Uses each row once. If the rows run out before the workload ends, the run counts as not
    * completed. To end the workload with the last row on purpose, use {@link #untilUsedUp} instead.
    */
+  @CheckReturnValue
   public Feeder<T> once() {
     return new Feeder<>(name, source, Order.ONCE, sameOnEveryDrone, perUser);
   }
 
   /** Uses each row once, and ends the workload early if the rows run out. */
+  @CheckReturnValue
   public Feeder<T> untilUsedUp() {
     return new Feeder<>(name, source, Order.UNTIL_USED_UP, sameOnEveryDrone, perUser);
   }
 
   /** Picks a random row each time. The same seed and iteration give the same row. */
+  @CheckReturnValue
   public Feeder<T> random() {
     return new Feeder<>(name, source, Order.RANDOM, sameOnEveryDrone, perUser);
   }
 
   /** Gives every drone the same rows instead of splitting them. */
+  @CheckReturnValue
   public Feeder<T> sameOnEveryDrone() {
     return new Feeder<>(name, source, order, true, perUser);
   }
@@ -144,6 +149,7 @@ public final class Feeder<T> {
    *
    * <p>It cannot be combined with {@link #untilUsedUp} or {@link #sameOnEveryDrone}.
    */
+  @CheckReturnValue
   public Feeder<T> perUser() {
     return new Feeder<>(name, source, order, sameOnEveryDrone, true);
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 
 /**
@@ -14,21 +15,25 @@ import java.time.Duration;
 public record Iterations(long total, int users, Bounds bounds) implements LoadProfile {
 
   /** Shares the iterations among that many users. */
+  @CheckReturnValue
   public Iterations users(int users) {
     return new Iterations(total, users, bounds);
   }
 
   @Override
+  @CheckReturnValue
   public Iterations maxDuration(Duration maximum) {
     return new Iterations(total, users, bounds.withMaxDuration(maximum));
   }
 
   @Override
+  @CheckReturnValue
   public Iterations grace(Duration grace) {
     return new Iterations(total, users, bounds.withGrace(grace));
   }
 
   @Override
+  @CheckReturnValue
   public Iterations warmUp(Duration warmUp) {
     return new Iterations(total, users, bounds.withWarmUp(warmUp));
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -34,6 +35,7 @@ public record Ledger(
   }
 
   /** Returns this ledger for a system that promises to store each write at least once. */
+  @CheckReturnValue
   public Ledger allowingDuplicates() {
     return new Ledger(name, true, usesUuids, settlingTime);
   }
@@ -44,6 +46,7 @@ public record Ledger(
    * of the run's {@linkplain FinishedRun#prefix prefix}, the ledger, the drone and a counter. They
    * are written in lower case, and recognized in either.
    */
+  @CheckReturnValue
   public Ledger usingUuids() {
     return new Ledger(name, allowsDuplicates, true, settlingTime);
   }
@@ -57,6 +60,7 @@ public record Ledger(
    *
    * @param time at most 30 days, which {@link Plan.Builder#build()} checks
    */
+  @CheckReturnValue
   public Ledger settlingFor(Duration time) {
     return new Ledger(name, allowsDuplicates, usesUuids, time);
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 
 /**
@@ -33,6 +34,7 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
   Duration duration();
 
   /** Returns a copy of this profile with a maximum duration. */
+  @CheckReturnValue
   LoadProfile maxDuration(Duration maximum);
 
   /**
@@ -44,6 +46,7 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
    * this period if that is longer. An HTTP call that keeps receiving data has up to 10 minutes.
    * With a period below 30 s, a request fails if it is unanswered for the whole period.
    */
+  @CheckReturnValue
   LoadProfile grace(Duration grace);
 
   /**
@@ -51,5 +54,6 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
    * iterations that were due during it, and the steps, checks and custom metrics that began during
    * it.
    */
+  @CheckReturnValue
   LoadProfile warmUp(Duration warmUp);
 }

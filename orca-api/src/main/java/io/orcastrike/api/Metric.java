@@ -5,6 +5,7 @@ import static io.orcastrike.api.Threshold.Comparison.AT_LEAST;
 import static io.orcastrike.api.Threshold.Comparison.AT_MOST;
 import static io.orcastrike.api.Threshold.Comparison.BELOW;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -336,11 +337,13 @@ public sealed interface Metric {
   /** A plain number or a share that can be too high. */
   sealed interface WithMaximum extends Metric {
     /** Passes if the metric is below the bound. For a share, 0.01 is 1%, and 1 is rejected. */
+    @CheckReturnValue
     default Threshold below(double bound) {
       return Threshold.of(this, BELOW, bound);
     }
 
     /** Passes if the metric is at most the bound. For a share, 1 allows everything. */
+    @CheckReturnValue
     default Threshold atMost(double bound) {
       return Threshold.of(this, AT_MOST, bound);
     }
@@ -349,11 +352,13 @@ public sealed interface Metric {
   /** A plain number or a share that can be too low. */
   sealed interface WithMinimum extends Metric {
     /** Passes if the metric is above the bound. For a share, 0.99 is 99%, and 1 is rejected. */
+    @CheckReturnValue
     default Threshold above(double bound) {
       return Threshold.of(this, ABOVE, bound);
     }
 
     /** Passes if the metric is at least the bound. For a share, 0 allows everything. */
+    @CheckReturnValue
     default Threshold atLeast(double bound) {
       return Threshold.of(this, AT_LEAST, bound);
     }
@@ -369,6 +374,7 @@ public sealed interface Metric {
   record Latency(Statistic statistic, Selector of, boolean failuresToo) implements Metric {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
+    @CheckReturnValue
     public Latency step(String step) {
       return new Latency(statistic, of.step(step), failuresToo);
     }
@@ -378,26 +384,31 @@ public sealed interface Metric {
      * by which the iteration started late, and arrivals that were dropped at the in-flight limit
      * count as slower than any bound.
      */
+    @CheckReturnValue
     public Latency allRequests() {
       return new Latency(statistic, of.with(Selector.Scope.ALL_REQUESTS), failuresToo);
     }
 
     /** Applies this metric to the requests of each name separately; the worst name counts. */
+    @CheckReturnValue
     public Latency eachRequest() {
       return new Latency(statistic, of.with(Selector.Scope.EACH_REQUEST), failuresToo);
     }
 
     /** Returns this metric over both successes and failures. */
+    @CheckReturnValue
     public Latency includingFailures() {
       return new Latency(statistic, of, true);
     }
 
     /** Passes if the metric is below the bound. */
+    @CheckReturnValue
     public Threshold below(Duration bound) {
       return Threshold.of(this, BELOW, millis(bound));
     }
 
     /** Passes if the metric is at most the bound. */
+    @CheckReturnValue
     public Threshold atMost(Duration bound) {
       return Threshold.of(this, AT_MOST, millis(bound));
     }
@@ -416,16 +427,19 @@ public sealed interface Metric {
   record ErrorRate(Selector of) implements WithMaximum {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
+    @CheckReturnValue
     public ErrorRate step(String step) {
       return new ErrorRate(of.step(step));
     }
 
     /** Narrows this metric to all requests together, without steps that have their own limit. */
+    @CheckReturnValue
     public ErrorRate allRequests() {
       return new ErrorRate(of.with(Selector.Scope.ALL_REQUESTS));
     }
 
     /** Applies this metric to the requests of each name that has no limit of its own. */
+    @CheckReturnValue
     public ErrorRate eachRequest() {
       return new ErrorRate(of.with(Selector.Scope.EACH_REQUEST));
     }
@@ -457,36 +471,43 @@ public sealed interface Metric {
   record Throughput(Selector of) implements Metric {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
+    @CheckReturnValue
     public Throughput step(String step) {
       return new Throughput(of.step(step));
     }
 
     /** Narrows this metric to all requests together. */
+    @CheckReturnValue
     public Throughput allRequests() {
       return new Throughput(of.with(Selector.Scope.ALL_REQUESTS));
     }
 
     /** Applies this metric to the requests of each name separately; the worst name counts. */
+    @CheckReturnValue
     public Throughput eachRequest() {
       return new Throughput(of.with(Selector.Scope.EACH_REQUEST));
     }
 
     /** Passes if throughput is above the given rate. */
+    @CheckReturnValue
     public Threshold above(Rate rate) {
       return Threshold.of(this, ABOVE, rate.perSecond());
     }
 
     /** Passes if throughput is at least the given rate. */
+    @CheckReturnValue
     public Threshold atLeast(Rate rate) {
       return Threshold.of(this, AT_LEAST, rate.perSecond());
     }
 
     /** Passes if throughput is below the given rate. */
+    @CheckReturnValue
     public Threshold below(Rate rate) {
       return Threshold.of(this, BELOW, rate.perSecond());
     }
 
     /** Passes if throughput is at most the given rate. */
+    @CheckReturnValue
     public Threshold atMost(Rate rate) {
       return Threshold.of(this, AT_MOST, rate.perSecond());
     }

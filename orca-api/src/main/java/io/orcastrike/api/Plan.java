@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -200,6 +201,7 @@ public final class Plan {
      *
      * @throws InvalidPlanException naming every mistake, with rule, value and place
      */
+    @CheckReturnValue
     public Plan build() {
       Plan plan = new Plan(this);
       List<String> mistakes = new ArrayList<>(orderErrors);

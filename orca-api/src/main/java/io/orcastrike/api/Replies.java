@@ -1,6 +1,7 @@
 package io.orcastrike.api;
 
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
@@ -89,6 +90,7 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   /** Begins to build a step that sends a request and waits for its reply. */
+  @CheckReturnValue
   public Step step(Iteration it, String step) {
     return new Step(it, step);
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.Optional;
@@ -184,6 +185,7 @@ public record Threshold(
    *
    * @param window whole seconds
    */
+  @CheckReturnValue
   public Threshold over(Duration window) {
     return new Threshold(metric, comparison, bound, Optional.of(window), holdingFor, aborts);
   }
@@ -194,6 +196,7 @@ public record Threshold(
    *
    * @param time whole seconds
    */
+  @CheckReturnValue
   public Threshold holdingFor(Duration time) {
     return new Threshold(metric, comparison, bound, over, time, aborts);
   }
@@ -202,6 +205,7 @@ public record Threshold(
    * Aborts the run as soon as this threshold is breached. With a window and {@link #holdingFor},
    * that takes one continuous breach; shorter ones are added up at the end of the run.
    */
+  @CheckReturnValue
   public Threshold abort() {
     return new Threshold(metric, comparison, bound, over, holdingFor, true);
   }

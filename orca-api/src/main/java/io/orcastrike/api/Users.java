@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,31 +27,37 @@ public record Users(int start, List<Stage> stages, Duration pacing, Bounds bound
   }
 
   /** Ramps linearly to the target number of users. */
+  @CheckReturnValue
   public Users rampTo(int target, Duration duration) {
     return then(new Stage(target, duration));
   }
 
   /** Holds the current number of users. */
+  @CheckReturnValue
   public Users hold(Duration duration) {
     return then(new Stage(Stage.reached(start, stages), duration));
   }
 
   /** Starts a user's iterations at least this far apart, each due at its own time. */
+  @CheckReturnValue
   public Users pacing(Duration pacing) {
     return new Users(start, stages, pacing, bounds);
   }
 
   @Override
+  @CheckReturnValue
   public Users maxDuration(Duration maximum) {
     return with(bounds.withMaxDuration(maximum));
   }
 
   @Override
+  @CheckReturnValue
   public Users grace(Duration grace) {
     return with(bounds.withGrace(grace));
   }
 
   @Override
+  @CheckReturnValue
   public Users warmUp(Duration warmUp) {
     return with(bounds.withWarmUp(warmUp));
   }

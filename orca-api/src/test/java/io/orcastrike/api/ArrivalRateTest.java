@@ -121,8 +121,8 @@ class ArrivalRateTest {
   void isImmutable() {
     ArrivalRate base = arrivalRate(perSecond(1)).hold(MINUTE);
 
-    base.rampTo(perSecond(9), MINUTE);
-    base.steps(3, perSecond(1), MINUTE);
+    assertThat(base.rampTo(perSecond(9), MINUTE)).isNotEqualTo(base);
+    assertThat(base.steps(3, perSecond(1), MINUTE)).isNotEqualTo(base);
 
     assertThat(base.stages()).hasSize(1);
   }

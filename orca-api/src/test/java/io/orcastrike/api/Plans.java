@@ -21,7 +21,7 @@ final class Plans {
 
   static List<String> mistakes(Plan.Builder builder) {
     try {
-      builder.build();
+      Plan unused = builder.build();
       return List.of();
     } catch (InvalidPlanException e) {
       return e.mistakes();

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -45,6 +46,7 @@ public final class GrpcChannel extends Channel {
    *
    * @throws IllegalArgumentException if the name is blank
    */
+  @CheckReturnValue
   public GrpcChannel step(String name) {
     if (name.isBlank()) {
       throw new IllegalArgumentException("step name must not be blank");
@@ -56,6 +58,7 @@ public final class GrpcChannel extends Channel {
    * Returns a channel on which these codes count as success, as OK does. The stub still throws its
    * exception for them, so catch it.
    */
+  @CheckReturnValue
   public GrpcChannel expect(Status.Code... codes) {
     return with(settings.withExpected(Set.copyOf(List.of(codes))));
   }
@@ -65,6 +68,7 @@ public final class GrpcChannel extends Channel {
    *
    * @throws IllegalArgumentException if the name is invalid or the value is not printable ASCII
    */
+  @CheckReturnValue
   public GrpcChannel header(String name, String value) {
     return with(settings.withHeader(name, value));
   }

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.MessageBuffer;
@@ -195,6 +196,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   @Override
+  @CheckReturnValue
   public Wait<R> step(String name) {
     return new MessageWait<>(state, name, String::valueOf);
   }

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import java.io.IOException;
@@ -186,6 +187,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
 
   /** Starts a timed wait for an event. Its timeout is 30 s by default. */
   @Override
+  @CheckReturnValue
   public Wait<Event> step(String name) {
     return source.step(name);
   }

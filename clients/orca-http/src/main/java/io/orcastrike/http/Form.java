@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -65,6 +66,7 @@ public final class Form {
    *
    * @throws NoSuchElementException if the page has no such field; lists the available fields
    */
+  @CheckReturnValue
   public Form with(String name, Object value) {
     String text = FormEncoding.text(value);
     for (Entry box : html.checkboxes()) {
@@ -90,6 +92,7 @@ public final class Form {
    * @param files one, or several for a field that takes several
    * @throws NoSuchElementException if the page has no field with a part's name
    */
+  @CheckReturnValue
   public Form attach(Part... files) {
     Form form = this;
     for (Part file : files) {
@@ -109,6 +112,7 @@ public final class Form {
    * Returns a copy with an extra field, such as one that a script would add, or a further chosen
    * option. It follows the fields of the same name, or else comes last.
    */
+  @CheckReturnValue
   public Form add(String name, Object value) {
     int place =
         fields.stream()
@@ -127,6 +131,7 @@ public final class Form {
    *
    * @throws NoSuchElementException if the form has no such field; lists the available fields
    */
+  @CheckReturnValue
   public Form without(String name) {
     boolean isButton =
         button(each -> each.name().equals(name)).isPresent()
@@ -144,6 +149,7 @@ public final class Form {
    * @param button its name, or else its text, value or id; the first button that matches is pressed
    * @throws NoSuchElementException if the form has no such button; lists the available buttons
    */
+  @CheckReturnValue
   public Form press(String button) {
     return html.buttons().stream()
         .filter(each -> !button.isEmpty() && each.labels().contains(button))

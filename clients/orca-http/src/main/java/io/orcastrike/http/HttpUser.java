@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -30,11 +31,13 @@ public final class HttpUser {
   }
 
   /** Starts a call with the given step name. */
+  @CheckReturnValue
   public HttpCall step(String name) {
     return new HttpCall(this, name);
   }
 
   /** Starts a call with the default step name, {@code METHOD path}. */
+  @CheckReturnValue
   public HttpCall request() {
     return new HttpCall(this, null);
   }

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -86,16 +87,19 @@ public final class OAuth {
   }
 
   /** Asks for these scopes. */
+  @CheckReturnValue
   public OAuth scope(String... scopes) {
     return field("scope", String.join(" ", scopes));
   }
 
   /** Asks for tokens for this audience. */
+  @CheckReturnValue
   public OAuth audience(String audience) {
     return field("audience", audience);
   }
 
   /** Sets a form field of every token request, such as {@code resource}. */
+  @CheckReturnValue
   public OAuth field(String name, String value) {
     Map<String, String> more = new TreeMap<>(fields);
     more.put(name, value);
@@ -107,6 +111,7 @@ public final class OAuth {
    *
    * @throws IllegalArgumentException if name or value cannot be sent
    */
+  @CheckReturnValue
   public OAuth header(String name, String value) {
     List<HeaderField> more = new ArrayList<>(headers);
     more.add(new HeaderField(name, value));
@@ -114,6 +119,7 @@ public final class OAuth {
   }
 
   /** Sends client id and secret as form fields instead of by Basic authentication. */
+  @CheckReturnValue
   public OAuth secretInBody() {
     return new OAuth(this, fields, headers, true);
   }

@@ -322,6 +322,23 @@ class ArchitectureTest {
   }
 
   @Test
+  void immutableBuildersMarkTheirCopies() {
+    String builders =
+        "ArrivalRate|Users|Iterations|LoadProfile|Feeder|Ledger|Threshold|Metric|Form|OAuth|GrpcChannel";
+
+    assertThat(
+            all.that(named(builders)).stream()
+                .filter(ArchitectureTest::isExposed)
+                .flatMap(type -> type.getMethods().stream())
+                .filter(
+                    method ->
+                        isVisible(method) && !method.getModifiers().contains(JavaModifier.STATIC))
+                .filter(method -> method.getRawReturnType().equals(method.getOwner())))
+        .isNotEmpty()
+        .allMatch(method -> method.isAnnotatedWith(ORCA + "api.internal.CheckReturnValue"));
+  }
+
+  @Test
   void everyResultInterfaceHasOneListedRecord() {
     Map<String, List<String>> listed = new TreeMap<>();
     ResultRecords.forEach((type, record) -> listed.put(type.getName(), List.of(record.getName())));

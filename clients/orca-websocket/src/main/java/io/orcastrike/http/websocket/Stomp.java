@@ -6,6 +6,7 @@ import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
@@ -113,6 +114,7 @@ public final class Stomp implements Conversation<StompFrame> {
   }
 
   @Override
+  @CheckReturnValue
   public Step step(String name) {
     return new Step(socket.step(name));
   }

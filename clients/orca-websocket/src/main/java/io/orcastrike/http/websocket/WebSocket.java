@@ -6,6 +6,7 @@ import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.conversation.MessageWait;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http.JsonText;
@@ -48,6 +49,7 @@ public final class WebSocket implements Conversation<String> {
   }
 
   @Override
+  @CheckReturnValue
   public Step step(String name) {
     return new Step(name);
   }
