@@ -1,7 +1,10 @@
 package io.orcastrike.api;
 
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * that leaves it makes the iteration a failed one.
  *
  * <p>Safe for use by threads that the body starts and waits for, as a browser loads what a page
- * needs; but {@link #random} and {@link #row} are for the iteration's own thread.
+ * needs; but {@link #row} and whatever uses {@link #random} are for the iteration's own thread.
  *
  * <p>Only Orca implements this interface, and methods may be added to it.
  */
@@ -30,6 +33,18 @@ public interface Iteration {
 
   /** Returns random numbers seeded by the run's seed, the workload and {@link #number()}. */
   RandomGenerator random();
+
+  /**
+   * Returns an element of a list, chosen by {@link #random}.
+   *
+   * @throws NoSuchElementException if the list is empty
+   */
+  default <T> T pick(List<T> choices) {
+    if (choices.isEmpty()) {
+      throw new NoSuchElementException("cannot pick an element of an empty list");
+    }
+    return choices.get(random().nextInt(choices.size()));
+  }
 
   /**
    * Returns this iteration's row of a feeder that its scenario declares with {@link
@@ -172,8 +187,25 @@ public interface Iteration {
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
    * around it. On another thread, it is excluded only from that thread's steps. A busy drone ends a
    * pause late, because it reads answers first. To wait for the target, use {@link #poll}.
+   *
+   * <p>A run may multiply all pauses by a factor ({@code --pause-scale}), even by 0.
    */
   void pause(Duration duration) throws InterruptedException;
+
+  /**
+   * Pauses for a time between two bounds, inclusive, that {@link #random} chooses uniformly.
+   * Otherwise as {@link #pause(Duration)}.
+   *
+   * @throws UsageException if {@code min} is negative or longer than {@code max}
+   */
+  default void pause(Duration min, Duration max) throws InterruptedException {
+    if (min.isNegative() || min.compareTo(max) > 0) {
+      throw new UsageException(
+          "pause bounds must be 0 <= min <= max, were %s and %s"
+              .formatted(Formats.duration(min), Formats.duration(max)));
+    }
+    pause(min.plusNanos(random().nextLong(max.minus(min).toNanos() + 1)));
+  }
 
   /** Adds to a custom counter; counters of the same name are summed over the swarm. */
   void count(String counter, long amount);

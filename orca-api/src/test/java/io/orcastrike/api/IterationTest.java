@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import static java.time.Duration.ofNanos;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -11,9 +13,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IterationTest {
@@ -26,6 +31,38 @@ class IterationTest {
 
     assertThat(page).isEqualTo("items");
     assertThat(iteration.events).containsExactly("catalog ok");
+  }
+
+  @Test
+  void pausesBetweenBoundsInclusive() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      iteration.pause(ofNanos(5), ofNanos(7));
+    }
+    iteration.pause(ofSeconds(1), ofSeconds(1));
+
+    assertThat(iteration.pauses).containsOnly(ofNanos(5), ofNanos(6), ofNanos(7), ofSeconds(1));
+  }
+
+  @Test
+  void rejectsSwappedOrNegativePauseBounds() {
+    assertThatExceptionOfType(UsageException.class)
+        .isThrownBy(() -> iteration.pause(ofSeconds(2), ofSeconds(1)))
+        .withMessage("pause bounds must be 0 <= min <= max, were 2 s and 1 s");
+    assertThatExceptionOfType(UsageException.class)
+        .isThrownBy(() -> iteration.pause(ofSeconds(-1), ofSeconds(1)));
+  }
+
+  @Test
+  void picksAnyElement() {
+    assertThat(Stream.generate(() -> iteration.pick(List.of("a", "b", "c"))).limit(100))
+        .containsOnly("a", "b", "c");
+  }
+
+  @Test
+  void failsToPickFromEmptyList() {
+    assertThatExceptionOfType(NoSuchElementException.class)
+        .isThrownBy(() -> iteration.pick(List.of()))
+        .withMessage("cannot pick an element of an empty list");
   }
 
   @Test
@@ -115,6 +152,8 @@ class IterationTest {
   /** Writes down what happened. */
   private static final class Recorded implements Iteration {
     final List<String> events = new ArrayList<>();
+    final List<Duration> pauses = new ArrayList<>();
+    private final RandomGenerator random = new SplittableRandom(1);
 
     @Override
     public <T> T writeAndGet(Ledger ledger, WriteFunction<T> action) throws Exception {
@@ -182,7 +221,7 @@ class IterationTest {
 
     @Override
     public RandomGenerator random() {
-      return RandomGenerator.getDefault();
+      return random;
     }
 
     @Override
@@ -191,7 +230,9 @@ class IterationTest {
     }
 
     @Override
-    public void pause(Duration duration) {}
+    public void pause(Duration duration) {
+      pauses.add(duration);
+    }
 
     @Override
     public void count(String counter, long amount) {}

@@ -47,7 +47,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
   }
 
   /**
-   * Returns settings with the run's seed, scale and parameters. A maximum duration, a steady load
+   * Returns settings with the run's seed, scales and parameters. A maximum duration, a steady load
    * and steering change only which numbers run and when, so they need not be known.
    */
   RunSettings settings(RunSettings asked) {
@@ -55,7 +55,14 @@ record EarlierIteration(RunReport run, String workload, long number) {
     parameters.putAll(asked.parameters());
     return RunSettingsBuilder.builder(asked)
         .parameters(parameters)
-        .overrides(new PlanOverrides(run.info().seed(), run.info().scale(), Optional.empty()))
+        .overrides(
+            new PlanOverrides(
+                run.info().seed(),
+                run.info().scale(),
+                run.info().pauseScale(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of()))
         .build();
   }
 

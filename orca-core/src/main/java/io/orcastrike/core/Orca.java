@@ -120,6 +120,7 @@ public final class Orca {
     JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
     String note = "";
     double scale = 1;
+    double pauseScale = 1;
     int drones = 1;
     int maxDrones;
     int swarmSize;
@@ -216,6 +217,21 @@ public final class Orca {
         throw new IllegalArgumentException("scale must be positive, was " + factor);
       }
       scale = factor;
+      return this;
+    }
+
+    /**
+     * Multiplies every {@linkplain io.orcastrike.api.Iteration#pause pause} by a factor; 1 by
+     * default. Pacing, polls, holds and timeouts keep their times. With shorter pauses, users
+     * without pacing send more requests. Runs with different factors are not comparable.
+     *
+     * @param factor 0 to 100; 0 skips all pauses
+     */
+    public Builder pauseScale(double factor) {
+      if (!(factor >= 0 && factor <= 100)) {
+        throw new IllegalArgumentException("pause scale must be between 0 and 100, was " + factor);
+      }
+      pauseScale = factor;
       return this;
     }
 
@@ -370,7 +386,7 @@ public final class Orca {
           .test(found.address())
           .lock(found.lock())
           .parameters(parameters)
-          .overrides(new PlanOverrides(chosenSeed, scale, maxDuration, steady, thresholds))
+          .overrides(new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
           .tags(tags)
           .note(note)
           .maxLag(maxLag)

@@ -38,6 +38,9 @@ public interface RunInfo {
   /** Returns the factor by which every load was multiplied. */
   double scale();
 
+  /** Returns the factor by which every pause was multiplied. */
+  double pauseScale();
+
   /** Returns the parameters as given. */
   Map<String, String> parameters();
 

@@ -117,6 +117,7 @@ final class BaselineFolder {
     return one.info().plan().equals(other.info().plan())
         && parameters(one).equals(parameters(other))
         && one.info().scale() == other.info().scale()
+        && one.info().pauseScale() == other.info().pauseScale()
         && one.info().planned().equals(other.info().planned())
         && one.workloads().keySet().equals(other.workloads().keySet());
   }

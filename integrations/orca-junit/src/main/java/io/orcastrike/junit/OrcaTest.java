@@ -75,6 +75,9 @@ public @interface OrcaTest {
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 
+  /** Returns the factor applied to every pause, 0 to 100. */
+  double pauseScale() default 1;
+
   /** Returns whether to force a smoke run, regardless of external settings. */
   boolean smoke() default false;
 }

@@ -21,7 +21,8 @@ final class OrcaTestReader {
     Orca.Builder run =
         Orca.test(() -> ReflectionSupport.newInstance(asked.value()))
             .drones(asked.drones())
-            .scale(asked.scale());
+            .scale(asked.scale())
+            .pauseScale(asked.pauseScale());
     for (String parameter : asked.parameters()) {
       int equals = parameter.indexOf('=');
       if (equals < 1) {

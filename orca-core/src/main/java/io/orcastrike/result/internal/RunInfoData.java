@@ -20,6 +20,7 @@ public record RunInfoData(
     Duration planned,
     long seed,
     double scale,
+    double pauseScale,
     Map<String, String> parameters,
     Map<String, String> tags,
     String note,
@@ -37,7 +38,7 @@ public record RunInfoData(
     drones = List.copyOf(drones);
   }
 
-  /** Returns a builder with the required values set. The scale is 1; the rest is empty or zero. */
+  /** Returns a builder with the required values set. The scales are 1; the rest is empty or zero. */
   public static RunInfoDataBuilder builder(String runId, String plan) {
     return RunInfoDataBuilder.builder()
         .runId(runId)
@@ -46,6 +47,7 @@ public record RunInfoData(
         .startedAt(Instant.EPOCH)
         .planned(Duration.ZERO)
         .scale(1)
+        .pauseScale(1)
         .note("")
         .maxLag(Duration.ZERO)
         .orcaVersion("")

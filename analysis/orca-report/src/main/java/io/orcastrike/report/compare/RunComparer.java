@@ -1,10 +1,12 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesKey.Kind;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -110,14 +113,13 @@ public final class RunComparer {
             .runsBefore(earlier.size())
             .runsAfter(later.size())
             .setUp(SetupDifferences.differences(before, after));
-    List<String> plans = all.stream().map(run -> run.info().plan()).distinct().toList();
-    if (plans.size() > 1) {
-      String reason =
-          "cannot compare runs of different plans: \"%s\" and \"%s\""
-              .formatted(plans.get(0), plans.get(1));
+    List<String> mismatches = new ArrayList<>();
+    addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
+    addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
+    if (!mismatches.isEmpty()) {
       return comparison
           .outcome(Outcome.NOT_COMPARABLE)
-          .reasons(List.of(reason))
+          .reasons(mismatches)
           .smallest("")
           .changes(List.of())
           .costs(List.of())
@@ -192,6 +194,17 @@ public final class RunComparer {
         .costs(costs.changes())
         .notes(notes)
         .build();
+  }
+
+  /** Adds a reason if the runs differ in a setting that rules out any comparison. */
+  private static void addMismatch(
+      List<String> to, String what, List<RunReport> runs, Function<RunInfo, String> setting) {
+    List<String> values = runs.stream().map(RunReport::info).map(setting).distinct().toList();
+    if (values.size() > 1) {
+      to.add(
+          "cannot compare runs of different %s: %s and %s"
+              .formatted(what, values.get(0), values.get(1)));
+    }
   }
 
   /** Lists the thresholds that passed in the earlier run but not in the later one. */

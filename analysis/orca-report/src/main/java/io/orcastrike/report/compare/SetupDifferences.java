@@ -54,6 +54,7 @@ final class SetupDifferences {
     addFiles(found, first.lock(), second.lock());
     addEach(found, "parameter ", first.parameters(), second.parameters());
     add(found, "scale", first.scale() + "", second.scale() + "");
+    add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));

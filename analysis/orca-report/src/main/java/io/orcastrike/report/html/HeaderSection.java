@@ -148,6 +148,9 @@ final class HeaderSection {
     fact("tags", pairs(info.tags()));
     fact("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
     fact("scale", List.of(Formats.threeDigits(info.scale())));
+    fact(
+        "pause scale",
+        info.pauseScale() == 1 ? List.of() : List.of(Formats.exact(info.pauseScale())));
     fact("seed", List.of(Long.toString(info.seed())));
     fact("drones", info.drones().stream().limit(200).toList());
     fact("versions", List.of("Orca " + info.orcaVersion(), "Java " + info.javaVersion()));

@@ -40,6 +40,9 @@ final class RerunSection {
     if (info.scale() != 1) {
       words.add("--scale " + info.scale());
     }
+    if (info.pauseScale() != 1) {
+      words.add("--pause-scale " + info.pauseScale());
+    }
     words.add("--seed " + info.seed());
     if (info.drones().size() > 1) {
       words.add("--drones " + info.drones().size());

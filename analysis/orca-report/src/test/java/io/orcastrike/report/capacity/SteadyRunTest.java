@@ -174,6 +174,7 @@ class SteadyRunTest {
             new PlanOverrides(
                 7,
                 1,
+                0.25,
                 Optional.empty(),
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(EASY, Metric.p99("a b").step("c").below(SETTLE).over(HOLD).abort())))) {

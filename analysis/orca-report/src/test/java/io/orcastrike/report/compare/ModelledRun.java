@@ -56,6 +56,7 @@ final class ModelledRun {
   double checking = 1;
   double searching;
   double scale = 1;
+  double pauseScale = 1;
   int warmUp;
   String group = "";
   Map<String, String> parameters = Map.of();
@@ -233,6 +234,7 @@ final class ModelledRun {
         RunInfoData.builder("run", "shop")
             .planned(Duration.ofSeconds((long) planned))
             .scale(scale)
+            .pauseScale(pauseScale)
             .parameters(parameters)
             .build();
     return RunReportData.builder(info, Verdict.PASSED)

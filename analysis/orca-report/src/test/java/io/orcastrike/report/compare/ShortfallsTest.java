@@ -82,6 +82,14 @@ class ShortfallsTest {
   }
 
   @Test
+  void refusesDifferentPauseScalesEvenIfSlower() {
+    assertNotComparable(
+        shop(1, run -> {}),
+        shop(2, run -> run.pauseScale = 0).with(run -> run.stepSeconds *= 3),
+        "cannot compare runs of different pause scales: 1 and 0");
+  }
+
+  @Test
   void reportsLowerScaleAndSteering() {
     assertNotComparable(
         shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");

@@ -29,9 +29,8 @@ public final class OrcaHttpLoad implements LoadTest {
         switch (parameters.text("work")) {
           case "large" -> this::discard;
           case "json" -> this::readJson;
-          case "users-random", "users-tls" ->
-              it -> getAndThink(it, it.random().nextInt(1_000, 3_000));
-          case "users-fixed" -> it -> getAndThink(it, 2_000);
+          case "users-random", "users-tls" -> it -> getAndThink(it, 1, 3);
+          case "users-fixed" -> it -> getAndThink(it, 2, 2);
           default -> this::get;
         });
   }
@@ -57,9 +56,9 @@ public final class OrcaHttpLoad implements LoadTest {
     http.user(iteration).get("/");
   }
 
-  private void getAndThink(Iteration iteration, int millis) throws Exception {
+  private void getAndThink(Iteration iteration, int minSeconds, int maxSeconds) throws Exception {
     get(iteration);
-    iteration.pause(Duration.ofMillis(millis));
+    iteration.pause(Duration.ofSeconds(minSeconds), Duration.ofSeconds(maxSeconds));
   }
 
   private void discard(Iteration iteration) throws Exception {

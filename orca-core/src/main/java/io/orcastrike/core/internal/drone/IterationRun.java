@@ -625,7 +625,8 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    long nanos = (listener == null ? duration : listener.pausing(duration)).toNanos();
+    Duration scaled = workload.schedule().pause(duration);
+    long nanos = (listener == null ? scaled : listener.pausing(scaled)).toNanos();
     long begin = beginPause();
     try {
       workload.pause(begin, nanos);

@@ -61,6 +61,9 @@ final class Pauses {
 
   /** Waits from a time of the clock for a length in nanoseconds, and then for its turn. */
   void pause(long begin, long length) throws InterruptedException {
+    if (length < TICK) {
+      giveWay();
+    }
     if (length < SHORT) {
       clock.sleepUntil(begin + length);
       return;
@@ -77,6 +80,15 @@ final class Pauses {
         remove(pause);
         throw new InterruptedException();
       }
+    }
+  }
+
+  /** A loop whose pauses are over at once must still let others run, and end when it is cut off. */
+  @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
+  private static void giveWay() throws InterruptedException {
+    Thread.yield();
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
   }
 

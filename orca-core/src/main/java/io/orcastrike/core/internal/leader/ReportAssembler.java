@@ -151,6 +151,7 @@ final class ReportAssembler {
         .planned(test.plan().duration())
         .seed(settings.overrides().seed())
         .scale(settings.overrides().scale())
+        .pauseScale(settings.overrides().pauseScale())
         .parameters(settings.parameters())
         .tags(settings.tags())
         .note(settings.note())
@@ -221,6 +222,12 @@ final class ReportAssembler {
     RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
     Optional<Notice> unsent = unsent(lasts.values());
     unsent.ifPresent(warnings::add);
+    if (report.info().pauseScale() != 1) {
+      warn(
+          Kind.TEST,
+          "all pauses were multiplied by %s, so the load differs from the plan's"
+              .formatted(Formats.exact(report.info().pauseScale())));
+    }
     warnings.addAll(report.warnings());
     return RunReportData.toBuilder(report)
         .reasons(Stream.concat(report.reasons().stream(), unsent.stream()).toList())

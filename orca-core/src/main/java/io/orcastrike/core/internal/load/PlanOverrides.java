@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param seed of everything random
  * @param scale by which every load is multiplied
+ * @param pauseScale by which every pause is multiplied
  * @param maxDuration when every load ends at the latest
  * @param steady the load instead of the plan's own; empty: as planned
  * @param thresholds instead of the plan's own; none: as planned
@@ -23,6 +24,7 @@ import java.util.Optional;
 public record PlanOverrides(
     long seed,
     double scale,
+    double pauseScale,
     Optional<Duration> maxDuration,
     Optional<SteadyLoad> steady,
     List<Threshold> thresholds) {
@@ -31,9 +33,9 @@ public record PlanOverrides(
     thresholds = List.copyOf(thresholds);
   }
 
-  /** Creates overrides that keep the plan's load and thresholds. */
+  /** Creates overrides that keep the plan's pauses, load and thresholds. */
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
-    this(seed, scale, maxDuration, Optional.empty(), List.of());
+    this(seed, scale, 1, maxDuration, Optional.empty(), List.of());
   }
 
   /**

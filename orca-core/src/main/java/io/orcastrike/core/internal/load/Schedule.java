@@ -30,6 +30,7 @@ public final class Schedule {
   private final Grace grace;
   private final long seed;
   private final double scale;
+  private final double pauseScale;
   private final ScenarioMix mix;
   private final Feeders feeders;
   private final @Nullable PlannedArrivals planned;
@@ -58,6 +59,7 @@ public final class Schedule {
     this.grace = grace(overrides);
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
+    this.pauseScale = overrides.pauseScale();
     this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
     this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), users(), tests);
     this.planned =
@@ -78,6 +80,7 @@ public final class Schedule {
     this.grace = plan.grace;
     this.seed = plan.seed;
     this.scale = plan.scale;
+    this.pauseScale = plan.pauseScale;
     this.mix = plan.mix;
     this.feeders = plan.feeders;
     this.planned = plan.planned;
@@ -206,6 +209,11 @@ public final class Schedule {
       case Users users -> Stream.empty();
       case Iterations iterations -> Stream.empty();
     };
+  }
+
+  /** Returns how long a pause that the test asks for lasts in this run. */
+  public Duration pause(Duration asked) {
+    return pauseScale == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * pauseScale));
   }
 
   /** Tells whether iterations have a due time that they can be late for. */

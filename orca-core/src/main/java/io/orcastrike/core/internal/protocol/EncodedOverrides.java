@@ -24,6 +24,7 @@ import java.util.Optional;
 public record EncodedOverrides(
     long seed,
     double scale,
+    double pauseScale,
     long maxDurationMillis,
     double steadyRate,
     long settleMillis,
@@ -41,6 +42,7 @@ public record EncodedOverrides(
     return new EncodedOverrides(
         overrides.seed(),
         overrides.scale(),
+        overrides.pauseScale(),
         overrides.maxDuration().map(Duration::toMillis).orElse(0L),
         steady.map(SteadyLoad::perSecond).orElse(0.0),
         steady.map(load -> load.settle().toMillis()).orElse(0L),
@@ -58,6 +60,7 @@ public record EncodedOverrides(
     return new PlanOverrides(
         seed,
         scale,
+        pauseScale,
         maxDurationMillis == 0
             ? Optional.empty()
             : Optional.of(Duration.ofMillis(maxDurationMillis)),

@@ -41,6 +41,7 @@ final class Messages {
                     new PlanOverrides(
                         Long.MIN_VALUE,
                         0.5,
+                        0.25,
                         Optional.of(Duration.ofMinutes(1)),
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
@@ -80,6 +81,7 @@ final class Messages {
                 new EncodedOverrides(
                     Long.MIN_VALUE,
                     1e-300,
+                    0.25,
                     60_000,
                     1e-300,
                     5_000,

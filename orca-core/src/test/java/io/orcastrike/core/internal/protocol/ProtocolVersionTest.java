@@ -19,7 +19,7 @@ class ProtocolVersionTest {
           entry(4, "0c93aca3a63165b2"),
           entry(5, "0e680bd3454025e6"),
           entry(6, "dea4a5ff793f3062"),
-          entry(7, "b1a2c833c2e4a5f4"));
+          entry(7, "84bc14bf81d7ebcf"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

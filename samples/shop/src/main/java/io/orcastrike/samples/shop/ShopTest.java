@@ -162,8 +162,8 @@ public final class ShopTest implements LoadTest {
 
   /** Pauses for half to one and a half times the think time. */
   private void think(Iteration it) throws InterruptedException {
-    double times = 0.5 + it.random().nextDouble();
-    it.pause(Duration.ofNanos((long) (thinkTime.toNanos() * times)));
+    Duration half = thinkTime.dividedBy(2);
+    it.pause(half, thinkTime.plus(half));
   }
 
   private Http http() {

@@ -27,6 +27,12 @@ public final class LoadOptions {
   public double scale = 1;
 
   @Option(
+      names = "--pause-scale",
+      paramLabel = "FACTOR",
+      description = "Multiply every pause by this factor; 0 skips them. Pacing is not changed.")
+  double pauseScale = 1;
+
+  @Option(
       names = "--max-duration",
       paramLabel = "TIME",
       description = "End every workload within this time, e.g. 90s.")
@@ -65,7 +71,7 @@ public final class LoadOptions {
     checkNames("--param", parameters, test);
     checkNames("--tag", tags, test);
     try {
-      builder.scale(scale).parameters(parameters).note(note);
+      builder.scale(scale).pauseScale(pauseScale).parameters(parameters).note(note);
       Optional.ofNullable(maxDuration).ifPresent(builder::maxDuration);
       Optional.ofNullable(seed).ifPresent(builder::seed);
       tags.forEach(builder::tag);

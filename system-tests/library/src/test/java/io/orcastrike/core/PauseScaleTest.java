@@ -1,0 +1,80 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofHours;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class PauseScaleTest {
+  private static Orca.Builder run(LoadProfile profile, Scenario.Body body) {
+    LoadTest test =
+        parameters -> Plan.named("pauses").load("load", profile).scenario("think", body).build();
+    return Orca.test(() -> test).maxLag(ofHours(1));
+  }
+
+  @Test
+  void scalesPausesOnEveryDroneAndKeepsBaselinesApart(@TempDir Path folder) throws Exception {
+    Orca.Builder run =
+        run(iterations(4).users(2), it -> it.pause(ofHours(1), ofHours(2))).drones(2);
+
+    RunReport shortened = run.pauseScale(0.000_001).start().await();
+    RunReport skipped = run.pauseScale(0).start().await();
+
+    assertThat(shortened.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(shortened.info().pauseScale()).isEqualTo(0.000_001);
+    assertThat(SummaryMarkdown.text(skipped)).contains("all pauses were multiplied by 0,");
+    assertThat(Baseline.in(folder).check(shortened).storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(Baseline.in(folder).check(skipped).reference()).isEmpty();
+  }
+
+  @Test
+  void loopsOfSkippedPausesShareProcessorsAndEnd() throws Exception {
+    int users = 2 * Runtime.getRuntime().availableProcessors();
+    CountDownLatch began = new CountDownLatch(users);
+    CountDownLatch ended = new CountDownLatch(users);
+    Scenario.Body loop =
+        it -> {
+          began.countDown();
+          try {
+            while (true) {
+              it.pause(ofHours(1));
+            }
+          } finally {
+            ended.countDown();
+          }
+        };
+    Run run = run(users(users).hold(ofHours(1)), loop).pauseScale(0).start();
+
+    began.await();
+    run.abort(Verdict.INTERRUPTED, "all users have begun");
+
+    ended.await();
+    run.await();
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {-0.1, 101, Double.NaN})
+  void rejectsFactor(double factor) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> run(iterations(1), it -> {}).pauseScale(factor))
+        .withMessage("pause scale must be between 0 and 100, was " + factor);
+  }
+}
