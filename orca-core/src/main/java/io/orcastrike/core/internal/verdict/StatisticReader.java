@@ -29,11 +29,8 @@ final class StatisticReader implements MetricReader {
   /** Recorded values per unit of the bound. */
   private final double unit;
 
-  /** The smallest recorded value that is not below the bound. */
-  private final long limit;
-
   /** The smallest recorded value that fails a maximum, or passes a minimum. */
-  private final long firstUpper;
+  private final long limit;
 
   StatisticReader(Threshold threshold, Metric.Latency latency) {
     this(threshold, latency, latency.statistic());
@@ -48,9 +45,8 @@ final class StatisticReader implements MetricReader {
     this.metric = metric;
     this.statistic = statistic;
     this.unit = threshold.metric().kind().unit() == Threshold.Unit.MILLISECONDS ? 1_000 : 1;
-    this.limit = (long) Math.ceil(threshold.bound() * unit);
-    this.firstUpper =
-        LongStream.of(limit - 1, limit, limit + 1).filter(this::isUpper).min().orElse(limit);
+    long near = (long) Math.ceil(threshold.bound() * unit);
+    this.limit = LongStream.of(near - 1, near, near + 1).filter(this::isUpper).min().orElse(near);
   }
 
   private boolean isUpper(long value) {
@@ -85,7 +81,7 @@ final class StatisticReader implements MetricReader {
             statistic instanceof Statistic.Mean ? values.mean() * values.count() : 0);
     sample.values.add(values);
     sample.size = values.count();
-    sample.upper = values.countFrom(firstUpper);
+    sample.upper = above;
     return sample;
   }
 
@@ -189,7 +185,7 @@ final class StatisticReader implements MetricReader {
    */
   private long valueAtPlace(Distribution values, Sample sample, double place) {
     long lower = sample.size - sample.upper;
-    long heldUpper = values.count() == sample.size ? sample.upper : values.countFrom(firstUpper);
+    long heldUpper = values.count() == sample.size ? sample.upper : values.countFrom(limit);
     long heldLower = values.count() - heldUpper;
     double held =
         place < lower

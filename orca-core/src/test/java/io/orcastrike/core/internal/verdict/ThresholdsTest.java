@@ -316,4 +316,14 @@ class ThresholdsTest {
 
     assertThat(run.seconds(20, GOOD).state()).isEqualTo(expected);
   }
+
+  @Test
+  void valuesAtAnInclusiveBoundAreNoBreachesToTolerate() {
+    ScriptedRun run = ScriptedRun.of(Metric.maxOf("v").atMost(5).holdingFor(ofSeconds(1)));
+    for (int i = 0; i < 2; i++) {
+      run.seconds(2, s -> s.value("v", 5, 5, 5, 5)).second(s -> s.value("v", 9));
+    }
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
 }
