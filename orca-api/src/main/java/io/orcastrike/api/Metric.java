@@ -205,8 +205,8 @@ public sealed interface Metric {
    * or of two or more in a row, divided by the median of the fastest tenth. Slow calls that chance
    * or a single stall can explain do not count.
    *
-   * <p>Times below 500 ms count as 500 ms, and the factor is at least 1. A bound must be above 1. Not
-   * available for fixed iterations, or in windows.
+   * <p>Times below 500 ms count as 500 ms, and the factor is at least 1. A bound must be above 1.
+   * Not available for fixed iterations, or in windows.
    */
   static Slowdown slowdown() {
     return new Slowdown(Selector.ALL);

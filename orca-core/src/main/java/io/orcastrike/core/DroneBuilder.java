@@ -30,6 +30,7 @@ public final class DroneBuilder {
   private String name = "drone-" + new Identity(secret).process().substring(0, 8);
   private Function<String, Optional<String>> secrets = secret -> Optional.empty();
   private Optional<Path> folder = Optional.empty();
+  private Optional<Path> requestLog = Optional.empty();
   private DroneLimits limits = DroneLimits.NONE;
   private Clock clock = Clock.system();
   private JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
@@ -65,6 +66,16 @@ public final class DroneBuilder {
   /** Sets a folder for results that no leader acknowledged. By default they are discarded. */
   public DroneBuilder folder(Path path) {
     folder = Optional.of(path);
+    return this;
+  }
+
+  /**
+   * Writes every request of each run to a file in this folder, as CSV in JMeter's columns and with
+   * secrets masked. Rows that the disk cannot take are left out, and counted in a warning of the
+   * run. The drone refuses runs while it cannot write to the folder, and never deletes a file.
+   */
+  public DroneBuilder requestLog(Path path) {
+    requestLog = Optional.of(path);
     return this;
   }
 
@@ -117,6 +128,7 @@ public final class DroneBuilder {
             .secrets(secrets)
             .warmUp(new DroneWarmUp(clock, jvmWarmUp))
             .unsent(new UnsentBatches(folder))
+            .requestLog(requestLog)
             .inline(inline)
             .limits(limits)
             .maxRuns(maxRuns)

@@ -57,6 +57,7 @@ final class LocalDrones implements AutoCloseable {
         .secrets(leader::secret)
         .warmUp(warmUp)
         .unsent(new UnsentBatches(Optional.empty()))
+        .requestLog(asked.requestLog)
         .limits(DroneLimits.NONE)
         .build();
   }

@@ -114,6 +114,7 @@ public final class Orca {
     Optional<SteadyLoad> steady = Optional.empty();
     List<Threshold> thresholds = List.of();
     Optional<Function<String, Path>> folder = Optional.empty();
+    Optional<Path> requestLog = Optional.empty();
     OptionalLong seed = OptionalLong.empty();
     Duration maxLag = Duration.ZERO;
     Clock clock = Clock.system();
@@ -321,6 +322,16 @@ public final class Orca {
       return this;
     }
 
+    /**
+     * Lets each in-process drone write a {@linkplain DroneBuilder#requestLog request log} to this
+     * folder. The drones of a swarm have their own setting, so a run {@linkplain #on on one}
+     * rejects this.
+     */
+    public Builder requestLog(Path path) {
+      requestLog = Optional.of(path);
+      return this;
+    }
+
     /** Hands results to a sink, which the run closes. */
     public Builder sink(ResultSink sink) {
       sinks.add(sink);
@@ -376,6 +387,10 @@ public final class Orca {
      * @throws java.io.UncheckedIOException if the journal cannot be written
      */
     public Run start() throws TestNotFoundException {
+      if (swarm.isPresent() && requestLog.isPresent()) {
+        throw new IllegalArgumentException(
+            "a leader cannot set the request log of a swarm; set it on each drone");
+      }
       return StartedRun.start(this);
     }
 
@@ -386,7 +401,8 @@ public final class Orca {
           .test(found.address())
           .lock(found.lock())
           .parameters(parameters)
-          .overrides(new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
+          .overrides(
+              new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
           .tags(tags)
           .note(note)
           .maxLag(maxLag)

@@ -6,6 +6,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
@@ -99,6 +100,9 @@ final class CallRecorder {
   void stepEnded(Status status, long end) {
     iteration.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - end));
     iteration.forClient().note(() -> status.getCode().name());
+    iteration
+        .forClient()
+        .describe(() -> new RequestDetails(method.getFullMethodName(), status.getCode().name()));
     describe(status);
   }
 

@@ -2,6 +2,8 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +58,21 @@ final class HttpStep {
         name,
         () -> {
           client.stepTimeout(call.timeouts().whole());
+          client.describe(this::details);
           exchangeUnlessCancelled();
           exchange.parts().endStep(iteration);
           return true;
         });
+  }
+
+  private RequestDetails details() {
+    Origin origin = route.hop(target, false).origin();
+    Response received = response;
+    return exchange
+        .parts()
+        .details(
+            origin.scheme() + "://" + origin.authority() + target,
+            received == null ? "" : Integer.toString(received.status()));
   }
 
   /** Reconnects an event stream. An attempt that the stream will repeat is no failed request. */

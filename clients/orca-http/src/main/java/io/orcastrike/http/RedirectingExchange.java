@@ -111,7 +111,9 @@ final class RedirectingExchange {
         if (timings.unanswered() > 0) {
           user.http().count(Traffic.UNANSWERED, timings.unanswered());
         }
-        user.http().count(Traffic.BYTES_RECEIVED, received == null ? 0 : received.bytesRead());
+        long bytes = received == null ? 0 : received.bytesRead();
+        parts.received(bytes);
+        user.http().count(Traffic.BYTES_RECEIVED, bytes);
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
         iteration.sent(isSafe, times, id -> mayContain(request, id));
       }

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Phase;
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class StepTimings {
   private long resources = NONE;
   private @Nullable IOException resourcesFailure;
   private @Nullable PhaseTimings last;
+  private long bytes;
   private int retries;
   private int failedAddresses;
 
@@ -55,6 +57,17 @@ final class StepTimings {
     if (ago >= 0) {
       it.forClient().stepEnded(Duration.ofNanos(ago));
     }
+  }
+
+  void received(long count) {
+    bytes += count;
+  }
+
+  RequestDetails details(String url, String status) {
+    long connecting = Math.max(0, sum(connect, tls));
+    long untilAnswer = firstByte < 0 ? 0 : sum(sum(wait, connecting), sum(send, firstByte));
+    return new RequestDetails(
+        url, status, bytes, Duration.ofNanos(connecting), Duration.ofNanos(untilAnswer));
   }
 
   int retries() {

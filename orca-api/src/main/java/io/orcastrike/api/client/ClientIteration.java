@@ -96,6 +96,15 @@ public interface ClientIteration {
   void note(Supplier<String> text);
 
   /**
+   * Describes the calling thread's current step for the file that {@code --request-log} writes.
+   * Outside of a step, it does nothing.
+   *
+   * @param details called only if there is such a file, when the step ends; by another thread if
+   *     the step is stuck. It must not block or throw
+   */
+  void describe(Supplier<RequestDetails> details);
+
+  /**
    * Runs an action when the scenario's body has returned or thrown, so that a client can finish
    * what the body left open. Actions run on the iteration's thread, newest first, and count towards
    * its time. They can still record steps, and an exception fails the iteration.

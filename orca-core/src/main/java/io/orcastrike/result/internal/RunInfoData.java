@@ -38,7 +38,9 @@ public record RunInfoData(
     drones = List.copyOf(drones);
   }
 
-  /** Returns a builder with the required values set. The scales are 1; the rest is empty or zero. */
+  /**
+   * Returns a builder with the required values set. The scales are 1; the rest is empty or zero.
+   */
   public static RunInfoDataBuilder builder(String runId, String plan) {
     return RunInfoDataBuilder.builder()
         .runId(runId)

@@ -90,7 +90,7 @@ class SecretsTest {
               server.url() + "?token=" + Markers.of("otlpquery"),
               "OTEL_EXPORTER_OTLP_HEADERS",
               "api-key=" + Markers.of("otlp")));
-      try (SwarmProcess drone = start("drone --accept-inline --runs 1 -v");
+      try (SwarmProcess drone = start("drone --accept-inline --runs 1 --request-log requests -v");
           SwarmProcess leader = start("lead Planted.java --quorum 1 --out out -v")) {
         drone.awaitText("is preparing");
         assertThat(leader.awaitEnd()).as(leader.err()).isEqualTo(99);
@@ -138,13 +138,21 @@ class SecretsTest {
     environment.put("ORCA_OTLP", server.url() + "/denied?token=" + Markers.of("otlpquery"));
 
     String printed =
-        run("run Planted.java --max-lag 1m --out out --http-log log --jvm 127.0.0.1:1");
+        run(
+            "run Planted.java --max-lag 1m --out out --http-log log --request-log requests --jvm"
+                + " 127.0.0.1:1");
 
     Map<String, String> outputs = Markers.files(folder);
     outputs.put("run", printed);
     outputs.put("once", run("check Planted.java --once -v"));
     outputs.put("again", run("check Planted.java --from out --iteration load:1 -v"));
     Markers.assertNoneIn(outputs);
+    assertThat(outputs)
+        .anySatisfy(
+            (name, text) -> {
+              assertThat(name).endsWith(".csv");
+              assertThat(text).contains("/orders?api_key=***");
+            });
     assertThat(List.of(printed, outputs.get("once"), outputs.get("again"), outputs.get("log")))
         .allSatisfy(output -> assertThat(output).contains("GET /orders?api_key=***"));
   }

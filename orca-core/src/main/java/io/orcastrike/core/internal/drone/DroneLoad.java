@@ -113,6 +113,11 @@ public final class DroneLoad {
     return parts.stream().map(part -> part.run.inFlight()).toList();
   }
 
+  /** Adds every request to a log. Call before the start. */
+  void logTo(RequestLog log) {
+    parts.forEach(part -> part.run.logTo(log));
+  }
+
   /** Starts the drivers. No iteration starts before the run does. */
   public void start() {
     probe.start();

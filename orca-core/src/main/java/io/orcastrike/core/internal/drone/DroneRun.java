@@ -63,6 +63,7 @@ final class DroneRun {
         new DroneLoad(test.plan(), partition, clock, lease, t0, recorder, test.eventLoops());
     test.cleanup().awaits(made.users());
     test.background().start(recorder, clock, made::isMeasured);
+    test.openRequestLog(begin.number(), made.users(), clock).ifPresent(made::logTo);
     made.start();
     return made;
   }

@@ -7,6 +7,7 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * @param secrets where the test's secrets come from, by name
  * @param warmUp warms the engine; drones of one process share it
  * @param unsent keeps what no leader acknowledged
+ * @param requestLog the folder for files with every request; empty if it writes none
  * @param inline fetches the libraries of tests that leaders send; empty if it runs no such tests
  * @param limits of the runs it takes part in
  * @param maxRuns the number of runs after which it exits; 0 for no limit
@@ -33,6 +35,7 @@ public record DroneSettings(
     Function<String, Optional<String>> secrets,
     DroneWarmUp warmUp,
     UnsentBatches unsent,
+    Optional<Path> requestLog,
     Optional<LibraryResolver> inline,
     DroneLimits limits,
     int maxRuns) {}

@@ -13,18 +13,24 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
 import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A loaded and planned test on a drone, and the context passed to its preparation.
@@ -49,6 +55,8 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final EventLoops eventLoops = new EventLoops();
   private final BackgroundRecorder background = new BackgroundRecorder();
   private final Cleanup cleanup;
+  private final Optional<Path> requestFolder;
+  private final AtomicReference<@Nullable RequestLog> requestLog = new AtomicReference<>();
   private int resultCharacters;
 
   /** Plans the test; runs the author's {@code plan}. */
@@ -61,6 +69,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.drone = settings.name();
     this.engine = settings.warmUp();
     this.limits = settings.limits();
+    this.requestFolder = settings.requestLog();
     this.runId = runId;
     this.loaded = loaded;
     this.parameters = parameters;
@@ -121,6 +130,20 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return new ErrorReader(loaded.test().getClass().getName(), mask);
   }
 
+  /**
+   * Opens the request log, if the drone keeps one. {@link #cleanUp} closes it.
+   *
+   * @param number the drone's index in the team
+   */
+  Optional<RequestLog> openRequestLog(int number, List<InFlight> users, Clock clock) {
+    Optional<RequestLog> log =
+        requestFolder
+            .map(folder -> RequestLog.path(folder, runId, number))
+            .map(path -> new RequestLog(path, drone, errors(), users, clock));
+    log.ifPresent(requestLog::set);
+    return log;
+  }
+
   Cleanup cleanup() {
     return cleanup;
   }
@@ -131,7 +154,16 @@ public final class DroneTestContext implements DroneContext, ClientContext {
    * @return what went wrong, as text
    */
   public List<String> cleanUp() throws InterruptedException {
-    return cleanup.run();
+    List<String> warnings = new ArrayList<>();
+    try {
+      warnings.addAll(cleanup.run());
+    } finally {
+      RequestLog log = requestLog.getAndSet(null);
+      if (log != null) {
+        log.close().ifPresent(warnings::add);
+      }
+    }
+    return warnings;
   }
 
   @Override

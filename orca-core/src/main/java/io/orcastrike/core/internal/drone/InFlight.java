@@ -103,6 +103,11 @@ final class InFlight {
     closed = true;
   }
 
+  /** Returns how many users there are, including those between two iterations. */
+  int users() {
+    return users.size();
+  }
+
   int count() {
     return (int) running().count();
   }

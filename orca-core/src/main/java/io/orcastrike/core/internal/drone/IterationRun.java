@@ -14,6 +14,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Schedule;
@@ -233,6 +234,7 @@ public final class IterationRun implements Iteration, ClientIteration {
               Math.max(0, now - mark.begin() - mark.paused()));
       if (isInnermost) {
         recorder.recordRequest(mark.step(), call, takeDelay());
+        log(mark.step(), call, failure, mark.details());
         recordError(mark.step(), failure, trail.trace());
       } else {
         recorder.recordGroup(mark.step(), call);
@@ -417,11 +419,24 @@ public final class IterationRun implements Iteration, ClientIteration {
     }
 
     Call call = new Call(outcomeOf(failure), mark.begin(), end, took);
+    RequestDetails details = mark.details();
     boolean isOwnFailure = recordError(mark.step(), failure, trail.end(mark, call));
     if (mark.isGroup() && !isOwnFailure) {
       recorder.recordGroup(mark.step(), call);
     } else {
       recorder.recordRequest(mark.step(), call, takeDelay());
+      log(mark.step(), call, failure, details);
+    }
+  }
+
+  private void log(
+      ScenarioRecorder.Step step,
+      Call call,
+      @Nullable Throwable failure,
+      @Nullable RequestDetails details) {
+    RequestLog log = workload.requestLog();
+    if (log != null) {
+      log.add(workload, user.number(), step.name(), call, failure, details);
     }
   }
 
@@ -447,6 +462,7 @@ public final class IterationRun implements Iteration, ClientIteration {
       String name, ScenarioRecorder.Step step, long begin, @Nullable Throwable failure) {
     Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
     recorder.recordRequest(step, call, 0);
+    log(step, call, failure, null);
     recordError(step, failure, "");
     report(name, call, failure, false);
   }
@@ -490,6 +506,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     if (!ended.get()) {
       ScenarioRecorder.Step step = trail.request(name, call, workload.clock().nanos());
       recorder.recordRequest(step, call, takeDelay());
+      log(step, call, failure, null);
       recordError(step, failure, trail.trace());
     }
     report(name, call, failure, false);
@@ -562,6 +579,13 @@ public final class IterationRun implements Iteration, ClientIteration {
       recorder.exchange(number, text);
     } else {
       listener.happened(new IterationEvent.Exchange(text));
+    }
+  }
+
+  @Override
+  public void describe(Supplier<RequestDetails> details) {
+    if (workload.requestLog() != null) {
+      trail.describe(details);
     }
   }
 

@@ -194,6 +194,14 @@ public final class Preparation {
     if (!broken.isEmpty()) {
       throw new RefusedException(mask.apply(String.join("; ", broken)), false);
     }
+    if (settings.requestLog().isPresent()) {
+      try {
+        RequestLog.prepare(settings.requestLog().get());
+      } catch (IOException e) {
+        throw new RefusedException(
+            "cannot write the request log: " + e + "; choose another folder", true);
+      }
+    }
     try {
       loaded.test().prepare(test);
       // After prepare, since opening a client may already have warmed up the engine.

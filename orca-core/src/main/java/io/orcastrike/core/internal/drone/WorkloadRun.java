@@ -14,6 +14,7 @@ import io.orcastrike.spi.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state shared by all iterations of a workload on one drone.
@@ -34,6 +35,9 @@ public final class WorkloadRun {
   private final InFlight inFlight = new InFlight();
   private final LoadEnd loadEnd = new LoadEnd();
   private final Set<OpenConnection> warmConnections = ConcurrentHashMap.newKeySet();
+
+  /** Set before the load starts, if at all. */
+  private @Nullable RequestLog requestLog;
 
   public WorkloadRun(
       Schedule schedule,
@@ -110,6 +114,14 @@ public final class WorkloadRun {
     if (length > 0 && measured.contains(begin + length)) {
       counts.paused(Math.max(0, clock.nanos() - begin - length - WindowsTimer.TICK_NANOS));
     }
+  }
+
+  void logTo(RequestLog log) {
+    requestLog = log;
+  }
+
+  @Nullable RequestLog requestLog() {
+    return requestLog;
   }
 
   LoadEnd loadEnd() {

@@ -104,6 +104,11 @@ public final class ErrorReader {
     return causes;
   }
 
+  /** Returns the status of the response that an error was thrown for; 0 if none is known. */
+  public int status(Throwable error) {
+    return status(causes(error));
+  }
+
   private static int status(List<Throwable> causes) {
     ResponseDetails details = details(causes);
     if (details != null) {
@@ -182,7 +187,7 @@ public final class ErrorReader {
   }
 
   /** Returns the beginning of a text of any length, with its secrets masked. */
-  String clipped(String text) {
+  public String clipped(String text) {
     return TextClipper.text(withoutSecrets(TextClipper.text(text, MAX_SCANNED)), MAX_LENGTH);
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.IterationOutcome;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,7 @@ public final class StepRecorder {
     private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private String trace = "";
+    private @Nullable Supplier<RequestDetails> details;
 
     private Mark(ScenarioRecorder.Step step, @Nullable Mark around, long begin) {
       this.step = step;
@@ -113,6 +116,12 @@ public final class StepRecorder {
     /** Returns the timeout that its client applies; 0 if there is none. */
     public long timeout() {
       return timeout;
+    }
+
+    /** Returns what its client knows about it, if anything. Available until the step has ended. */
+    public @Nullable RequestDetails details() {
+      Supplier<RequestDetails> source = details;
+      return source == null ? null : source.get();
     }
 
     private void progressed(long nanos) {
@@ -252,6 +261,7 @@ public final class StepRecorder {
   public String end(Mark mark, ScenarioRecorder.Call call) {
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
+    mark.details = null; // it may hold on to a response
     add(mark);
     if (mark.group != null) {
       mark.group.progressed(call.end());
@@ -265,6 +275,14 @@ public final class StepRecorder {
     Mark mark = open();
     if (mark != null) {
       mark.arrived = nanos;
+    }
+  }
+
+  /** Notes where the details of the thread's open step come from. */
+  public void describe(Supplier<RequestDetails> details) {
+    Mark mark = open();
+    if (mark != null) {
+      mark.details = details;
     }
   }
 

@@ -112,6 +112,9 @@ public final class DroneCommand implements Callable<Integer> {
       description = "Folder for undelivered results; orca-unsent by default.")
   private Path unsent = Path.of("orca-unsent");
 
+  @Option(names = "--request-log", paramLabel = "DIR", description = RunCommand.REQUEST_LOG)
+  private @Nullable Path requestLog;
+
   @Option(
       names = "--trust",
       paramLabel = "FILE",
@@ -154,6 +157,9 @@ public final class DroneCommand implements Callable<Integer> {
               .folder(console.directory().resolve(unsent));
       if (name != null) {
         builder.name(name);
+      }
+      if (requestLog != null) {
+        builder.requestLog(console.directory().resolve(requestLog));
       }
       if (acceptInline) {
         builder.acceptInline(maven.loader(console).build()::libraries);

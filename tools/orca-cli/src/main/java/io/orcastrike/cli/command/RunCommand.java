@@ -59,6 +59,10 @@ public final class RunCommand implements Callable<Integer> {
       "A jar, a Maven or Gradle project, one .java file, or group:artifact:version; append #CLASS"
           + " if it contains several tests.";
 
+  static final String REQUEST_LOG =
+      "Write every request to a CSV file in this folder, in JMeter's columns and with secrets"
+          + " masked.";
+
   private final Console console;
   private final Configuration configuration;
 
@@ -74,6 +78,9 @@ public final class RunCommand implements Callable<Integer> {
           "Write the requests and responses of each workload's first 10 iterations to a file, with"
               + " secrets masked.")
   private @Nullable Path httpLog;
+
+  @Option(names = "--request-log", paramLabel = "DIR", description = REQUEST_LOG)
+  private @Nullable Path requestLog;
 
   @Mixin private DronesOption drones = new DronesOption();
   @Mixin private LoadOptions load = new LoadOptions();
@@ -101,6 +108,9 @@ public final class RunCommand implements Callable<Integer> {
     load.applyTo(builder, test);
     drones.applyTo(builder, test);
     probes.applyTo(builder, console);
+    if (requestLog != null) {
+      builder.requestLog(console.directory().resolve(requestLog));
+    }
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console.whole(common.verbose), output, baseline)

@@ -1,0 +1,140 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class RequestLogTest {
+  @TempDir Path folder;
+
+  private static Orca.Builder run(int iterations, Scenario.Body body) {
+    LoadTest test =
+        parameters -> {
+          parameters.secret("key");
+          return Plan.named("log")
+              .load("buyers", iterations(iterations).users(2))
+              .scenario("buy", body)
+              .build();
+        };
+    return Orca.test(() -> test)
+        .secrets(name -> Optional.of("open-sesame"))
+        .maxLag(Duration.ofHours(1));
+  }
+
+  private List<String> rows(RunReport report, int drone) throws IOException {
+    List<String> lines =
+        Files.readAllLines(
+            folder.resolve("requests-" + report.info().runId() + "-" + drone + ".csv"));
+    assertThat(lines.getFirst()).startsWith("timeStamp,elapsed,label,responseCode,");
+    return lines.subList(1, lines.size());
+  }
+
+  @Test
+  void eachDroneWritesItsRequestsButNoGroupsOrPhases() throws Exception {
+    Scenario.Body body =
+        it ->
+            it.step(
+                "group",
+                () -> {
+                  it.recordRequest("item " + it.number(), Duration.ofMillis(12));
+                  it.recordPhase("item", "database", Duration.ofMillis(1));
+                });
+
+    RunReport report = run(4, body).drones(2).requestLog(folder).start().await();
+
+    assertThat(List.of(rows(report, 1), rows(report, 2)))
+        .allMatch(rows -> rows.size() == 2)
+        .flatMap(rows -> rows)
+        .map(
+            row -> row.toString().replaceFirst("^\\d{13},(.*),,,drone-.-buyers 1-.,,true,.*", "$1"))
+        .containsExactlyInAnyOrder("12,item 0", "12,item 1", "12,item 2", "12,item 3");
+  }
+
+  @Test
+  void masksAndQuotesFields() throws Exception {
+    RequestDetails details =
+        new RequestDetails(
+            "http://shop/?key=open-sesame", "503", 7, Duration.ofMillis(2), Duration.ofMillis(5));
+    Scenario.Body body =
+        it ->
+            it.step(
+                "say \"open-sesame\"",
+                () -> {
+                  it.forClient().describe(() -> details);
+                  throw new IOException("no,\nopen-sesame");
+                });
+
+    RunReport report = run(1, body).requestLog(folder).start().await();
+
+    assertThat(rows(report, 1))
+        .singleElement()
+        .asString()
+        .contains(",\"say \"\"***\"\"\",503,,", ",false,\"IOException: no, ***\",7,0,")
+        .endsWith(",http://shop/?key=***,5,0,2");
+  }
+
+  @Test
+  void warnsOfMissingRows() throws Exception {
+    RunReport report =
+        Orca.test(() -> new RemovesFolder(folder)).requestLog(folder).start().await();
+
+    assertThat(report.warnings())
+        .anyMatch(
+            warning -> warning.text().matches("drone-1: request log .* 3 of 3 rows missing: .*"));
+  }
+
+  private record RemovesFolder(Path folder) implements LoadTest {
+    @Override
+    public Plan plan(Parameters parameters) {
+      return Plan.named("log")
+          .load("buyers", iterations(3))
+          .scenario("buy", it -> it.recordRequest("item", Duration.ZERO))
+          .build();
+    }
+
+    @Override
+    public void prepare(DroneContext context) throws IOException {
+      Files.delete(folder);
+    }
+  }
+
+  @Test
+  void doesNotStartWithoutWritableFolder() throws Exception {
+    Path file = Files.createFile(folder.resolve("file"));
+
+    RunReport report = run(1, it -> {}).requestLog(file).start().await();
+
+    assertThat(report.verdict()).isNotEqualTo(Verdict.PASSED);
+    assertThat(report.reasons().toString()).contains("cannot write the request log");
+  }
+
+  @Test
+  void leaderCannotNameFolderForSwarm() {
+    try (InProcessTransport transport = new InProcessTransport()) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(run(1, it -> {}).on(Swarm.on(transport)).requestLog(folder)::start)
+          .withMessageContaining("set it on each drone");
+    }
+  }
+}
