@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase timings of a step, summed over its redirects.
+ * The phase timings and sizes of a step, summed over its redirects.
  *
  * <p>Used by one thread.
  */
@@ -25,7 +25,8 @@ final class StepTimings {
   private long resources = NONE;
   private @Nullable IOException resourcesFailure;
   private @Nullable PhaseTimings last;
-  private long bytes;
+  private long sentBytes;
+  private long receivedBytes;
   private int retries;
   private int failedAddresses;
 
@@ -37,6 +38,7 @@ final class StepTimings {
     firstByte = sum(firstByte, timings.firstByte());
     body = sum(body, timings.body());
     last = timings;
+    sentBytes += timings.sentBytes();
     retries += timings.retried();
     failedAddresses += timings.failedAddresses();
   }
@@ -60,14 +62,19 @@ final class StepTimings {
   }
 
   void received(long count) {
-    bytes += count;
+    receivedBytes += count;
   }
 
   RequestDetails details(String url, String status) {
     long connecting = Math.max(0, sum(connect, tls));
     long untilAnswer = firstByte < 0 ? 0 : sum(sum(wait, connecting), sum(send, firstByte));
     return new RequestDetails(
-        url, status, bytes, Duration.ofNanos(connecting), Duration.ofNanos(untilAnswer));
+        url,
+        status,
+        sentBytes,
+        receivedBytes,
+        Duration.ofNanos(connecting),
+        Duration.ofNanos(untilAnswer));
   }
 
   int retries() {

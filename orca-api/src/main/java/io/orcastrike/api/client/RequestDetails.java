@@ -9,14 +9,20 @@ import java.time.Duration;
  *
  * @param address where the request was sent, such as a URL
  * @param status of the response, such as {@code 200} or {@code NOT_FOUND}
- * @param bytes received
+ * @param sentBytes of the request's body
+ * @param receivedBytes of the response's body
  * @param connect the time to open connections, including TLS
  * @param firstByte the time from the start of the request until the response began to arrive
  */
 public record RequestDetails(
-    String address, String status, long bytes, Duration connect, Duration firstByte) {
-  /** Creates the details of a request whose size and phases are unknown. */
+    String address,
+    String status,
+    long sentBytes,
+    long receivedBytes,
+    Duration connect,
+    Duration firstByte) {
+  /** Creates the details of a request whose sizes and phases are unknown. */
   public RequestDetails(String address, String status) {
-    this(address, status, 0, Duration.ZERO, Duration.ZERO);
+    this(address, status, 0, 0, Duration.ZERO, Duration.ZERO);
   }
 }

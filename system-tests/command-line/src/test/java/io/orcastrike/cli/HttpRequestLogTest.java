@@ -33,7 +33,13 @@ class HttpRequestLogTest {
     public Plan plan(Parameters parameters) {
       return Plan.named("items")
           .load("load", iterations(6))
-          .scenario("get", it -> http.user(it).get("/items?page={page}", it.number()))
+          .scenario(
+              "get",
+              it ->
+                  http.user(it)
+                      .request()
+                      .body(new byte[(int) it.number() * 9_000], "text/plain")
+                      .post("/items?page={page}", it.number()))
           .build();
     }
 
@@ -46,9 +52,10 @@ class HttpRequestLogTest {
   private void serve(HttpExchange exchange) throws IOException {
     int status = served.size() == 2 ? 503 : 200;
     int bytes = 100 + served.size();
+    int read = exchange.getRequestBody().readAllBytes().length;
     String url =
         "http://" + exchange.getRequestHeaders().getFirst("Host") + exchange.getRequestURI();
-    served.add(status + " " + (status == 200) + " " + bytes + " " + url);
+    served.add(status + " " + (status == 200) + " " + bytes + " " + read + " " + url);
     try (exchange) {
       exchange.sendResponseHeaders(status, bytes);
       exchange.getResponseBody().write(new byte[bytes]);
@@ -70,7 +77,7 @@ class HttpRequestLogTest {
 
     Path file = folder.resolve("requests-" + report.info().runId() + "-1.csv");
     assertThat(Files.readAllLines(file).stream().skip(1).map(row -> row.split(",", -1)))
-        .map(row -> String.join(" ", row[3], row[7], row[9], row[13]))
+        .map(row -> String.join(" ", row[3], row[7], row[9], row[10], row[13]))
         .hasSize(6)
         .isEqualTo(served);
   }

@@ -75,7 +75,12 @@ class RequestLogTest {
   void masksAndQuotesFields() throws Exception {
     RequestDetails details =
         new RequestDetails(
-            "http://shop/?key=open-sesame", "503", 7, Duration.ofMillis(2), Duration.ofMillis(5));
+            "http://shop/?key=open-sesame",
+            "503",
+            3,
+            7,
+            Duration.ofMillis(2),
+            Duration.ofMillis(5));
     Scenario.Body body =
         it ->
             it.step(
@@ -90,7 +95,7 @@ class RequestLogTest {
     assertThat(rows(report, 1))
         .singleElement()
         .asString()
-        .contains(",\"say \"\"***\"\"\",503,,", ",false,\"IOException: no, ***\",7,0,")
+        .contains(",\"say \"\"***\"\"\",503,,", ",false,\"IOException: no, ***\",7,3,")
         .endsWith(",http://shop/?key=***,5,0,2");
   }
 

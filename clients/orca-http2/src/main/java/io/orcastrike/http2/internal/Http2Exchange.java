@@ -116,6 +116,7 @@ final class Http2Exchange extends Blocked {
     }
     unsent.addAndGet(piece.length);
     connection.send(stream, begun ? null : headers(), piece, isLast);
+    timings.sent(piece.length);
     begun = true;
   }
 

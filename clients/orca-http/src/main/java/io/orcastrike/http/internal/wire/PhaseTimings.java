@@ -19,6 +19,7 @@ public final class PhaseTimings {
   private long sending = NONE;
   private long firstByte = NONE;
   private long body = NONE;
+  private long sentBytes;
   private long arrivedAt;
   private boolean hasArrived;
   private boolean http2;
@@ -82,6 +83,11 @@ public final class PhaseTimings {
     return body;
   }
 
+  /** Returns how many bytes of the request's body were passed to a connection, in all attempts. */
+  public long sentBytes() {
+    return sentBytes;
+  }
+
   /** Returns how often the request was sent again. */
   public int retried() {
     return retried;
@@ -139,6 +145,10 @@ public final class PhaseTimings {
 
   public void sending(long nanos) {
     sending = nanos;
+  }
+
+  public void sent(int bytes) {
+    sentBytes += bytes;
   }
 
   public void firstByte(long nanos) {

@@ -18,6 +18,7 @@ final class RequestOutputStream extends OutputStream {
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(ISO_8859_1);
 
   private final WireExchange exchange;
+  private final PhaseTimings timings;
   private final long length;
   private final byte[] buffer;
   private int to;
@@ -31,8 +32,9 @@ final class RequestOutputStream extends OutputStream {
    *
    * @param length of the body; -1 to send it in chunks
    */
-  RequestOutputStream(WireExchange exchange, byte[] head, long length) {
+  RequestOutputStream(WireExchange exchange, PhaseTimings timings, byte[] head, long length) {
     this.exchange = exchange;
+    this.timings = timings;
     this.length = length;
     int room =
         isChunked()
@@ -68,6 +70,7 @@ final class RequestOutputStream extends OutputStream {
       System.arraycopy(bytes, at, buffer, to, some);
       to += some;
       at += some;
+      timings.sent(some);
     }
   }
 

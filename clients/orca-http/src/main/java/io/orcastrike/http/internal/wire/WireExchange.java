@@ -79,7 +79,7 @@ final class WireExchange {
   private WireResponse withBody(RequestBody body) throws IOException {
     long begin = System.nanoTime();
     RequestOutputStream output =
-        new RequestOutputStream(this, request.head(), body.length().orElse(-1));
+        new RequestOutputStream(this, timings, request.head(), body.length().orElse(-1));
     IOException stopped = null;
     try {
       body.writeTo(output);
