@@ -265,13 +265,25 @@ public final class HttpBuilder {
   }
 
   /**
-   * Connects through a proxy, such as a corporate or debugging proxy.
+   * Connects through a proxy, such as a corporate or debugging proxy. Variables such as {@code HTTPS_PROXY} have no effect, so that no load reaches a proxy by accident.
    *
    * @param address such as {@code http://proxy.acme.com:3128}, or with a login {@code
    *     http://user:password@proxy.acme.com:3128}
    */
   public HttpBuilder proxy(String address) {
-    tried(() -> proxy = HttpProxy.of(address));
+    return proxy(address, "");
+  }
+
+  /**
+   * Connects through a proxy, except to some hosts; otherwise as {@link #proxy(String)}.
+   *
+   * @param bypass a list as in {@code NO_PROXY}, such as {@code localhost,.acme.com,10.0.0.0/8}. A
+   *     name includes its subdomains, with or without a leading dot. An address or range applies
+   *     only to URLs that have an address as their host. An entry may end in a port, and {@code *}
+   *     stands for all hosts
+   */
+  public HttpBuilder proxy(String address, String bypass) {
+    tried(() -> proxy = HttpProxy.of(address, bypass));
     return this;
   }
 
@@ -279,7 +291,7 @@ public final class HttpBuilder {
    * Connects to an address instead of looking up a host, on any port, like curl's {@code
    * --resolve}. The {@code Host} header, SNI and the certificate check still use the name. A drone
    * that restricts its targets must permit both name and address. With a {@link #proxy}, only the
-   * proxy's own name can be resolved.
+   * proxy's own name and the hosts that bypass it can be resolved.
    *
    * @param host a name without a port, such as {@code shop.example}
    * @param address an IPv4 or IPv6 address, or several separated by commas; repeated calls for a
@@ -418,10 +430,10 @@ public final class HttpBuilder {
       errors.add("withoutKeepAlive() contradicts the header Connection: keep-alive");
     }
     errors.addAll(security.conflicts());
-    if (proxy != null && addresses.overridesOtherThan(proxy.address().host())) {
+    if (proxy != null && !addresses.overrides().keySet().stream().allMatch(proxy::leavesLookup)) {
       errors.add(
           "resolve(...) has no effect with proxy(...), which looks up hosts itself; remove one of"
-              + " them");
+              + " them, or let the host bypass the proxy");
     }
     if (!errors.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", errors));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
+import java.net.URI;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,6 +95,26 @@ class ProxyTest {
     assertThatThrownBy(wrong::open)
         .hasMessageContaining("proxy must be a URL such as http://proxy:3128")
         .hasMessageNotContaining("cret");
+  }
+
+  @Test
+  void bypassesTheProxyOnlyForListedHosts() throws Exception {
+    try (Target target = new Target();
+        ForwardProxy proxy = new ForwardProxy("");
+        Http http =
+            Protocol.to(target.url())
+                .connectionsPerUser(1)
+                .proxy("http://me:secret@localhost:" + proxy.port(), "localhost, .shop.test")
+                .resolve("www.shop.test", "127.0.0.1")
+                .open();
+        FakeIteration it = new FakeIteration()) {
+      http.user(it).get("http://www.shop.test:" + URI.create(target.url()).getPort());
+      assertThat(proxy.heads()).isEmpty();
+      assertThat(target.last().header("Proxy-Authorization")).isNull();
+
+      http.user(it).get("/");
+      assertThat(proxy.heads()).hasSize(1);
+    }
   }
 
   private static HttpBuilder through(String login, ForwardProxy proxy, Target target) {

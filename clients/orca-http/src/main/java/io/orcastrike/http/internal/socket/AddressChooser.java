@@ -89,13 +89,7 @@ public final class AddressChooser {
 
   private List<InetAddress> lookUp(String host) throws UnknownHostException {
     List<InetAddress> overrides = settings.overridesOf(host);
-    try {
-      return overrides.isEmpty() ? List.of(InetAddress.getAllByName(host)) : overrides;
-    } catch (UnknownHostException e) {
-      UnknownHostException failure = new UnknownHostException("unknown host: " + host);
-      failure.initCause(e);
-      throw failure;
-    }
+    return overrides.isEmpty() ? List.of(InetAddress.getAllByName(host)) : overrides;
   }
 
   private static void rotate(List<Endpoint> list, long turn) {

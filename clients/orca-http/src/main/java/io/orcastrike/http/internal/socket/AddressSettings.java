@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -61,32 +62,37 @@ public record AddressSettings(Map<String, List<InetAddress>> overrides, List<Ine
     return overrides.getOrDefault(withoutDot(host), List.of());
   }
 
-  /** Tells whether a host other than the given one has an override. */
-  public boolean overridesOtherThan(String host) {
-    return !overrides.keySet().stream().allMatch(withoutDot(host)::equals);
-  }
-
   /** Returns the local addresses of the same family as a remote one. */
   List<InetAddress> localFor(InetAddress remote) {
     return local.stream().filter(each -> each.getClass() == remote.getClass()).toList();
   }
 
-  static String withoutDot(String host) {
+  /** Returns a name without its final dot, as {@link #overrides} has it. */
+  public static String withoutDot(String host) {
     return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
   }
 
-  /** Parses an IP address. Brackets keep the JDK from looking up anything else as a name. */
-  private static InetAddress parse(String what, String address) {
-    String text = address.strip();
-    try {
-      return InetAddress.getByName(
-          IPV4.matcher(text).matches() || text.startsWith("[") ? text : "[" + text + "]");
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException(
-          "%s must be an IP address such as 10.0.0.7 or 2001:db8::7, was \"%s\""
-              .formatted(what, address),
-          e);
+  /** Parses an IP address without a lookup; empty if the text is anything else. */
+  public static Optional<InetAddress> literal(String text) {
+    if (!text.contains(":") && !IPV4.matcher(text).matches()) {
+      return Optional.empty();
     }
+    try {
+      // Brackets keep the JDK from looking up a malformed address as a name.
+      boolean needsBrackets = text.contains(":") && !text.startsWith("[");
+      return Optional.of(InetAddress.getByName(needsBrackets ? "[" + text + "]" : text));
+    } catch (UnknownHostException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static InetAddress parse(String what, String address) {
+    return literal(address.strip())
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "%s must be an IP address such as 10.0.0.7 or 2001:db8::7, was \"%s\""
+                        .formatted(what, address)));
   }
 
   private static void requireLocal(InetAddress address) {

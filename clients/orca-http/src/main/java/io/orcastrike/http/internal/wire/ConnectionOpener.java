@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.wire;
 import io.orcastrike.http.internal.socket.AddressChooser.Endpoint;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class ConnectionOpener {
     this.pool = pool;
     this.http2 = http2;
     this.timings = timings;
-    this.proxy = pool.settings().proxy();
+    this.proxy = pool.proxy();
     this.due = begin + pool.settings().timeouts().connect().toNanos();
   }
 
@@ -47,7 +48,7 @@ final class ConnectionOpener {
   }
 
   HttpConnection run() throws IOException {
-    List<Endpoint> endpoints = pool.addresses().endpoints(next().host(), next().port());
+    List<Endpoint> endpoints = lookUp();
     for (int i = 0; ; i++) {
       Endpoint endpoint = endpoints.get(i);
       int left = endpoints.size() - i;
@@ -63,7 +64,9 @@ final class ConnectionOpener {
       } catch (IOException e) {
         recordFailure(connection, endpoint, e);
         if (reached || left == 1 || connection.isCallAborted() || System.nanoTime() - due >= 0) {
-          throw connection.failed(part, reached || shortage == null ? e : shortage, tried());
+          boolean isRemote = !endpoint.remote().getAddress().isLoopbackAddress();
+          String detail = tried() + (isRemote && !reached && shortage == null ? proxyAdvice() : "");
+          throw connection.failed(part, reached || shortage == null ? e : shortage, detail);
         }
         timings.addressFailed();
       } finally {
@@ -74,9 +77,19 @@ final class ConnectionOpener {
     }
   }
 
-  /** Returns the first hop: the proxy or the origin. */
-  private Origin next() {
-    return proxy == null ? pool.origin() : proxy.address();
+  /** Returns the endpoints of the first hop: the proxy or the origin. */
+  private List<Endpoint> lookUp() throws IOException {
+    Origin next = proxy == null ? pool.origin() : proxy.address();
+    try {
+      return pool.addresses().endpoints(next.host(), next.port());
+    } catch (UnknownHostException e) {
+      String message = "unknown host: " + next.host() + proxyAdvice();
+      throw (UnknownHostException) new UnknownHostException(message).initCause(e);
+    }
+  }
+
+  private String proxyAdvice() {
+    return pool.settings().proxy() == null ? HttpProxy.advice() : "";
   }
 
   /** Connects within this address's share of the remaining time. */

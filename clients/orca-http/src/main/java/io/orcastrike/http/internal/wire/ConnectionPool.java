@@ -26,6 +26,7 @@ final class ConnectionPool implements Connections.Pool {
   private final Origin origin;
   private final int limit;
   private final WireSettings settings;
+  private final @Nullable HttpProxy proxy;
   private final TimeoutWatcher watcher;
   private final PollerPool pollers;
   private final AddressChooser addresses;
@@ -51,6 +52,7 @@ final class ConnectionPool implements Connections.Pool {
     this.origin = origin;
     this.limit = limit;
     this.settings = settings;
+    this.proxy = settings.proxyFor(origin);
     this.watcher = watcher;
     this.pollers = pollers;
     this.addresses = addresses;
@@ -64,6 +66,11 @@ final class ConnectionPool implements Connections.Pool {
 
   WireSettings settings() {
     return settings;
+  }
+
+  /** Returns null if the origin is reached directly. */
+  @Nullable HttpProxy proxy() {
+    return proxy;
   }
 
   PollerPool pollers() {
@@ -91,7 +98,6 @@ final class ConnectionPool implements Connections.Pool {
   @Override
   public WireResponse exchange(WireRequest asked, PhaseTimings timings)
       throws IOException, InterruptedException {
-    HttpProxy proxy = settings.proxy();
     WireRequest request = proxy == null || origin.secure() ? asked : proxy.forwarded(asked, origin);
     HttpConnection connection = take(request, timings);
     if (!connection.isFresh()) {

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.http.internal.socket.AddressSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -10,23 +11,28 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A proxy that all connections go to. It forwards requests without TLS, and opens a tunnel for
+ * An HTTP proxy. It forwards requests without TLS, and opens a tunnel for
  * those with TLS, as RFC 9112 (3.2.2) and RFC 9110 (9.3.6) say.
  *
  * <p>Immutable.
  *
  * @param address where it listens
  * @param login the value of {@code Proxy-Authorization}, or empty
+ * @param bypass the hosts that are reached without it
  */
-public record HttpProxy(Origin address, String login) {
+public record HttpProxy(Origin address, String login, ProxyBypass bypass) {
+  private static final List<String> VARIABLES =
+      List.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy");
+
   /**
    * Reads a proxy's URL.
    *
    * @param url such as {@code http://proxy.acme.com:3128} or {@code
    *     http://user:password@proxy:3128}
-   * @throws IllegalArgumentException if it is invalid; the message has no password in it
+   * @param bypass as in {@code NO_PROXY}
+   * @throws IllegalArgumentException if either is invalid; the message has no password in it
    */
-  public static HttpProxy of(String url) {
+  public static HttpProxy of(String url, String bypass) {
     String rule =
         "proxy must be a URL such as http://proxy:3128 or http://user:password@proxy:3128";
     try {
@@ -42,12 +48,30 @@ public record HttpProxy(Origin address, String login) {
       }
       return new HttpProxy(
           Origin.of("http", authority.substring(at + 1)),
-          at < 0 ? "" : login(authority.substring(0, at)));
+          at < 0 ? "" : login(authority.substring(0, at)),
+          new ProxyBypass(bypass));
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(
           rule
               + "; percent-encode special characters, such as %40 for @"); // e may quote a password
     }
+  }
+
+  /**
+   * Returns advice to append to the error of a client without a proxy, if the environment names
+   * one; otherwise nothing. It omits the variable's value, which may hold a password.
+   */
+  static String advice() {
+    return VARIABLES.stream()
+        .filter(name -> !System.getenv().getOrDefault(name, "").isBlank())
+        .findFirst()
+        .map("; %s is set, but Orca uses a proxy only if the test calls proxy(...)"::formatted)
+        .orElse("");
+  }
+
+  /** Tells whether the client itself looks up a host, at least for one port. */
+  public boolean leavesLookup(String host) {
+    return host.equals(AddressSettings.withoutDot(address.host())) || bypass.includesHost(host);
   }
 
   private static String login(String userInfo) {

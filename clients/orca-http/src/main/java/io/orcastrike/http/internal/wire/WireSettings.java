@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls for handshakes
  * @param addresses to connect to and from
  * @param keepAlive whether a connection is used for more than one request
- * @param proxy that all connections go to; null: none
+ * @param proxy that connections go to, unless it is bypassed; null: none
  * @param maxHeadBytes how long the head of a response, or its trailers, may be
  */
 public record WireSettings(
@@ -31,6 +31,11 @@ public record WireSettings(
       throw new IllegalArgumentException(
           "maxHeadBytes must be 1,024 to 16,777,216, was " + maxHeadBytes);
     }
+  }
+
+  /** Returns the proxy for an origin, or null if it is reached directly. */
+  @Nullable HttpProxy proxyFor(Origin origin) {
+    return proxy == null || proxy.bypass().includes(origin) ? null : proxy;
   }
 
   /** Returns the standard timeouts, TLS with hosts verified, and heads of 64 KB. */
