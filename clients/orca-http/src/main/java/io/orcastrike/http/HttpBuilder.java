@@ -63,6 +63,7 @@ public final class HttpBuilder {
   private long maxBody = 10_000_000;
   private @Nullable JsonCodec json;
   private boolean keepAlive = true;
+  private @Nullable Duration lifetime;
   private boolean http2;
   private boolean gzip = true;
   private boolean parts = true;
@@ -213,6 +214,24 @@ public final class HttpBuilder {
    */
   public HttpBuilder withoutKeepAlive() {
     keepAlive = false;
+    return this;
+  }
+
+  /**
+   * Replaces connections as they age, so that the load follows a change in DNS and reaches new
+   * servers behind a load balancer. By default, a connection is used until the server closes it.
+   *
+   * <p>Each connection takes new requests for a random 75 to 100% of this time. Requests in
+   * progress are not disturbed, and the next one waits for the new connection. The JDK caches a
+   * lookup for 30 s by default, so a change in DNS can take that much longer to apply.
+   *
+   * @param max 1 ms to 1 day
+   */
+  public HttpBuilder connectionLifetime(Duration max) {
+    if (max.compareTo(Duration.ofMillis(1)) < 0 || max.compareTo(Duration.ofDays(1)) > 0) {
+      errors.add("connectionLifetime must be 1 ms to 1 day, was " + max);
+    }
+    lifetime = max;
     return this;
   }
 
@@ -452,7 +471,8 @@ public final class HttpBuilder {
                 addresses,
                 keepAlive,
                 proxy,
-                MAX_HEAD_BYTES))
+                MAX_HEAD_BYTES,
+                lifetime))
         .http2(http2)
         .redirects(redirects)
         .allowed(List.copyOf(allowed))

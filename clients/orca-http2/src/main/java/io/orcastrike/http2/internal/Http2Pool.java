@@ -3,6 +3,7 @@ package io.orcastrike.http2.internal;
 import io.netty.channel.EventLoop;
 import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Connector;
+import io.orcastrike.http.internal.wire.Lifetime;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.Timeouts;
@@ -187,19 +188,26 @@ final class Http2Pool implements Connections.Pool {
 
   /** Gives the claim a stream, or the right to open a connection; false if it has to wait. */
   private boolean grant(Claim claim) {
-    boolean mayOpen = usable.size() + opening < connector.limit();
     boolean spreads = connector.spreads() || !connector.settings().keepAlive();
-    Lease lease = find(mayOpen && spreads);
+    Lease lease = find(mayOpen() && spreads);
+    while (lease != null && lease.lifetime.isOver()) {
+      lease.stopLending();
+      lease = find(mayOpen() && spreads);
+    }
     if (lease != null) {
       lease.streams++;
       claim.lease = lease;
-    } else if (mayOpen && (spreads || !awaitsSettings())) {
+    } else if (mayOpen() && (spreads || !awaitsSettings())) {
       opening++;
     } else {
       return false;
     }
     claim.granted = true;
     return true;
+  }
+
+  private boolean mayOpen() {
+    return usable.size() + opening < connector.limit();
   }
 
   private @Nullable Lease find(boolean idleOnly) {
@@ -246,6 +254,7 @@ final class Http2Pool implements Connections.Pool {
   /** The pool's account of a connection, which reports to it. */
   final class Lease {
     private final Http2Connection connection;
+    private final Lifetime lifetime = new Lifetime(connector.settings().lifetime());
     private int streams = 1;
 
     /** The first request does not wait for the server's settings; all others do. */
@@ -274,24 +283,29 @@ final class Http2Pool implements Connections.Pool {
         if (!connector.settings().keepAlive()) {
           opening--;
         }
-        changed();
+        closeIfDone();
+        serveWaiting();
       }
     }
 
     /** Lends out no more streams, and closes the connection after the last one. */
     void retire() {
       synchronized (Http2Pool.this) {
-        retired = true;
-        usable.remove(this);
-        changed();
+        stopLending();
+        serveWaiting();
       }
     }
 
-    private void changed() {
+    private void stopLending() {
+      retired = true;
+      usable.remove(this);
+      closeIfDone();
+    }
+
+    private void closeIfDone() {
       if (retired && streams == 0 && open.remove(this)) {
         connection.close();
       }
-      serveWaiting();
     }
   }
 }

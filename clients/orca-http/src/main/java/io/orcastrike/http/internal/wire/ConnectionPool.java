@@ -135,6 +135,10 @@ final class ConnectionPool implements Connections.Pool {
     if (taken == null) {
       return open(timings);
     }
+    if (taken.lifetime().isOver()) {
+      taken.close();
+      return reopen(taken, timings);
+    }
     return taken.isAlive(!request.isRepeatable()) ? taken : reopen(taken, timings);
   }
 

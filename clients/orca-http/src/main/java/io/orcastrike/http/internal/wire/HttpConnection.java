@@ -25,6 +25,7 @@ final class HttpConnection extends Expirable {
 
   private final ConnectionPool pool;
   private final SocketChannel channel = SocketChannel.open();
+  private final Lifetime lifetime;
   private volatile ClientSocket socket;
   private ReceiveBuffer input;
   private Timeouts timeouts;
@@ -33,6 +34,7 @@ final class HttpConnection extends Expirable {
   HttpConnection(ConnectionPool pool) throws IOException {
     this.pool = pool;
     this.timeouts = pool.settings().timeouts();
+    this.lifetime = new Lifetime(pool.settings().lifetime());
     this.socket = new PlainSocket(channel);
     this.input = input(socket);
   }
@@ -51,6 +53,10 @@ final class HttpConnection extends Expirable {
 
   ReceiveBuffer input() {
     return input;
+  }
+
+  Lifetime lifetime() {
+    return lifetime;
   }
 
   /** Tells whether nothing was sent on it before. */

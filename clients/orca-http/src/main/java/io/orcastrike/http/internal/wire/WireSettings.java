@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSettings;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAlive whether a connection is used for more than one request
  * @param proxy that connections go to, unless it is bypassed; null: none
  * @param maxHeadBytes how long the head of a response, or its trailers, may be
+ * @param lifetime the longest that a connection takes new requests; null: no limit
  */
 public record WireSettings(
     Timeouts timeouts,
@@ -22,7 +24,8 @@ public record WireSettings(
     AddressSettings addresses,
     boolean keepAlive,
     @Nullable HttpProxy proxy,
-    int maxHeadBytes) {
+    int maxHeadBytes,
+    @Nullable Duration lifetime) {
   private static final int HEAD_BYTES = 64 * 1024;
 
   /** Checks the limit. */
@@ -31,6 +34,17 @@ public record WireSettings(
       throw new IllegalArgumentException(
           "maxHeadBytes must be 1,024 to 16,777,216, was " + maxHeadBytes);
     }
+  }
+
+  /** Creates settings for connections with an unlimited lifetime. */
+  public WireSettings(
+      Timeouts timeouts,
+      TlsSettings tls,
+      AddressSettings addresses,
+      boolean keepAlive,
+      @Nullable HttpProxy proxy,
+      int maxHeadBytes) {
+    this(timeouts, tls, addresses, keepAlive, proxy, maxHeadBytes, null);
   }
 
   /** Returns the proxy for an origin, or null if it is reached directly. */
