@@ -57,6 +57,20 @@ public final class AccessToken {
   }
 
   /**
+   * Returns the current token for another client, such as gRPC's, without the prefix {@code
+   * Bearer}. Call this for each request, since that is what renews the token. A rejection by the
+   * other client's server causes no renewal.
+   *
+   * <p>If there is no valid token, this waits as a call does. The wait counts in the iteration's
+   * time.
+   *
+   * @throws IOException if the endpoint gives none in time, and the last one has expired
+   */
+  public String value(Iteration iteration) throws IOException, InterruptedException {
+    return current(iteration, endpoint.timeouts(), System.nanoTime()).token();
+  }
+
+  /**
    * Returns the token. If that starts a token request, it is recorded in the iteration's scenario.
    *
    * @param callBegin when the call that needs it began, by {@link System#nanoTime()}

@@ -12,6 +12,7 @@ import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
 import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
@@ -263,6 +264,10 @@ public final class OAuth {
               .formatted(shown(), HeaderField.quoted(expiresIn)),
           e);
     }
+  }
+
+  Timeouts timeouts() {
+    return http.settings().wire().timeouts();
   }
 
   /** Returns the endpoint's URL without its query, which may hold a secret. */

@@ -82,6 +82,17 @@ class AccessTokenTest {
   }
 
   @Test
+  void sharesTokenWithOtherClientsAndRenewsItForThem() throws Exception {
+    AccessToken token = login.token();
+    assertThat(token.value(it)).isEqualTo("t1");
+    user.request().bearer(token).get("/a");
+    assertThat(sent()).isEqualTo("Bearer t1");
+
+    nanos.addAndGet(Duration.ofSeconds(300).toNanos());
+    assertThat(token.value(it)).isEqualTo("t2");
+  }
+
+  @Test
   void renewsTokenWhileInUse() throws Exception {
     AccessToken token = login.token();
     user.request().bearer(token).get("/a");
