@@ -122,7 +122,7 @@ public record DebugRun(
    * changed since the run.
    *
    * @param asked the test and its secrets. Seed, scale and parameters are those of the run, except
-   *     for parameters that are set here.
+   *     for parameters that are set here. A parameter with a password in its URL must be set.
    * @param run the result of the earlier run
    * @param iteration its workload and number, such as {@code buyers:48213}; see {@link
    *     ErrorGroup.Example#id} and {@link io.orcastrike.result.SlowIteration#id}

@@ -3,7 +3,9 @@ package io.orcastrike.core;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iterations;
+import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Users;
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.DebugRun.NoSuchIterationException;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -49,9 +51,19 @@ record EarlierIteration(RunReport run, String workload, long number) {
   /**
    * Returns settings with the run's seed, scales and parameters. A maximum duration, a steady load
    * and steering change only which numbers run and when, so they need not be known.
+   *
+   * @throws ParameterException if a parameter that the result masks is not given again
    */
   RunSettings settings(RunSettings asked) {
     Map<String, String> parameters = new HashMap<>(run.info().parameters());
+    for (Map.Entry<String, String> recorded : new TreeMap<>(parameters).entrySet()) {
+      String name = recorded.getKey();
+      if (Addresses.hasPassword(recorded.getValue()) && !asked.parameters().containsKey(name)) {
+        throw new ParameterException(
+            "parameter \"%s\" must be given again, because the result omits its password"
+                .formatted(name));
+      }
+    }
     parameters.putAll(asked.parameters());
     return RunSettingsBuilder.builder(asked)
         .parameters(parameters)
@@ -154,7 +166,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
     new TreeMap<>(given)
         .forEach(
             (name, value) -> {
-              if (!value.equals(run.info().parameters().get(name))) {
+              if (!Addresses.maskPasswords(value).equals(run.info().parameters().get(name))) {
                 warnings.add("parameter \"%s\" differs from the run's".formatted(name));
               }
             });

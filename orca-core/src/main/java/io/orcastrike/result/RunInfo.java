@@ -41,7 +41,7 @@ public interface RunInfo {
   /** Returns the factor by which every pause was multiplied. */
   double pauseScale();
 
-  /** Returns the parameters as given. */
+  /** Returns the parameters as given, with passwords in URLs masked. */
   Map<String, String> parameters();
 
   /** Returns the tags as given, for finding runs again. */

@@ -25,6 +25,13 @@ public final class Addresses {
 
   private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
 
+  /** A login, one whose password has a slash or blank, or an option as in a JDBC URL. */
+  private static final Pattern PASSWORD =
+      Pattern.compile(
+          "(?<=://)[^/\\s]+(?=@)"
+              + "|(?<=://)[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+(?=@)"
+              + "|(?i)(?<=[?&;][\\w.]{0,30}password=)[^&;]+");
+
   private static final Pattern SERVER =
       Pattern.compile(
           "(?s)((?:[\\w+.-]+:){1,2}//)([^/?#;]*@)?"
@@ -67,6 +74,16 @@ public final class Addresses {
   /** Masks the login of every URL in a text. */
   public static String maskLogins(String text) {
     return LOGIN_IN_TEXT.matcher(text).replaceAll(MASK + "@");
+  }
+
+  /** Masks the logins and password options of the URLs in a parameter's value, and keeps the rest. */
+  public static String maskPasswords(String value) {
+    return PASSWORD.matcher(value).replaceAll(MASK);
+  }
+
+  /** Tells whether a value has a part that {@link #maskPasswords} masks, or has masked. */
+  public static boolean hasPassword(String value) {
+    return PASSWORD.matcher(value).find();
   }
 
   private static String hide(String address, boolean marksQuery) {

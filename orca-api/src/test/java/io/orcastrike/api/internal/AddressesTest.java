@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AddressesTest {
 
@@ -47,5 +48,27 @@ class AddressesTest {
   void masksLoginsInText() {
     assertThat(Addresses.maskLogins("from http://ann:s3@cret@a/b@c to https://token@d, ann@e"))
         .isEqualTo("from http://***@a/b@c to https://***@d, ann@e");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http://ann:s3@c#ret@proxy:3128/@me?a=1 | http://***@proxy:3128/@me?a=1
+          http://ann:s3/c ret@proxy              | http://***@proxy
+          redis://a:1,redis://:secret@b:2        | redis://a:1,redis://***@b:2
+          jdbc:mysql://db/x?password=secret&a=1  | jdbc:mysql://db/x?password=***&a=1
+          jdbc:sqlserver://db;keyPassword=x;a=1  | jdbc:sqlserver://db;keyPassword=***;a=1
+          """)
+  void masksPasswordsInAParameter(String value, String masked) {
+    assertThat(Addresses.maskPasswords(value)).isEqualTo(masked);
+    assertThat(Addresses.hasPassword(masked)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ann@shop", "http://shop:80/@ann?to=a@b", "http://[::1]/@ann"})
+  void keepsAParameterWithoutPassword(String value) {
+    assertThat(Addresses.maskPasswords(value)).isEqualTo(value);
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
+import io.orcastrike.api.internal.Addresses;
 import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.Comparator;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
  * its results, so a name that every iteration uses is searched once, and again only after the test
  * has requested another secret.
  *
+ * <p>It also masks the password in a parameter's URL, but only where a text quotes that parameter.
+ * Such a password is often an ordinary word, as in {@code amqp://guest:guest@broker}.
+ *
  * <p>Safe for use by many threads.
  */
 public final class SecretMask implements UnaryOperator<String> {
@@ -33,6 +37,7 @@ public final class SecretMask implements UnaryOperator<String> {
   private static final int MAX_REMEMBERED = 250_000;
 
   private final Parameters parameters;
+  private final List<String> valuesWithPassword;
   private volatile Search search = new Search(Set.of());
 
   /** The search for one set of secrets. */
@@ -70,10 +75,26 @@ public final class SecretMask implements UnaryOperator<String> {
 
   public SecretMask(Parameters parameters) {
     this.parameters = parameters;
+    this.valuesWithPassword =
+        parameters.given().values().stream()
+            .map(String::strip)
+            .filter(Addresses::hasPassword)
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
   }
 
   @Override
   public String apply(String text) {
+    String masked = text;
+    for (String value : valuesWithPassword) {
+      if (masked.contains(value)) {
+        masked = masked.replace(value, Addresses.maskPasswords(value));
+      }
+    }
+    return maskSecrets(masked);
+  }
+
+  private String maskSecrets(String text) {
     Set<Secret> revealed = parameters.revealed();
     if (revealed.isEmpty()) {
       return text;
@@ -137,6 +158,6 @@ public final class SecretMask implements UnaryOperator<String> {
 
   /** Tells whether a text holds a secret. */
   public boolean finds(String text) {
-    return !apply(text).equals(text);
+    return !maskSecrets(text).equals(text);
   }
 }

@@ -153,7 +153,7 @@ public final class Leader {
       reports.fail(Verdict.USAGE, refusal.get());
       return;
     }
-    log.append(new JournalEntry.RunStarted(runId, test.settings()));
+    log.append(new JournalEntry.RunStarted(runId, test.settings().masked()));
     LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(announcement), now());
     try (LeaderInbox inbox =
         new LeaderInbox(

@@ -152,7 +152,7 @@ final class ReportAssembler {
         .seed(settings.overrides().seed())
         .scale(settings.overrides().scale())
         .pauseScale(settings.overrides().pauseScale())
-        .parameters(settings.parameters())
+        .parameters(settings.masked().parameters())
         .tags(settings.tags())
         .note(settings.note())
         .maxLag(settings.maxLag())

@@ -70,7 +70,7 @@ public final class RunRecovery implements AutoCloseable {
     }
   }
 
-  /** Returns the settings that the run was started with. */
+  /** Returns the settings that the run was started with, {@linkplain RunSettings#masked masked}. */
   public RunSettings settings() {
     return started.settings();
   }

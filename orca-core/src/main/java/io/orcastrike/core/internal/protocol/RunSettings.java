@@ -1,15 +1,17 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The settings that a run was started with. The journal holds them whole.
+ * The settings that a run was started with. The journal holds them {@linkplain #masked masked}.
  *
  * <p>Immutable.
  *
@@ -34,6 +36,13 @@ public record RunSettings(
     lock = List.copyOf(lock);
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);
+  }
+
+  /** Returns these settings for an output: without the passwords in the parameters' URLs. */
+  public RunSettings masked() {
+    Map<String, String> shown = new HashMap<>(parameters);
+    shown.replaceAll((name, value) -> Addresses.maskPasswords(value));
+    return RunSettingsBuilder.builder(this).parameters(shown).build();
   }
 
   /**

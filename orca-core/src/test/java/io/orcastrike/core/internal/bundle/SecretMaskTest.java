@@ -26,6 +26,16 @@ class SecretMaskTest {
     assertThat(mask.apply(SECRET)).isEqualTo(SECRET);
   }
 
+  @Test
+  void masksPasswordOfAParameterOnlyWithinItsUrl() {
+    String url = "amqp://guest:guest@broker";
+    SecretMask ofUrl = new SecretMask(Parameters.of(Map.of("broker", url)));
+
+    assertThat(ofUrl.apply("guest cannot reach " + url + "/orders"))
+        .isEqualTo("guest cannot reach amqp://***@broker/orders");
+    assertThat(ofUrl.finds(url)).as("setUp may return it").isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

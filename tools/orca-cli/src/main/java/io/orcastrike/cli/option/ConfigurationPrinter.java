@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextStyle;
@@ -46,13 +47,13 @@ public final class ConfigurationPrinter {
     Map<String, String> flags = parsed.matchedOptionValue(option.longestName(), Map.of());
     flags.forEach(
         (name, value) ->
-            table.row(TextStyle.PLAIN, key + " " + name, Flags.shown(option, value), "flag"));
+            table.row(TextStyle.PLAIN, key + " " + name, Addresses.maskPasswords(value), "flag"));
     configuration
         .map(key)
         .forEach(
             (name, value) -> {
               if (!flags.containsKey(name)) {
-                table.row(TextStyle.PLAIN, key + " " + name, value.text(), value.origin());
+                table.row(TextStyle.PLAIN, key + " " + name, Addresses.maskPasswords(value.text()), value.origin());
               }
             });
   }

@@ -21,10 +21,10 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Flags {
   private Flags() {}
 
-  /** Returns {@link #words} quoted for a shell, each after a blank. */
+  /** Returns {@link #words} for display: quoted for a shell, each after a blank, and without the passwords in parameters. */
   static <T> String of(T options, T defaults, String... except) {
     return words(options, defaults, except).stream()
-        .map(word -> " " + ShellQuoting.quote(word))
+        .map(word -> " " + ShellQuoting.quote(Addresses.maskPasswords(word)))
         .collect(joining());
   }
 
