@@ -43,4 +43,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- Only these builds fetch and run the Kotlin compiler. -->
+  <profiles>
+    <profile>
+      <id>machine</id>
+      <modules>
+        <module>kotlin</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>long</id>
+      <modules>
+        <module>kotlin</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

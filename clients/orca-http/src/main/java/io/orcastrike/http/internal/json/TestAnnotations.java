@@ -17,8 +17,10 @@ import java.io.UncheckedIOException;
 import java.lang.annotation.Annotation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets Orca's Jackson see a test's annotations, which are other classes if the test has its own
  * class loader or uses Jackson 3. A class that needs code written for the test's Jackson, such as a
- * custom serializer, is left to that Jackson. No annotation is ignored: it applies, or mapping
+ * custom serializer or the Kotlin module, is left to that Jackson. No annotation is ignored: it applies, or mapping
  * fails.
  *
  * <p>Safe for use by many threads.
@@ -107,6 +109,9 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     if (base.isPresent()) { // such as a JsonNode
       return new TestJackson(base.get());
     }
+    if (needsKotlinModule(type.getRawType())) {
+      return TestJackson.forKotlin(type.getRawType());
+    }
     hierarchy(type).forEach(TestAnnotations::requireJackson3IfUsed);
     try {
       parts(type)
@@ -120,6 +125,14 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
       }
       return new TestJackson(e.obstacle);
     }
+  }
+
+  /** Kotlin's enums and containers, such as that of {@code emptyList()}, work as Java's do. */
+  private static boolean needsKotlinModule(Class<?> type) {
+    return Stream.of(Enum.class, Collection.class, Map.class)
+            .noneMatch(plain -> plain.isAssignableFrom(type))
+        && Stream.of(type.getDeclaredAnnotations())
+            .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
   }
 
   /** The JVM silently drops annotations whose classes are missing. Orca supplies only Jackson 2. */

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A mapper of the test's own Jackson 2 or 3, called by reflection and set up like {@link
@@ -20,6 +21,8 @@ import java.util.List;
  * <p>Safe for use by many threads.
  */
 final class TestJackson {
+  private static final String KOTLIN_MODULE = "module.kotlin.KotlinModule";
+
   private final ClassLoader loader;
 
   /** Such as {@code "tools.jackson."}. */
@@ -45,16 +48,29 @@ final class TestJackson {
     }
   }
 
-  private Object version2() throws ReflectiveOperationException {
-    Object made = type("databind.ObjectMapper").getConstructor().newInstance();
-    for (String name : List.of("datatype.jsr310.JavaTimeModule", "datatype.jdk8.Jdk8Module")) {
+  /**
+   * Returns a mapper for a Kotlin class, whose property names and constructor only Jackson's Kotlin
+   * module knows.
+   *
+   * @throws IllegalArgumentException if the test does not bring that module
+   */
+  static TestJackson forKotlin(Class<?> type) {
+    for (String root : List.of("com.fasterxml.jackson.", "tools.jackson.")) {
       try {
-        Object module = type(name).getConstructor().newInstance();
-        made.getClass().getMethod("registerModule", type("databind.Module")).invoke(made, module);
+        Class<?> module = Class.forName(root + KOTLIN_MODULE, false, type.getClassLoader());
+        return new TestJackson(Objects.requireNonNull(module.getSuperclass()));
       } catch (ClassNotFoundException e) {
-        // Jackson names the missing module if a value needs it.
+        // The test may have the other version.
       }
     }
+    throw new IllegalArgumentException(
+        "%s is a Kotlin class; add com.fasterxml.jackson.module:jackson-module-kotlin to the test's libraries"
+            .formatted(type.getName()));
+  }
+
+  private Object version2() throws ReflectiveOperationException {
+    Object made = type("databind.ObjectMapper").getConstructor().newInstance();
+    addModules(made, made.getClass().getMethod("registerModule", type("databind.Module")));
     set(made, "SerializationFeature", "WRITE_DATES_AS_TIMESTAMPS", false);
     set(made, "SerializationFeature", "WRITE_DURATIONS_AS_TIMESTAMPS", false);
     set(made, "DeserializationFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
@@ -65,12 +81,25 @@ final class TestJackson {
 
   private Object version3() throws ReflectiveOperationException {
     Object builder = type("databind.json.JsonMapper").getMethod("builder").invoke(null);
+    addModules(builder, builder.getClass().getMethod("addModule", type("databind.JacksonModule")));
     set(builder, "cfg.DateTimeFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
     set(builder, "DeserializationFeature", "FAIL_ON_NULL_FOR_PRIMITIVES", false);
     set(builder, "SerializationFeature", "FAIL_ON_EMPTY_BEANS", true);
     set(builder, "cfg.EnumFeature", "FAIL_ON_NUMBERS_FOR_ENUMS", true);
     setReading(builder);
     return builder.getClass().getMethod("build").invoke(builder);
+  }
+
+  /** Adds the modules that the test has. Jackson 3 has those for the JDK's types built in. */
+  private void addModules(Object target, Method add) throws ReflectiveOperationException {
+    for (String name :
+        List.of("datatype.jsr310.JavaTimeModule", "datatype.jdk8.Jdk8Module", KOTLIN_MODULE)) {
+      try {
+        add.invoke(target, type(name).getConstructor().newInstance());
+      } catch (ClassNotFoundException e) {
+        // A value that needs the module gets an error that names it.
+      }
+    }
   }
 
   private void setReading(Object target) throws ReflectiveOperationException {

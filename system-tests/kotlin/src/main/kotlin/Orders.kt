@@ -1,0 +1,34 @@
+package shop
+
+import io.orcastrike.api.*
+import io.orcastrike.http.*
+
+data class Order(val item: String, val isGift: Boolean)
+data class Receipt(val id: Int, val isPaid: Boolean, val note: String = "none")
+
+class Orders : LoadTest {
+  private lateinit var target: String
+  private lateinit var http: Http
+
+  override fun plan(parameters: Parameters): Plan {
+    target = parameters.text("target", "http://localhost:8080")
+    return Plan.named("orders")
+      .target(target)
+      .load("buyers", LoadProfile.iterations(10).users(2))
+      .scenario("order", ::order)
+      .build()
+  }
+
+  override fun prepare(drone: DroneContext) {
+    http = Http.to(target).sharedConnections(10).open(drone)
+  }
+
+  private fun order(iteration: Iteration) {
+    val user = http.user(iteration)
+    val token = iteration.userState<String, Exception>("login") { user.post("/login").text() }
+    val receipt = iteration.step<Receipt>("checkout") {
+      user.request().bearer(token).json(Order("tea", isGift = true)).post("/orders").json(Receipt::class.java)
+    }
+    iteration.require("paid", receipt.isPaid)
+  }
+}
