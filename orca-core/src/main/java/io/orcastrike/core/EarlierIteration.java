@@ -58,7 +58,8 @@ record EarlierIteration(RunReport run, String workload, long number) {
     Map<String, String> parameters = new HashMap<>(run.info().parameters());
     for (Map.Entry<String, String> recorded : new TreeMap<>(parameters).entrySet()) {
       String name = recorded.getKey();
-      if (Addresses.hasPassword(recorded.getValue()) && !asked.parameters().containsKey(name)) {
+      boolean isMasked = !Addresses.credentials(recorded.getValue()).isEmpty();
+      if (isMasked && !asked.parameters().containsKey(name)) {
         throw new ParameterException(
             "parameter \"%s\" must be given again, because the result omits its password"
                 .formatted(name));

@@ -1,5 +1,6 @@
 package io.orcastrike.api.internal;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,7 +31,7 @@ public final class Addresses {
       Pattern.compile(
           "(?<=://)[^/\\s]+(?=@)"
               + "|(?<=://)[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+(?=@)"
-              + "|(?i)(?<=[?&;][\\w.]{0,30}password=)[^&;]+");
+              + "|(?i)(?<=[?&;][\\w.]{0,30})(password=)[^&;]+");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -78,12 +79,19 @@ public final class Addresses {
 
   /** Masks the logins and password options of the URLs in a parameter's value, and keeps the rest. */
   public static String maskPasswords(String value) {
-    return PASSWORD.matcher(value).replaceAll(MASK);
+    return PASSWORD.matcher(value).replaceAll("$1" + MASK);
   }
 
-  /** Tells whether a value has a part that {@link #maskPasswords} masks, or has masked. */
-  public static boolean hasPassword(String value) {
-    return PASSWORD.matcher(value).find();
+  /**
+   * Returns what {@link #maskPasswords} masks or has masked, with enough context to tell it from an
+   * ordinary word: {@code guest:guest}, {@code password=guest} or {@code guest@}.
+   */
+  public static List<String> credentials(String value) {
+    return PASSWORD
+        .matcher(value)
+        .results()
+        .map(found -> found.group(1) != null || found.group().contains(":") ? found.group() : found.group() + "@")
+        .toList();
   }
 
   private static String hide(String address, boolean marksQuery) {

@@ -63,7 +63,7 @@ class AddressesTest {
           """)
   void masksPasswordsInAParameter(String value, String masked) {
     assertThat(Addresses.maskPasswords(value)).isEqualTo(masked);
-    assertThat(Addresses.hasPassword(masked)).isTrue();
+    assertThat(Addresses.credentials(masked)).hasSize(1);
   }
 
   @ParameterizedTest

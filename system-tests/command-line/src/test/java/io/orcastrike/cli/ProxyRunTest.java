@@ -32,8 +32,11 @@ class ProxyRunTest {
           return Plan.named("proxied")
               .load("load", LoadProfile.iterations(2).users(2))
               .scenario("visit", it -> {
-                http.user(it).get("/");
-                throw new IllegalStateException("through " + proxy);
+                try {
+                  http.user(it).get("/");
+                } catch (Exception e) {
+                  throw new IllegalStateException("failed through " + proxy);
+                }
               })
               .finalCheck("journal", run -> Files.copy(out.resolve("private/journal"), out.resolve("kept")))
               .build();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.Comparator;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
  * its results, so a name that every iteration uses is searched once, and again only after the test
  * has requested another secret.
  *
- * <p>It also masks the password in a parameter's URL, but only where a text quotes that parameter.
- * Such a password is often an ordinary word, as in {@code amqp://guest:guest@broker}.
+ * <p>It also masks the {@linkplain Addresses#credentials credentials} in the URLs of parameters.
+ * Those are no secrets: they are sent to drones, and {@code setUp} may return them.
  *
  * <p>Safe for use by many threads.
  */
@@ -37,22 +38,23 @@ public final class SecretMask implements UnaryOperator<String> {
   private static final int MAX_REMEMBERED = 250_000;
 
   private final Parameters parameters;
-  private final List<String> valuesWithPassword;
-  private volatile Search search = new Search(Set.of());
+  private final Search credentials;
+  private volatile Known known = new Known(Set.of());
 
-  /** The search for one set of secrets. */
+  /** The search for one set of values. */
   private static final class Search {
-    final Set<Secret> secrets;
     private final List<SecretPattern> patterns;
     private final Map<String, String> results = new ConcurrentHashMap<>();
     private final AtomicLong characters = new AtomicLong();
 
-    Search(Set<Secret> secrets) {
-      this.secrets = secrets;
-      this.patterns = patterns(secrets);
+    Search(Stream<String> values) {
+      this.patterns = patterns(values);
     }
 
     String mask(String text) {
+      if (patterns.isEmpty()) {
+        return text;
+      }
       String masked = results.get(text);
       if (masked == null) {
         masked = text;
@@ -73,25 +75,24 @@ public final class SecretMask implements UnaryOperator<String> {
     }
   }
 
+  private record Known(Set<Secret> secrets, Search search) {
+    Known(Set<Secret> secrets) {
+      this(secrets, new Search(secrets.stream().map(Secret::reveal)));
+    }
+  }
+
   public SecretMask(Parameters parameters) {
     this.parameters = parameters;
-    this.valuesWithPassword =
-        parameters.given().values().stream()
-            .map(String::strip)
-            .filter(Addresses::hasPassword)
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList();
+    this.credentials =
+        new Search(
+            parameters.given().values().stream()
+                .flatMap(value -> Addresses.credentials(value).stream())
+                .flatMap(SecretMask::withDecoded));
   }
 
   @Override
   public String apply(String text) {
-    String masked = text;
-    for (String value : valuesWithPassword) {
-      if (masked.contains(value)) {
-        masked = masked.replace(value, Addresses.maskPasswords(value));
-      }
-    }
-    return maskSecrets(masked);
+    return credentials.mask(maskSecrets(text));
   }
 
   private String maskSecrets(String text) {
@@ -99,12 +100,21 @@ public final class SecretMask implements UnaryOperator<String> {
     if (revealed.isEmpty()) {
       return text;
     }
-    Search current = search;
+    Known current = known;
     if (!current.secrets.equals(revealed)) {
-      current = new Search(revealed);
-      search = current;
+      current = new Known(revealed);
+      known = current;
     }
-    return current.mask(text);
+    return current.search.mask(text);
+  }
+
+  /** A client decodes a URL's login before it sends it. */
+  private static Stream<String> withDecoded(String credential) {
+    try {
+      return Stream.of(credential, URLDecoder.decode(credential.replace("+", "%2B"), UTF_8));
+    } catch (IllegalArgumentException e) {
+      return Stream.of(credential); // it is not percent-encoded
+    }
   }
 
   /**
@@ -117,9 +127,8 @@ public final class SecretMask implements UnaryOperator<String> {
   }
 
   /** Sorts longest first, so that a secret that contains another is fully masked. */
-  private static List<SecretPattern> patterns(Set<Secret> secrets) {
-    return secrets.stream()
-        .map(Secret::reveal)
+  private static List<SecretPattern> patterns(Stream<String> secrets) {
+    return secrets
         .flatMap(SecretMask::forms)
         .filter(text -> !text.isEmpty())
         .distinct()

@@ -27,12 +27,13 @@ class SecretMaskTest {
   }
 
   @Test
-  void masksPasswordOfAParameterOnlyWithinItsUrl() {
-    String url = "amqp://guest:guest@broker";
+  void masksPasswordOfAParameterOnlyTogetherWithItsUser() {
+    String url = "amqp://guest:gu%65st@broker";
     SecretMask ofUrl = new SecretMask(Parameters.of(Map.of("broker", url)));
 
     assertThat(ofUrl.apply("guest cannot reach " + url + "/orders"))
         .isEqualTo("guest cannot reach amqp://***@broker/orders");
+    assertThat(ofUrl.apply("Basic Z3Vlc3Q6Z3Vlc3Q=")).isEqualTo("Basic ***");
     assertThat(ofUrl.finds(url)).as("setUp may return it").isFalse();
   }
 
