@@ -92,7 +92,7 @@ class ProxyRunTest {
     Map<String, String> outputs = Markers.files(folder);
     Markers.assertNoneIn(outputs);
     assertThat(outputs.get("check.out"))
-        .contains("unknown host: shop.invalid; HTTPS_PROXY is set", "proxy(...)");
+        .contains("unknown host: shop.invalid; call proxy(...) to use HTTPS_PROXY");
   }
 
   private String run(String command) {

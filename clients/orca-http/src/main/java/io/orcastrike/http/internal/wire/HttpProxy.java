@@ -65,7 +65,7 @@ public record HttpProxy(Origin address, String login, ProxyBypass bypass) {
     return VARIABLES.stream()
         .filter(name -> !System.getenv().getOrDefault(name, "").isBlank())
         .findFirst()
-        .map("; %s is set, but Orca uses a proxy only if the test calls proxy(...)"::formatted)
+        .map("; call proxy(...) to use %s"::formatted)
         .orElse("");
   }
 
