@@ -284,7 +284,8 @@ public final class HttpBuilder {
   }
 
   /**
-   * Connects through a proxy, such as a corporate or debugging proxy. Variables such as {@code HTTPS_PROXY} have no effect, so that no load reaches a proxy by accident.
+   * Connects through a proxy, such as a corporate or debugging proxy. Variables such as {@code
+   * HTTPS_PROXY} have no effect, so that no load reaches a proxy by accident.
    *
    * @param address such as {@code http://proxy.acme.com:3128}, or with a login {@code
    *     http://user:password@proxy.acme.com:3128}

@@ -77,7 +77,9 @@ public final class Addresses {
     return LOGIN_IN_TEXT.matcher(text).replaceAll(MASK + "@");
   }
 
-  /** Masks the logins and password options of the URLs in a parameter's value, and keeps the rest. */
+  /**
+   * Masks the logins and password options of the URLs in a parameter's value, and keeps the rest.
+   */
   public static String maskPasswords(String value) {
     return PASSWORD.matcher(value).replaceAll("$1" + MASK);
   }
@@ -90,7 +92,11 @@ public final class Addresses {
     return PASSWORD
         .matcher(value)
         .results()
-        .map(found -> found.group(1) != null || found.group().contains(":") ? found.group() : found.group() + "@")
+        .map(
+            found ->
+                found.group(1) != null || found.group().contains(":")
+                    ? found.group()
+                    : found.group() + "@")
         .toList();
   }
 

@@ -70,7 +70,8 @@ class ProxyRunTest {
       outputs.put("config", run("run Proxied.java --show-config" + param));
       outputs.put("again", run(repeat + param));
       Markers.assertNoneIn(outputs);
-      assertThat(List.of("run", "config", "again", "out/result.json", "out/report.html", "out/kept"))
+      assertThat(
+              List.of("run", "config", "again", "out/result.json", "out/report.html", "out/kept"))
           .allSatisfy(name -> assertThat(outputs.get(name)).as(name).contains("http://***@"));
       assertThat(Markers.in(server.received())).containsExactly("proxy");
       assertThat(outputs.get("again")).doesNotContain("differs from the run's");
@@ -82,8 +83,10 @@ class ProxyRunTest {
   void namesTheSettingIfOnlyTheEnvironmentHasAProxy() throws Exception {
     Map<String, String> environment =
         Map.of(
-            "HTTPS_PROXY", "http://ann:%s@127.0.0.1:3128".formatted(Markers.of("proxy")),
-            "ORCA_PARAM_out", "out");
+            "HTTPS_PROXY",
+            "http://ann:%s@127.0.0.1:3128".formatted(Markers.of("proxy")),
+            "ORCA_PARAM_out",
+            "out");
     List<String> command = List.of("check", "Proxied.java", "--once");
     try (SwarmProcess check = SwarmProcess.start(folder, "check", environment, command)) {
       check.awaitEnd();

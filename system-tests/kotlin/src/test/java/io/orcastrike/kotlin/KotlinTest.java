@@ -52,11 +52,11 @@ class KotlinTest {
         });
     server.start();
     try (Run run =
-          Orca.test(Orders::new)
-              .parameter("target", "http://127.0.0.1:" + server.getAddress().getPort())
-              .drones(2)
-              .maxLag(Duration.ofMinutes(1))
-              .start()) {
+        Orca.test(Orders::new)
+            .parameter("target", "http://127.0.0.1:" + server.getAddress().getPort())
+            .drones(2)
+            .maxLag(Duration.ofMinutes(1))
+            .start()) {
       RunReport report = run.await();
 
       assertThat(report.totals().succeeded()).as("%s", report.errors()).isEqualTo(10);

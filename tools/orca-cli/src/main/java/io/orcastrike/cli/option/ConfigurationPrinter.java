@@ -53,7 +53,11 @@ public final class ConfigurationPrinter {
         .forEach(
             (name, value) -> {
               if (!flags.containsKey(name)) {
-                table.row(TextStyle.PLAIN, key + " " + name, Addresses.maskPasswords(value.text()), value.origin());
+                table.row(
+                    TextStyle.PLAIN,
+                    key + " " + name,
+                    Addresses.maskPasswords(value.text()),
+                    value.origin());
               }
             });
   }

@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Flags {
   private Flags() {}
 
-  /** Returns {@link #words} for display: quoted for a shell, each after a blank, and without the passwords in parameters. */
+  /**
+   * Returns {@link #words} for display: quoted for a shell, each after a blank, and without the
+   * passwords in parameters.
+   */
   static <T> String of(T options, T defaults, String... except) {
     return words(options, defaults, except).stream()
         .map(word -> " " + ShellQuoting.quote(Addresses.maskPasswords(word)))

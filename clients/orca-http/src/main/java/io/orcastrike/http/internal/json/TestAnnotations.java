@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets Orca's Jackson see a test's annotations, which are other classes if the test has its own
  * class loader or uses Jackson 3. A class that needs code written for the test's Jackson, such as a
- * custom serializer or the Kotlin module, is left to that Jackson. No annotation is ignored: it applies, or mapping
- * fails.
+ * custom serializer or the Kotlin module, is left to that Jackson. No annotation is ignored: it
+ * applies, or mapping fails.
  *
  * <p>Safe for use by many threads.
  */

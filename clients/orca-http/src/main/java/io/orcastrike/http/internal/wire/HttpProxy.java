@@ -11,8 +11,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * An HTTP proxy. It forwards requests without TLS, and opens a tunnel for
- * those with TLS, as RFC 9112 (3.2.2) and RFC 9110 (9.3.6) say.
+ * An HTTP proxy. It forwards requests without TLS, and opens a tunnel for those with TLS, as RFC
+ * 9112 (3.2.2) and RFC 9110 (9.3.6) say.
  *
  * <p>Immutable.
  *

@@ -32,7 +32,11 @@ public final class ProxyBypass {
    */
   ProxyBypass(String list) {
     entries =
-        Pattern.compile("[^,\\s]+").matcher(list).results().map(each -> entry(each.group())).toList();
+        Pattern.compile("[^,\\s]+")
+            .matcher(list)
+            .results()
+            .map(each -> entry(each.group()))
+            .toList();
   }
 
   /** Tells whether an origin is reached directly. */
