@@ -1,8 +1,10 @@
 package io.orcastrike.api.internal;
 
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Hides the parts of an address that may hold a credential: user, password, query and fragment.
@@ -26,12 +28,14 @@ public final class Addresses {
 
   private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
 
-  /** A login, one whose password has a slash or blank, or an option as in a JDBC URL. */
-  private static final Pattern PASSWORD =
+  /** The login of a URL, even if its password has a slash or a blank. */
+  private static final Pattern LOGIN =
+      Pattern.compile("(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)");
+
+  /** A password in a query, or among options that semicolons separate and braces may quote. */
+  private static final Pattern PASSWORD_OPTION =
       Pattern.compile(
-          "(?<=://)[^/\\s]+(?=@)"
-              + "|(?<=://)[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+(?=@)"
-              + "|(?i)(?<=[?&;][\\w.]{0,30})(password=)[^&;]+");
+          "(?i)(?<=[?&])([\\w.]*password=)[^&]+|(?<=;)([\\w.]*password=)(?:\\{.*}|[^;]+)");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -81,7 +85,7 @@ public final class Addresses {
    * Masks the logins and password options of the URLs in a parameter's value, and keeps the rest.
    */
   public static String maskPasswords(String value) {
-    return PASSWORD.matcher(value).replaceAll("$1" + MASK);
+    return LOGIN.matcher(maskOptions(value)).replaceAll(MASK);
   }
 
   /**
@@ -89,15 +93,18 @@ public final class Addresses {
    * ordinary word: {@code guest:guest}, {@code password=guest} or {@code guest@}.
    */
   public static List<String> credentials(String value) {
-    return PASSWORD
-        .matcher(value)
-        .results()
-        .map(
-            found ->
-                found.group(1) != null || found.group().contains(":")
-                    ? found.group()
-                    : found.group() + "@")
-        .toList();
+    Stream<String> logins =
+        matches(LOGIN, maskOptions(value)).map(login -> login.contains(":") ? login : login + "@");
+    return Stream.concat(logins, matches(PASSWORD_OPTION, value)).toList();
+  }
+
+  /** Options are masked first, since an {@code @} in one would look like the end of a login. */
+  private static String maskOptions(String value) {
+    return PASSWORD_OPTION.matcher(value).replaceAll("$1$2" + MASK);
+  }
+
+  private static Stream<String> matches(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(MatchResult::group);
   }
 
   private static String hide(String address, boolean marksQuery) {

@@ -60,6 +60,9 @@ class AddressesTest {
           redis://a:1,redis://:secret@b:2        | redis://a:1,redis://***@b:2
           jdbc:mysql://db/x?password=secret&a=1  | jdbc:mysql://db/x?password=***&a=1
           jdbc:sqlserver://db;keyPassword=x;a=1  | jdbc:sqlserver://db;keyPassword=***;a=1
+          jdbc:sqlserver://db;password=p@s&s;a=1 | jdbc:sqlserver://db;password=***;a=1
+          jdbc:sqlserver://db;password={p;s};a=1 | jdbc:sqlserver://db;password=***;a=1
+          jdbc:mysql://db:1?password=p@s;s&a=1   | jdbc:mysql://db:1?password=***&a=1
           """)
   void masksPasswordsInAParameter(String value, String masked) {
     assertThat(Addresses.maskPasswords(value)).isEqualTo(masked);
