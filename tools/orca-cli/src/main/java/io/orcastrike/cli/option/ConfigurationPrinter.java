@@ -47,19 +47,20 @@ public final class ConfigurationPrinter {
     Map<String, String> flags = parsed.matchedOptionValue(option.longestName(), Map.of());
     flags.forEach(
         (name, value) ->
-            table.row(TextStyle.PLAIN, key + " " + name, Addresses.maskPasswords(value), "flag"));
+            table.row(TextStyle.PLAIN, key + " " + name, shown(option, value), "flag"));
     configuration
         .map(key)
         .forEach(
             (name, value) -> {
               if (!flags.containsKey(name)) {
                 table.row(
-                    TextStyle.PLAIN,
-                    key + " " + name,
-                    Addresses.maskPasswords(value.text()),
-                    value.origin());
+                    TextStyle.PLAIN, key + " " + name, shown(option, value.text()), value.origin());
               }
             });
+  }
+
+  private static String shown(OptionSpec option, String value) {
+    return Addresses.maskPasswords(Flags.shown(option, value));
   }
 
   private static String value(OptionSpec option) {
