@@ -310,8 +310,8 @@ public final class HttpBuilder {
   /**
    * Connects to an address instead of looking up a host, on any port, like curl's {@code
    * --resolve}. The {@code Host} header, SNI and the certificate check still use the name. A drone
-   * that restricts its targets must permit both name and address. With a {@link #proxy}, only the
-   * proxy's own name and the hosts that bypass it can be resolved.
+   * that restricts its targets must permit both name and address. With a {@linkplain #proxy(String,
+   * String) proxy}, only the proxy's own name and the hosts that bypass it can be resolved.
    *
    * @param host a name without a port, such as {@code shop.example}
    * @param address an IPv4 or IPv6 address, or several separated by commas; repeated calls for a
