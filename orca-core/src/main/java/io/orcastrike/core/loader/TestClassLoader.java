@@ -9,6 +9,7 @@ import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.security.CodeSigner;
 import java.security.CodeSource;
+import java.security.Provider;
 import java.security.SecureClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -97,6 +98,14 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
+    Class<?> type = findAndDefine(name);
+    if (Provider.class.isAssignableFrom(type)) {
+      SecurityProviders.defined(type.asSubclass(Provider.class));
+    }
+    return type;
+  }
+
+  private Class<?> findAndDefine(String name) throws ClassNotFoundException {
     byte @Nullable [] bytes = compiled.get(name);
     if (bytes != null) {
       return defineClass(name, bytes, 0, bytes.length, compiledFrom);
@@ -207,6 +216,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   }
 
   private void closeFiles() {
+    SecurityProviders.release(this);
     try {
       drivers.close();
     } catch (Exception | LinkageError e) {
