@@ -3,6 +3,7 @@ package io.orcastrike.api;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.ReplyCounters;
 import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replies that no iteration takes are added to three counters: {@code <name> late} if the wait
  * had failed, {@code <name> duplicate} if there was a reply before, and otherwise {@code <name>
- * unknown}. Only the last 10,000 keys of failed waits, answered keys and early replies are kept.
+ * unknown}. Duplicates also cause a warning. Only the last 10,000 keys of failed waits, answered
+ * keys and early replies are kept.
  *
  * <p>Safe for use by many threads.
  *
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replies<K, V> implements AutoCloseable {
   private static final int MAX_KEPT = 10_000;
+  private static final Executor OWN_THREAD = Thread::startVirtualThread;
 
   private final DroneContext drone;
   private final String name;
@@ -61,21 +64,31 @@ public final class Replies<K, V> implements AutoCloseable {
 
   private final SequencedSet<K> abandoned = new LinkedHashSet<>();
   private final SequencedSet<K> answered = new LinkedHashSet<>();
-  private @Nullable Throwable stopped;
+  private @Nullable Stray<K> lastUnknown;
+
+  /** What the listener has reported since it last delivered a reply. */
+  private @Nullable Throwable listenerFailure;
+
+  private boolean isClosed;
 
   /**
-   * Creates an instance that sends each request on a new virtual thread.
+   * Creates an instance that sends each request on a new virtual thread, which is interrupted if
+   * the wait fails.
    *
    * @param name what errors and counters call the replies, such as {@code confirmations}
    * @throws IllegalArgumentException if the name is blank
    */
   public Replies(DroneContext drone, String name) {
-    this(drone, name, Thread::startVirtualThread);
+    this(drone, name, OWN_THREAD);
   }
 
   /**
    * Creates an instance for a client that must be used by one thread, or that blocks in {@code
    * synchronized} code, which stalls other virtual threads before Java 24.
+   *
+   * <p>If a wait fails, a request that is still queued is not sent. One that is being sent is not
+   * interrupted, since that would break the shared connection of clients such as ActiveMQ's; give
+   * the client a timeout of its own.
    *
    * @param sender runs the sending, on another thread than the caller's; the caller shuts it down
    * @throws IllegalArgumentException if the name is blank
@@ -102,8 +115,9 @@ public final class Replies<K, V> implements AutoCloseable {
    */
   public void deliver(@Nullable K key, V reply) {
     synchronized (lock) {
+      listenerFailure = null;
       if (key == null) {
-        count("unknown");
+        countUnknown(null, System.nanoTime());
       } else {
         match(key, new Arrival<>(reply, System.nanoTime()));
       }
@@ -124,29 +138,35 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   /**
-   * Fails all present and future waits, except those that have their reply. Call it when the
-   * listener has died. The first cause is kept.
+   * Fails the present waits, except those that have their reply. Call it when the listener has died
+   * or lost its connection. Later requests are still sent, since a client may reconnect; until the
+   * next reply arrives, their timeouts have this cause.
    */
   public void failAll(Throwable cause) {
     synchronized (lock) {
-      if (stopped == null) {
-        stopped = cause;
-        waiting.values().stream()
-            .filter(waiter -> waiter.arrival == null)
-            .forEach(waiter -> waiter.fail(cannotReceive()));
-        keyless.forEach(waiter -> waiter.fail(cannotReceive()));
-      }
+      listenerFailure = cause;
+      waiting.values().stream()
+          .filter(waiter -> waiter.arrival == null)
+          .forEach(waiter -> waiter.fail(cannotReceive(cause)));
+      keyless.forEach(waiter -> waiter.fail(cannotReceive(cause)));
     }
   }
 
-  /** Fails all present and future waits, as {@link #failAll} does. */
+  /** Fails the present waits as {@link #failAll} does, and all future ones. */
   @Override
   public void close() {
-    failAll(new IllegalStateException("the replies were closed"));
+    synchronized (lock) {
+      isClosed = true;
+      failAll(closed());
+    }
   }
 
-  private IOException cannotReceive() {
-    return new IOException("cannot receive " + name, stopped);
+  private static IllegalStateException closed() {
+    return new IllegalStateException("the replies were closed");
+  }
+
+  private IOException cannotReceive(Throwable cause) {
+    return new IOException("cannot receive " + name, cause);
   }
 
   private K checked(@Nullable K key) {
@@ -159,8 +179,8 @@ public final class Replies<K, V> implements AutoCloseable {
 
   private Waiter register(@Nullable K key, Duration timeout) throws IOException {
     synchronized (lock) {
-      if (stopped != null) {
-        throw cannotReceive();
+      if (isClosed) {
+        throw cannotReceive(closed());
       }
       Waiter waiter = new Waiter(timeout);
       if (key == null) {
@@ -192,7 +212,7 @@ public final class Replies<K, V> implements AutoCloseable {
       }
     } finally {
       if (!release(waiter)) {
-        sending.cancel(true);
+        sending.cancel(sender.equals(OWN_THREAD));
       }
     }
     Arrival<V> arrival = waiter.outcome();
@@ -204,6 +224,7 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   private void send(Waiter waiter, Callable<K> send) {
+    waiter.queuedNanos = System.nanoTime() - waiter.begin;
     try {
       sent(waiter, checked(send.call()));
     } catch (Throwable e) { // the waiter throws it
@@ -254,7 +275,7 @@ public final class Replies<K, V> implements AutoCloseable {
       remember(answered, key);
       count("late");
     } else if (answered.contains(key) || early.putIfAbsent(key, arrival) != null) {
-      count("duplicate");
+      countDuplicate();
     } else {
       dropUnclaimed();
     }
@@ -266,8 +287,8 @@ public final class Replies<K, V> implements AutoCloseable {
         && (keyless.isEmpty()
             || early.size() > MAX_KEPT
             || early.firstEntry().getValue().nanos() - keyless.getFirst().begin < 0)) {
-      early.pollFirstEntry();
-      count("unknown");
+      Map.Entry<K, Arrival<V>> oldest = early.pollFirstEntry();
+      countUnknown(oldest.getKey(), oldest.getValue().nanos());
     }
   }
 
@@ -276,6 +297,16 @@ public final class Replies<K, V> implements AutoCloseable {
     if (keys.size() > MAX_KEPT) {
       keys.removeFirst();
     }
+  }
+
+  private void countUnknown(@Nullable K key, long nanos) {
+    lastUnknown = new Stray<>(key, nanos);
+    count("unknown");
+  }
+
+  private void countDuplicate() {
+    count("duplicate");
+    drone.count(ReplyCounters.DUPLICATES, 1);
   }
 
   private void count(String kind) {
@@ -313,7 +344,7 @@ public final class Replies<K, V> implements AutoCloseable {
 
     /**
      * Adds a trigger: an action that sends the request. It runs at the start of the step on another
-     * thread, which is interrupted if the wait fails.
+     * thread.
      */
     public Step after(Iteration.Action trigger) {
       triggers.add(trigger);
@@ -368,11 +399,18 @@ public final class Replies<K, V> implements AutoCloseable {
 
   private record Arrival<V>(V reply, long nanos) {}
 
+  /** A reply that matched no request. */
+  private record Stray<K>(@Nullable K key, long nanos) {}
+
   /** One wait. Its outcome is fixed once {@code done} is open. */
   private final class Waiter {
     final long begin = System.nanoTime();
     final CountDownLatch done = new CountDownLatch(1);
     final long timeoutNanos;
+
+    /** How long the sending waited for the executor; without end until it has begun. */
+    volatile long queuedNanos = Long.MAX_VALUE;
+
     @Nullable K key;
     @Nullable Arrival<V> arrival;
     @Nullable Throwable failure;
@@ -385,7 +423,7 @@ public final class Replies<K, V> implements AutoCloseable {
 
     void offer(Arrival<V> reply) {
       if (arrival != null || hadLateReply) {
-        count("duplicate");
+        countDuplicate();
       } else if (failure != null || reply.nanos() - begin > timeoutNanos) {
         hadLateReply = true;
         count("late");
@@ -411,16 +449,32 @@ public final class Replies<K, V> implements AutoCloseable {
     }
 
     void timeOut() {
-      String time = Formats.duration(Duration.ofNanos(timeoutNanos));
       synchronized (lock) {
-        String message =
-            isSent
-                ? "no reply with key %s in %s within %s; check that the service is running and returns the key"
-                    .formatted(key, name, time)
-                : "sending the request for %s did not finish within %s; check that the broker is reachable and not full"
-                    .formatted(name, time);
-        fail(new TimeoutException(message));
+        fail(new TimeoutException(whyTimedOut()).initCause(listenerFailure));
       }
+    }
+
+    private String whyTimedOut() {
+      String time = Formats.duration(Duration.ofNanos(timeoutNanos));
+      if (listenerFailure != null) {
+        return "no reply in %s within %s, and none since the listener failed".formatted(name, time);
+      }
+      // Behind a backlog, most requests are still sent, but too late for their reply.
+      if (queuedNanos > timeoutNanos / 2) {
+        return "the request for %s spent most of its %s in the sender's own queue; unless sending is stuck, give the executor of Replies more threads"
+            .formatted(name, time);
+      }
+      if (!isSent) {
+        return "sending the request for %s did not finish within %s; check that the broker is reachable and not full"
+            .formatted(name, time);
+      }
+      String missing = "no reply with key %s in %s within %s".formatted(key, name, time);
+      Stray<K> stray = lastUnknown;
+      if (stray == null || stray.nanos() - begin < 0) {
+        return missing + "; check that the service is running and returns the key";
+      }
+      return "%s, but one arrived %s; check that the service returns the request's key"
+          .formatted(missing, stray.key() == null ? "without a key" : "with key " + stray.key());
     }
 
     Arrival<V> outcome() throws Exception {

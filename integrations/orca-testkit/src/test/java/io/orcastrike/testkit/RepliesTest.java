@@ -2,7 +2,9 @@ package io.orcastrike.testkit;
 
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RepliesTest {
   private static final Duration LONG = Duration.ofHours(1);
+  private static final Duration MEDIUM = Duration.ofMillis(500);
   private static final Duration SHORT = Duration.ofMillis(20);
 
   private final FakeDrone drone = new FakeDrone();
@@ -89,21 +92,30 @@ class RepliesTest {
         };
 
     assertThat(replies.step(it, "order").awaitReplyTo(send)).isEqualTo("first");
-    assertThat(drone.counters()).isEqualTo(Map.of("replies duplicate", 1L, "replies unknown", 1L));
+    assertThat(drone.counters())
+        .isEqualTo(Map.of("replies duplicate", 1L, "duplicate replies", 1L, "replies unknown", 1L));
   }
 
   @Test
   void countsLateDuplicateAndUnknownRepliesApart() throws Exception {
-    assertThatThrownBy(() -> direct.step(it, "order").timeout(SHORT).after(() -> {}).await("a"))
-        .isInstanceOf(TimeoutException.class)
-        .hasMessageStartingWith("no reply with key a in replies within 20 ms");
+    assertThat(timeoutAfter(() -> {}))
+        .hasMessageStartingWith("no reply with key a in replies within 500 ms");
     for (String key : new String[] {"a", "a", "a", "b", "c", null}) {
       direct.deliver(key, "old");
     }
 
     assertThat(it.failedSteps()).containsExactly("order");
     assertThat(drone.counters())
-        .isEqualTo(Map.of("replies late", 1L, "replies duplicate", 2L, "replies unknown", 3L));
+        .isEqualTo(
+            Map.of(
+                "replies late",
+                1L,
+                "replies duplicate",
+                2L,
+                "duplicate replies",
+                2L,
+                "replies unknown",
+                3L));
     assertThat(direct.step(it, "order").after(() -> direct.deliver("a", "new")).await("a"))
         .isEqualTo("new");
   }
@@ -123,15 +135,51 @@ class RepliesTest {
 
   @Test
   void timesOutWhileSendingBlocks() {
-    assertThatThrownBy(
-            () ->
-                replies
-                    .step(it, "order")
-                    .timeout(SHORT)
-                    .after(new CountDownLatch(1)::await)
-                    .await("a"))
+    CountDownLatch begun = new CountDownLatch(1);
+    Executor prompt =
+        task -> {
+          threads.execute(task);
+          assertThatCode(begun::await).doesNotThrowAnyException();
+        };
+    Iteration.Action stuck =
+        () -> {
+          begun.countDown();
+          new CountDownLatch(1).await();
+        };
+    var blocked = new Replies<String, String>(drone, "replies", prompt);
+
+    assertThatThrownBy(() -> blocked.step(it, "order").timeout(MEDIUM).after(stuck).await("a"))
         .isInstanceOf(TimeoutException.class)
-        .hasMessageStartingWith("sending the request for replies did not finish within 20 ms");
+        .hasMessageStartingWith("sending the request for replies did not finish within 500 ms");
+  }
+
+  @Test
+  void namesSendersQueueIfRequestWasSentTooLate() {
+    Executor behind =
+        task -> {
+          assertThatCode(() -> Thread.sleep(SHORT)).doesNotThrowAnyException();
+          task.run();
+        };
+    var queued = new Replies<String, String>(drone, "replies", behind);
+
+    assertThatThrownBy(() -> queued.step(it, "order").timeout(SHORT).awaitReplyTo(() -> "a"))
+        .hasMessageContaining("spent most of its 20 ms in the sender's own queue");
+  }
+
+  @Test
+  void showsUnknownKeyThatArrivedDuringWait() {
+    assertThat(timeoutAfter(() -> direct.deliver("b", "yes")))
+        .hasMessageStartingWith(
+            "no reply with key a in replies within 500 ms, but one arrived with key b;");
+    assertThat(timeoutAfter(() -> direct.deliver(null, "yes")))
+        .hasMessageContaining("but one arrived without a key;");
+    assertThat(timeoutAfter(() -> {})).hasMessageNotContaining("arrived");
+  }
+
+  private TimeoutException timeoutAfter(Iteration.Action send) {
+    return catchThrowableOfType(
+        TimeoutException.class,
+        () -> direct.step(it, "order").timeout(MEDIUM).after(send).await("a"));
   }
 
   @Test
@@ -142,7 +190,8 @@ class RepliesTest {
 
     assertThatThrownBy(
             () -> queued.step(it, "order").timeout(SHORT).after(() -> sent.add("a")).await("a"))
-        .isInstanceOf(TimeoutException.class);
+        .isInstanceOf(TimeoutException.class)
+        .hasMessageContaining("in the sender's own queue");
     queue.forEach(Runnable::run);
     assertThat(sent).isEmpty();
   }
@@ -176,7 +225,7 @@ class RepliesTest {
   }
 
   @Test
-  void deadListenerFailsPresentAndFutureWaits() throws Exception {
+  void failingListenerFailsPresentWaits() throws Exception {
     Future<String> present = waitFor("a");
     IOException reset = new IOException("connection reset");
     Callable<String> stuck =
@@ -188,18 +237,27 @@ class RepliesTest {
 
     assertThatThrownBy(() -> replies.step(it, "order").awaitReplyTo(stuck)).hasCause(reset);
     assertThatThrownBy(present::get).hasRootCause(reset);
-    replies.close();
-    assertThatThrownBy(() -> replies.step(it, "order").after(() -> {}).await("c"))
-        .hasMessage("cannot receive replies")
-        .hasCause(reset);
   }
 
   @Test
-  void closingEndsWaits() throws Exception {
+  void goesOnAfterListenerFailedAndBlamesItUntilReplyArrives() throws Exception {
+    IOException reset = new IOException("connection reset");
+    direct.failAll(reset);
+
+    assertThat(timeoutAfter(() -> {})).hasMessageEndingWith("listener failed").hasCause(reset);
+    assertThat(direct.step(it, "order").after(() -> direct.deliver("b", "yes")).await("b"))
+        .isEqualTo("yes");
+    assertThat(timeoutAfter(() -> {})).hasNoCause();
+  }
+
+  @Test
+  void closingEndsPresentAndFutureWaits() throws Exception {
     Future<String> open = waitFor("a");
     replies.close();
 
     assertThatThrownBy(open::get).hasRootCauseMessage("the replies were closed");
+    assertThatThrownBy(() -> replies.step(it, "order").after(() -> {}).await("b"))
+        .hasRootCauseMessage("the replies were closed");
   }
 
   @Test
@@ -224,6 +282,24 @@ class RepliesTest {
   }
 
   @Test
+  void neverInterruptsThreadOfGivenExecutor() throws Exception {
+    var pooled = new Replies<String, String>(drone, "replies", threads);
+    CountDownLatch failed = new CountDownLatch(1);
+    Iteration.Action send =
+        () -> {
+          pooled.failAll(new IOException("connection reset"));
+          failed.await();
+          pooled.deliver("a", "yes");
+        };
+
+    assertThatThrownBy(() -> pooled.step(it, "order").after(send).await("a"))
+        .hasMessage("cannot receive replies");
+    failed.countDown();
+    threads.close();
+    assertThat(drone.counters()).isEqualTo(Map.of("replies late", 1L));
+  }
+
+  @Test
   void boundsEarlyRepliesAndRememberedKeys() throws Exception {
     Callable<String> flood =
         () -> {
@@ -242,7 +318,8 @@ class RepliesTest {
     direct.deliver("key 0", "remembered");
 
     assertThat(drone.counters())
-        .isEqualTo(Map.of("replies unknown", 10_005L, "replies duplicate", 1L));
+        .isEqualTo(
+            Map.of("replies unknown", 10_005L, "replies duplicate", 1L, "duplicate replies", 1L));
   }
 
   @Test

@@ -160,6 +160,7 @@ public final class RunEvaluator {
     FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
     Warnings.retries(run).ifPresent(warnings::add);
     warnings.addAll(Warnings.endedHolds(run));
+    Warnings.duplicateReplies(run).ifPresent(warnings::add);
     // The warnings so far belong beside the verdict.
     List<Notice> reasons = new ArrayList<>(rules.reasons());
     reasons.addAll(warnings);

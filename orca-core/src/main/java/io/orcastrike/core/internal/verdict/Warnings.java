@@ -8,6 +8,7 @@ import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.Holds;
+import io.orcastrike.api.internal.ReplyCounters;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -91,6 +92,23 @@ final class Warnings {
           }
         });
     return warnings;
+  }
+
+  /** Returns a warning if any request was answered more than once. */
+  static Optional<Notice> duplicateReplies(Measurements run) {
+    long duplicates = run.whole().counters().getOrDefault(ReplyCounters.DUPLICATES, 0L);
+    if (duplicates <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Notice.of(
+            Kind.TARGET,
+            String.format(
+                Locale.ROOT,
+                "%,d duplicate %s arrived; duplicates are not errors, so check whether the target"
+                    + " handled a request twice",
+                duplicates,
+                duplicates == 1 ? "reply" : "replies")));
   }
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */

@@ -104,6 +104,21 @@ class WarningsTest {
     assertThat(endedHolds(0, 60).warnings()).isEmpty();
   }
 
+  @Test
+  void warnsBesideTheVerdictAboutDuplicateReplies() {
+    RunReport report =
+        ScriptedRun.of(USERS)
+            .second(s -> s.iterations(10, 0, 5).counter("duplicate replies", 1))
+            .report();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .containsExactly(
+            "1 duplicate reply arrived; duplicates are not errors, so check whether the target"
+                + " handled a request twice");
+  }
+
   /** After ten seconds of normal calls, nothing finishes for a while. */
   private static RunReport stall(long normalMillis, int seconds, long lateMillis) {
     long millis = seconds * 1_000L + 400;
