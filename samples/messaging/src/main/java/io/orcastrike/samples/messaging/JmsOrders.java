@@ -7,33 +7,41 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Replies;
 import io.orcastrike.api.Target;
-import jakarta.jms.Connection;
-import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.transport.DefaultTransportListener;
 import org.jspecify.annotations.Nullable;
 
 /** Sends orders to a JMS queue, and times each until its confirmation arrives. */
 @SuppressWarnings("NullAway.Init") // prepare sets the fields
 public final class JmsOrders implements LoadTest {
-  /** A JMS session must be used by one thread at a time. */
-  private final ExecutorService sender = Executors.newSingleThreadExecutor();
+  /** A persistent send waits for the broker, so one session sends one order per round trip. */
+  private static final int SESSIONS = 16;
+
+  private final ExecutorService sender = Executors.newFixedThreadPool(SESSIONS);
+
+  /** A session must be used by one thread at a time. There is one for each thread. */
+  private final BlockingQueue<Line> idle = new ArrayBlockingQueue<>(SESSIONS);
 
   private @Nullable JmsShop ownShop;
   private Replies<String, String> replies;
-  private Session session;
-  private MessageProducer producer;
   private Queue replyQueue;
   private Duration timeout;
+
+  private record Line(Session session, MessageProducer producer) {}
 
   @Override
   public Plan plan(Parameters parameters) {
@@ -61,19 +69,33 @@ public final class JmsOrders implements LoadTest {
   }
 
   @Override
-  public void prepare(DroneContext drone) throws JMSException {
+  public void prepare(DroneContext drone) throws IOException, JMSException {
     timeout = Orders.timeout(drone.parameters());
     replies = new Replies<>(drone, Orders.REPLIES, sender);
-    Connection connection = drone.closeAtEnd(connect(Orders.permittedBroker(drone)));
+    Target broker = Orders.permittedBroker(drone);
+    ActiveMQConnection connection = drone.closeAtEnd(connect(broker));
     drone.closeAtEnd(sender::shutdownNow);
-    connection.setClientID(drone.runId() + "-" + drone.droneId());
+    try {
+      connection.setClientID(drone.runId() + "-" + drone.droneId()); // waits for the broker
+    } catch (JMSException e) {
+      throw new IOException("cannot connect to the broker at " + broker, e);
+    }
     connection.setExceptionListener(replies::failAll);
+    // Unlike Artemis, ActiveMQ does not tell the exception listener while it reconnects.
+    connection.addTransportListener(
+        new DefaultTransportListener() {
+          @Override
+          public void transportInterupted() {
+            replies.failAll(new IOException("lost the connection to " + broker));
+          }
+        });
     Session listening = connection.createSession();
     replyQueue = listening.createTemporaryQueue(); // this drone's own
     listening.createConsumer(replyQueue).setMessageListener(this::receive);
-    session = connection.createSession();
-    producer = session.createProducer(session.createQueue(Orders.REQUESTS));
-    producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+    for (int i = 0; i < SESSIONS; i++) {
+      Session session = connection.createSession();
+      idle.add(new Line(session, session.createProducer(session.createQueue(Orders.REQUESTS))));
+    }
     connection.start();
   }
 
@@ -94,16 +116,25 @@ public final class JmsOrders implements LoadTest {
 
   /** Returns the message id, which is assigned while sending. */
   private String send(String order) throws JMSException {
-    Message message = session.createTextMessage(order);
-    message.setJMSReplyTo(replyQueue);
-    producer.send(message);
-    return message.getJMSMessageID();
+    Line line = idle.remove();
+    try {
+      Message message = line.session().createTextMessage(order);
+      message.setJMSReplyTo(replyQueue);
+      line.producer().send(message);
+      return message.getJMSMessageID();
+    } finally {
+      idle.add(line);
+    }
   }
 
-  static Connection connect(Target broker) throws JMSException {
-    var factory = new ActiveMQConnectionFactory("tcp://" + broker + "?soWriteTimeout=10000");
+  /** Fails if the broker is down at first. Later it reconnects, and only to this broker. */
+  static ActiveMQConnection connect(Target broker) throws JMSException {
+    String failover = "failover:(tcp://" + broker + "?soWriteTimeout=10000)";
+    String options =
+        "?timeout=10000&maxReconnectDelay=1000&startupMaxReconnectAttempts=1&updateURIsSupported=false";
+    var factory = new ActiveMQConnectionFactory(failover + options);
     factory.setWatchTopicAdvisories(false);
     factory.setConnectResponseTimeout(10_000);
-    return factory.createConnection();
+    return (ActiveMQConnection) factory.createConnection();
   }
 }

@@ -56,6 +56,13 @@ final class JmsShop {
     return queue.getDestinationStatistics().getEnqueues().getCount();
   }
 
+  /** Cuts the connections of all clients. */
+  void disconnectClients() throws Exception {
+    for (var client : broker.getBroker().getClients()) {
+      client.stop();
+    }
+  }
+
   void stop() throws Exception {
     try {
       if (connection != null) {

@@ -17,7 +17,10 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Reads the new records of all partitions of a topic on its own thread. It needs no group. */
+/**
+ * Reads the newly committed records of all partitions of a topic on its own thread. It needs no
+ * group.
+ */
 final class KafkaListener {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -32,7 +35,11 @@ final class KafkaListener {
     this.onRecord = onRecord;
     this.onDeath = onDeath;
     Map<String, Object> settings =
-        Map.of("bootstrap.servers", broker.toString(), "allow.auto.create.topics", false);
+        Map.ofEntries(
+            Map.entry("bootstrap.servers", broker.toString()),
+            Map.entry("allow.auto.create.topics", false),
+            // By default, a reply would count even if its transaction is aborted.
+            Map.entry("isolation.level", "read_committed"));
     consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }
 

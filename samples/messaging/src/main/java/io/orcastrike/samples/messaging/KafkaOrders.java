@@ -28,6 +28,7 @@ public final class KafkaOrders implements LoadTest {
   private Replies<String, String> replies;
   private KafkaProducer<String, String> producer;
   private Duration timeout;
+  private String runId;
   private String keyPrefix;
 
   @Override
@@ -59,7 +60,8 @@ public final class KafkaOrders implements LoadTest {
   public void prepare(DroneContext drone) throws IOException {
     Target broker = Orders.permittedBroker(drone);
     timeout = Orders.timeout(drone.parameters());
-    keyPrefix = drone.runId() + "-" + drone.droneId() + "-";
+    runId = drone.runId();
+    keyPrefix = runId + "-" + drone.droneId() + "-";
     replies = new Replies<>(drone, Orders.REPLIES, sender);
     KafkaListener listener = new KafkaListener(broker, this::receive, replies::failAll);
     drone.closeAtEnd(listener::stop);
@@ -71,9 +73,9 @@ public final class KafkaOrders implements LoadTest {
     producer.partitionsFor(Orders.REQUESTS); // so that the first order need not wait for metadata
   }
 
-  /** Every drone reads the whole topic, and skips the replies to others. */
+  /** Every drone reads the whole topic, and skips the replies to the run's other drones. */
   private void receive(@Nullable String key, @Nullable String value) {
-    if (key == null || key.startsWith(keyPrefix)) {
+    if (key == null || key.startsWith(keyPrefix) || !key.startsWith(runId)) {
       replies.deliver(key, value == null ? "" : value);
     }
   }

@@ -76,6 +76,9 @@ final class KafkaShop {
       settings.put("controller.quorum.voters", "1@" + controller);
       settings.put("log.dirs", folder.resolve("data").toString());
       settings.put("log.cleaner.dedupe.buffer.size", "2097152");
+      settings.put("transaction.state.log.num.partitions", "1");
+      settings.put("transaction.state.log.replication.factor", "1");
+      settings.put("transaction.state.log.min.isr", "1");
       settings.put("controlled.shutdown.enable", "false");
       return settings;
     }

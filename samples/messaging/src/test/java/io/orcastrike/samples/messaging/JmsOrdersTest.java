@@ -18,6 +18,7 @@ import io.orcastrike.testkit.ProgressWatch;
 import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -95,27 +96,47 @@ class JmsOrdersTest {
     FakeDrone drone = new FakeDrone(Parameters.of(Map.of()), Map.of("broker", closed));
     JmsOrders test = new JmsOrders();
 
-    assertThatThrownBy(() -> test.prepare(drone)).hasMessageContainingAll(closed, "refused");
+    assertThatThrownBy(() -> test.prepare(drone))
+        .hasMessageContaining(closed)
+        .hasRootCauseInstanceOf(ConnectException.class);
     assertThatThrownBy(() -> test.prepare(drone.permitting(Target.of(broker))))
         .isInstanceOf(NotPermittedException.class);
     drone.close();
   }
 
   @Test
+  void goesOnAfterReconnect() throws Exception {
+    ProgressWatch watch = new ProgressWatch();
+    long earlier = SHOP.orders();
+    Run run = startLongRun(watch);
+    SHOP.disconnectClients();
+    long sent = SHOP.orders() - earlier;
+    watch.await(progress -> progress.totals().succeeded() > sent + 20);
+    run.stop(Verdict.INTERRUPTED, "the test has seen enough");
+
+    assertThat(run.await()).isBalanced();
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   void failsRunWithCauseWhenBrokerStops() throws Exception {
     ProgressWatch watch = new ProgressWatch();
-    Run run =
-        Orca.test(JmsOrders::new)
-            .parameters(Map.of("broker", broker, "duration", "10m"))
-            .maxLag(Duration.ofHours(1))
-            .sink(watch)
-            .start();
-    watch.await(progress -> progress.totals().succeeded() > 0);
+    Run run = startLongRun(watch);
     SHOP.stop();
     watch.await(progress -> progress.totals().failed() > 20);
     run.stop(Verdict.INTERRUPTED, "the test has seen enough");
 
-    assertThat(run.await()).isBalanced().hasError("cannot receive confirmations, caused by");
+    assertThat(run.await()).isBalanced().hasError("lost the connection to " + broker);
+  }
+
+  private static Run startLongRun(ProgressWatch watch) throws Exception {
+    Run run =
+        Orca.test(JmsOrders::new)
+            .parameters(Map.of("broker", broker, "duration", "10m", "timeout", "2s"))
+            .maxLag(Duration.ofHours(1))
+            .sink(watch)
+            .start();
+    watch.await(progress -> progress.totals().succeeded() > 0);
+    return run;
   }
 }

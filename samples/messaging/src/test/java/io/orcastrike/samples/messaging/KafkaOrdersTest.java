@@ -27,9 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -132,6 +134,30 @@ class KafkaOrdersTest {
       producer.send(new ProducerRecord<>("confirmations", "a", "first"));
 
       assertThat(death.get()).hasMessage("cannot read first");
+    } finally {
+      listener.stop();
+    }
+  }
+
+  @Test
+  void skipsRecordsOfAbortedTransactions() throws Exception {
+    var first = new CompletableFuture<String>();
+    var listener =
+        new KafkaListener(
+            Target.of(broker), (key, value) -> first.complete(value), first::completeExceptionally);
+    Map<String, Object> settings = Map.of("bootstrap.servers", broker, "transactional.id", "shop");
+    var text = new StringSerializer();
+    try (var producer = new KafkaProducer<>(settings, text, text)) {
+      listener.start("confirmations");
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("confirmations", "a", "aborted")).get();
+      producer.abortTransaction();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("confirmations", "a", "committed")).get();
+      producer.commitTransaction();
+
+      assertThat(first.get()).isEqualTo("committed");
     } finally {
       listener.stop();
     }
