@@ -43,6 +43,7 @@ final class Connection implements WebSocketChannel.Events {
   private final AtomicReference<@Nullable End> end = new AtomicReference<>();
 
   private volatile @Nullable StompCodec stomp;
+  private volatile @Nullable LastMessage last;
   private volatile boolean saidGoodbye;
   private volatile long answerDeadline;
 
@@ -73,6 +74,9 @@ final class Connection implements WebSocketChannel.Events {
       this(kind, code, reason, message, "", null);
     }
   }
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record LastMessage(boolean isText, byte[] content) {}
 
   /** Creates a connection that is in the given set from its start to its end. */
   Connection(
@@ -263,6 +267,11 @@ final class Connection implements WebSocketChannel.Events {
     finished.countDown();
   }
 
+  /** Sets a message that closing sends just before the close frame. */
+  void endWith(boolean isText, byte[] content) {
+    last = new LastMessage(isText, content);
+  }
+
   /** Waits for the listeners, says goodbye, and waits for the server. Each has the timeout. */
   private void close() throws IOException {
     long deadline = deadline();
@@ -301,7 +310,23 @@ final class Connection implements WebSocketChannel.Events {
     if (stomp != null && !isEnded()) {
       state.recorder().sent();
     }
+    LastMessage message = last;
+    if (message != null && !isEnded()) {
+      sendWithoutWaiting(message);
+    }
     channel.sendLast(stomp == null ? null : StompCodec.disconnect());
+  }
+
+  /** The wait for the server's answer to the close frame covers this message too. */
+  private void sendWithoutWaiting(LastMessage message) {
+    try {
+      channel.send(message.isText(), message.content(), Duration.ZERO);
+      state.recorder().sent();
+    } catch (ClosedChannelException e) {
+      writeFailed = true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private long deadline() {

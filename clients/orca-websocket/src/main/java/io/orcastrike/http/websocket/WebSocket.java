@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open WebSocket. Messages are buffered from the handshake on, each with its arrival time. A
@@ -77,9 +78,17 @@ public final class WebSocket implements Conversation<String> {
   }
 
   void send(boolean isText, byte[] bytes, Object shown) throws IOException, InterruptedException {
-    Iteration iteration =
-        connection.listeners.isCurrentThread() ? null : connection.state.iteration();
+    Iteration iteration = caller();
     connection.send(isText, bytes);
+    showSent(iteration, shown);
+  }
+
+  /** Returns the iteration that calls, or null in a listener. */
+  private @Nullable Iteration caller() {
+    return connection.listeners.isCurrentThread() ? null : connection.state.iteration();
+  }
+
+  private void showSent(@Nullable Iteration iteration, Object shown) {
     if (iteration != null) {
       iteration
           .forClient()
@@ -165,6 +174,29 @@ public final class WebSocket implements Conversation<String> {
   @Override
   public void close() throws IOException {
     connection.state.close();
+  }
+
+  /**
+   * Closes the socket as {@link #close} does, with a last text message before the close frame. A
+   * server that answers the message by hanging up causes no loss. If the socket has already ended,
+   * nothing is sent.
+   */
+  public void sendAndClose(String text) throws IOException {
+    sendAndClose(true, text.getBytes(UTF_8), text);
+  }
+
+  /** Closes with a binary message, such as MQTT's DISCONNECT, as {@link #sendAndClose(String)}. */
+  public void sendAndClose(byte[] bytes) throws IOException {
+    byte[] copy = bytes.clone();
+    sendAndClose(false, copy, copy);
+  }
+
+  private void sendAndClose(boolean isText, byte[] bytes, Object shown) throws IOException {
+    if (isOpen()) {
+      showSent(caller(), shown);
+      connection.endWith(isText, bytes);
+    }
+    close();
   }
 
   Connection connection() {

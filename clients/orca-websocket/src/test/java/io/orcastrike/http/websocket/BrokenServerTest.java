@@ -305,6 +305,41 @@ class BrokenServerTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void acceptsHangingUpAsTheAnswerToLastMessage(boolean isText) throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      FutureTask<String> server =
+          new FutureTask<>(
+              () -> {
+                String frames = read(isText ? 0x81 : 0x82) + read(0x88);
+                accepted.getFirst().close();
+                return frames;
+              });
+      Thread.startVirtualThread(server);
+      if (isText) {
+        socket.sendAndClose("bye");
+      } else {
+        socket.sendAndClose("bye".getBytes(ISO_8859_1));
+      }
+
+      assertThat(server.get()).isEqualTo("bye\3\350");
+      assertThat(client.iteration.lostConnections()).isEmpty();
+      assertThat(client.transcript().getLast()).endsWith("bye");
+    }
+  }
+
+  @Test
+  void reportsLossThatPrecedesLastMessage() throws Exception {
+    try (Client client = new Client(serve("880203f3"))) {
+      WebSocket socket = client.open("/");
+      Client.awaitEnd(socket);
+
+      assertThatThrownBy(() -> socket.sendAndClose("bye")).hasMessageContaining("code 1011");
+    }
+  }
+
   @Test
   void acknowledgesMessagesAndSendsJson() throws Exception {
     try (Client client = new Client(serve(""))) {
