@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Replies that no iteration takes are added to three counters: {@code <name> late} if the wait
  * had failed, {@code <name> duplicate} if there was a reply before, and otherwise {@code <name>
- * unknown}. Duplicates also cause a warning. Only the last 10,000 keys of failed waits, answered
- * keys and early replies are kept.
+ * unknown}. Duplicates are also summed in {@code duplicate replies}, and cause a warning. Only the
+ * last 10,000 keys of failed waits, answered keys and early replies are kept.
  *
  * <p>Safe for use by many threads.
  *
@@ -138,35 +139,33 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   /**
-   * Fails the present waits, except those that have their reply. Call it when the listener has died
-   * or lost its connection. Later requests are still sent, since a client may reconnect; until the
-   * next reply arrives, their timeouts have this cause.
+   * Reports that the listener has died or lost its connection. No wait fails for that, since the
+   * client may reconnect in time. If a present wait times out, or one that begins before the next
+   * reply arrives, its timeout has this cause.
    */
-  public void failAll(Throwable cause) {
+  public void listenerFailed(Throwable cause) {
     synchronized (lock) {
       listenerFailure = cause;
-      waiting.values().stream()
-          .filter(waiter -> waiter.arrival == null)
-          .forEach(waiter -> waiter.fail(cannotReceive(cause)));
-      keyless.forEach(waiter -> waiter.fail(cannotReceive(cause)));
+      unanswered().forEach(waiter -> waiter.timeoutCause = cause);
     }
   }
 
-  /** Fails the present waits as {@link #failAll} does, and all future ones. */
+  /** Fails all present and future waits, except those that have their reply. */
   @Override
   public void close() {
     synchronized (lock) {
       isClosed = true;
-      failAll(closed());
+      unanswered().forEach(waiter -> waiter.fail(closed()));
     }
   }
 
-  private static IllegalStateException closed() {
-    return new IllegalStateException("the replies were closed");
+  private Stream<Waiter> unanswered() {
+    return Stream.concat(waiting.values().stream(), keyless.stream())
+        .filter(waiter -> waiter.arrival == null);
   }
 
-  private IOException cannotReceive(Throwable cause) {
-    return new IOException("cannot receive " + name, cause);
+  private IOException closed() {
+    return new IOException("cannot receive " + name + ": the replies were closed");
   }
 
   private K checked(@Nullable K key) {
@@ -180,7 +179,7 @@ public final class Replies<K, V> implements AutoCloseable {
   private Waiter register(@Nullable K key, Duration timeout) throws IOException {
     synchronized (lock) {
       if (isClosed) {
-        throw cannotReceive(closed());
+        throw closed();
       }
       Waiter waiter = new Waiter(timeout);
       if (key == null) {
@@ -357,8 +356,7 @@ public final class Replies<K, V> implements AutoCloseable {
      * @param key should be new for each request, or a reply to an earlier one is taken for its
      *     reply
      * @throws TimeoutException if the sending did not finish or no reply arrived in time
-     * @throws IOException with the cause given to {@link Replies#fail} or {@link Replies#failAll},
-     *     or if closed
+     * @throws IOException with the cause given to {@link Replies#fail}, or if closed
      * @throws UsageException if there is no trigger, since a reply that arrives before the step is
      *     not kept
      * @throws IllegalStateException if another iteration is waiting for the same key
@@ -414,6 +412,7 @@ public final class Replies<K, V> implements AutoCloseable {
     @Nullable K key;
     @Nullable Arrival<V> arrival;
     @Nullable Throwable failure;
+    @Nullable Throwable timeoutCause = listenerFailure;
     boolean isSent;
     boolean hadLateReply;
 
@@ -450,14 +449,14 @@ public final class Replies<K, V> implements AutoCloseable {
 
     void timeOut() {
       synchronized (lock) {
-        fail(new TimeoutException(whyTimedOut()).initCause(listenerFailure));
+        fail(new TimeoutException(whyTimedOut()).initCause(timeoutCause));
       }
     }
 
     private String whyTimedOut() {
       String time = Formats.duration(Duration.ofNanos(timeoutNanos));
-      if (listenerFailure != null) {
-        return "no reply in %s within %s, and none since the listener failed".formatted(name, time);
+      if (timeoutCause != null) {
+        return "no reply in %s within %s, after the listener failed".formatted(name, time);
       }
       // Behind a backlog, most requests are still sent, but too late for their reply.
       if (queuedNanos > timeoutNanos / 2) {

@@ -225,24 +225,30 @@ class RepliesTest {
   }
 
   @Test
-  void failingListenerFailsPresentWaits() throws Exception {
+  void waitSurvivesReconnect() throws Exception {
     Future<String> present = waitFor("a");
+    replies.listenerFailed(new IOException("connection reset"));
+    replies.deliver("a", "yes");
+
+    assertThat(present.get()).isEqualTo("yes");
+  }
+
+  @Test
+  void blamesListenerForReplyLostBeforeReconnect() {
     IOException reset = new IOException("connection reset");
-    Callable<String> stuck =
+    Iteration.Action lost =
         () -> {
-          replies.failAll(reset);
-          new CountDownLatch(1).await();
-          return "b";
+          direct.listenerFailed(reset);
+          direct.deliver("b", "yes");
         };
 
-    assertThatThrownBy(() -> replies.step(it, "order").awaitReplyTo(stuck)).hasCause(reset);
-    assertThatThrownBy(present::get).hasRootCause(reset);
+    assertThat(timeoutAfter(lost)).hasCause(reset);
   }
 
   @Test
   void goesOnAfterListenerFailedAndBlamesItUntilReplyArrives() throws Exception {
     IOException reset = new IOException("connection reset");
-    direct.failAll(reset);
+    direct.listenerFailed(reset);
 
     assertThat(timeoutAfter(() -> {})).hasMessageEndingWith("listener failed").hasCause(reset);
     assertThat(direct.step(it, "order").after(() -> direct.deliver("b", "yes")).await("b"))
@@ -255,9 +261,9 @@ class RepliesTest {
     Future<String> open = waitFor("a");
     replies.close();
 
-    assertThatThrownBy(open::get).hasRootCauseMessage("the replies were closed");
+    assertThatThrownBy(open::get).hasMessageEndingWith("the replies were closed");
     assertThatThrownBy(() -> replies.step(it, "order").after(() -> {}).await("b"))
-        .hasRootCauseMessage("the replies were closed");
+        .hasMessage("cannot receive replies: the replies were closed");
   }
 
   @Test
@@ -287,13 +293,13 @@ class RepliesTest {
     CountDownLatch failed = new CountDownLatch(1);
     Iteration.Action send =
         () -> {
-          pooled.failAll(new IOException("connection reset"));
+          pooled.fail("a", new IOException("connection reset"));
           failed.await();
           pooled.deliver("a", "yes");
         };
 
     assertThatThrownBy(() -> pooled.step(it, "order").after(send).await("a"))
-        .hasMessage("cannot receive replies");
+        .hasMessage("cannot send the request with key a");
     failed.countDown();
     threads.close();
     assertThat(drone.counters()).isEqualTo(Map.of("replies late", 1L));

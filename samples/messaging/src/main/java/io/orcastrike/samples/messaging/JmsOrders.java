@@ -80,13 +80,13 @@ public final class JmsOrders implements LoadTest {
     } catch (JMSException e) {
       throw new IOException("cannot connect to the broker at " + broker, e);
     }
-    connection.setExceptionListener(replies::failAll);
+    connection.setExceptionListener(replies::listenerFailed);
     // Unlike Artemis, ActiveMQ does not tell the exception listener while it reconnects.
     connection.addTransportListener(
         new DefaultTransportListener() {
           @Override
           public void transportInterupted() {
-            replies.failAll(new IOException("lost the connection to " + broker));
+            replies.listenerFailed(new IOException("lost the connection to " + broker));
           }
         });
     Session listening = connection.createSession();
@@ -104,7 +104,7 @@ public final class JmsOrders implements LoadTest {
       String text = reply instanceof TextMessage message ? message.getText() : null;
       replies.deliver(reply.getJMSCorrelationID(), text == null ? "" : text);
     } catch (JMSException e) {
-      replies.failAll(e);
+      replies.listenerFailed(e);
     }
   }
 

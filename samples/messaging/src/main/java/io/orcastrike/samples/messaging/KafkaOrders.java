@@ -63,7 +63,7 @@ public final class KafkaOrders implements LoadTest {
     runId = drone.runId();
     keyPrefix = runId + "-" + drone.droneId() + "-";
     replies = new Replies<>(drone, Orders.REPLIES, sender);
-    KafkaListener listener = new KafkaListener(broker, this::receive, replies::failAll);
+    KafkaListener listener = new KafkaListener(broker, this::receive, replies::listenerFailed);
     drone.closeAtEnd(listener::stop);
     listener.brokersOf(Orders.REQUESTS, Orders.REPLIES).forEach(drone::requirePermitted);
     listener.start(Orders.REPLIES);
