@@ -97,6 +97,21 @@ public final class Http implements AutoCloseable {
   }
 
   /**
+   * Returns a new HTTP session for calls that are not part of the load, as in {@code setUp}, {@code
+   * tearDown} or a ledger's reader. Its calls are not measured, so a {@link HttpCall#check check}
+   * that fails throws like a {@link HttpCall#require requirement}. It cannot open event streams.
+   *
+   * <pre>{@code
+   * try (Http http = Http.to("https://shop.example").sharedConnections(1).open()) {
+   *   return Map.of("catalog", http.user().post("/catalogs").json("/id", String.class));
+   * }
+   * }</pre>
+   */
+  public HttpUser user() {
+    return user(new NoIteration());
+  }
+
+  /**
    * Returns an event stream that the user keeps across iterations, and that is closed when the user
    * ends. Call this in each iteration that uses the stream. One that has ended or was lost is
    * resumed while it has {@linkplain EventStream#reconnects reconnects} left, unless it has {@link

@@ -426,8 +426,8 @@ public final class HttpBuilder {
   }
 
   /**
-   * Opens the client without warm-up or target checks, for unit tests or the leader. The caller
-   * closes it.
+   * Opens the client without warm-up or target checks, for {@code setUp}, {@code tearDown} or a
+   * unit test. The caller closes it.
    *
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */

@@ -245,6 +245,9 @@ public final class HttpCall {
 
   /** Adds checks that run on the response whatever its status, outside the step's time. */
   public HttpCall check(HttpCheck... more) {
+    if (user.iteration() instanceof NoIteration) {
+      return require(more); // nothing would count a failure
+    }
     for (HttpCheck each : more) {
       checks = plus(checks, each);
     }

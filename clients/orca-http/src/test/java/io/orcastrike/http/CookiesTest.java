@@ -40,6 +40,17 @@ class CookiesTest {
   }
 
   @Test
+  void keepsCookiesPerSessionOutsideAnIteration() throws Exception {
+    HttpUser admin = http.user();
+    admin.get("/login?admin");
+
+    http.user().get("/");
+    assertThat(target.last().header("Cookie")).isNull();
+    admin.get("/");
+    assertThat(target.last().header("Cookie")).isEqualTo("sid=admin");
+  }
+
+  @Test
   void keepsCookiesPerUserAcrossRedirects() throws Exception {
     try (FakeIteration one = new FakeIteration();
         FakeIteration other = new FakeIteration()) {

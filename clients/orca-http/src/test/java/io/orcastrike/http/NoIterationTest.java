@@ -1,0 +1,63 @@
+package io.orcastrike.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.UsageException;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Calls outside an iteration, as in {@code setUp}. */
+@Timeout(30)
+class NoIterationTest {
+  private final Target target;
+  private final Http http;
+
+  NoIterationTest() throws IOException {
+    target = new Target();
+    http = Protocol.to(target.url()).connectionsPerUser(1).open();
+  }
+
+  @AfterEach
+  void close() {
+    http.close();
+    target.close();
+  }
+
+  @Test
+  void sendsAnAccessToken() throws Exception {
+    target.on(
+        "/token",
+        exchange ->
+            Target.answer(exchange, 200, "{\"access_token\":\"t1\",\"token_type\":\"Bearer\"}"));
+    AccessToken token = http.oauth(target.url() + "/token", "root", "sesame").token();
+
+    http.user().request().bearer(token).post("/catalogs");
+
+    assertThat(target.last().header("Authorization")).isEqualTo("Bearer t1");
+  }
+
+  @Test
+  void throwsForAnErrorStatus() {
+    target.on("/broken", exchange -> Target.answer(exchange, 500, ""));
+
+    assertThatThrownBy(() -> http.user().get("/broken")).isInstanceOf(HttpStatusException.class);
+  }
+
+  @Test
+  void throwsForAFailedCheck() {
+    assertThatThrownBy(() -> http.user().request().check(HttpCheck.bodyContains("price")).get("/"))
+        .isInstanceOf(HttpRequirementException.class)
+        .hasMessageContaining("price");
+  }
+
+  @Test
+  void refusesAnEventStreamWithoutSendingIt() {
+    assertThatThrownBy(() -> http.user().request().events("GET", "/news"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("http.user(iteration)");
+    assertThat(target.asked()).isEmpty();
+  }
+}
