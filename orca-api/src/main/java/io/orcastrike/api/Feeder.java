@@ -9,6 +9,10 @@ import java.util.List;
  * with {@link Plan.Builder#feed} and read it with {@link Iteration#row}. Feeders are compared by
  * identity, so keep yours in a field: {@code feed(users.once())} declares a different feeder.
  *
+ * <p>The scenarios of a workload that declare the same feeder share its rows. Each workload starts
+ * at the first row, so workloads cannot share a feeder whose rows must be unique: one with {@link
+ * #once} or {@link #untilUsedUp}, or with {@link #perUser} unless it is {@link #random}.
+ *
  * <p>Immutable.
  *
  * @param <T> the row type

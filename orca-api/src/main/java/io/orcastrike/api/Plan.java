@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The workloads and thresholds of a load test. Start building one with {@link #named}.
@@ -86,12 +87,33 @@ public final class Plan {
     return finalChecks;
   }
 
-  /** Returns the maximum duration of the longest workload, excluding the grace period. */
+  /**
+   * Returns the time from the start of the run to the end of the last workload, if each takes its
+   * maximum duration. Grace periods are not included.
+   */
   public Duration duration() {
-    return workloads.stream()
-        .map(workload -> workload.profile().duration())
-        .max(Comparator.naturalOrder())
-        .orElse(Duration.ZERO);
+    return workloads.stream().map(this::end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+  }
+
+  private Duration end(Workload workload) {
+    return chain(workload).stream()
+        .map(each -> each.delay().plus(each.profile().duration()))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /** Returns a workload, the one that it waits for, and so on, each at most once. */
+  List<Workload> chain(Workload workload) {
+    List<Workload> chain = new ArrayList<>();
+    Optional<Workload> next = Optional.of(workload);
+    while (next.isPresent() && !chain.contains(next.get())) {
+      chain.add(next.get());
+      next = next.get().after().flatMap(this::workload);
+    }
+    return chain;
+  }
+
+  private Optional<Workload> workload(String named) {
+    return workloads.stream().filter(each -> named.equals(each.name())).findFirst();
   }
 
   /**
@@ -129,7 +151,51 @@ public final class Plan {
 
     /** Adds a workload; the scenarios that follow are its mix. */
     public Builder load(String name, LoadProfile profile) {
-      workloads.add(new Workload(name, profile, List.of()));
+      workloads.add(new Workload(name, profile, List.of(), Optional.empty(), Duration.ZERO));
+      return this;
+    }
+
+    /**
+     * Starts the most recently added workload this long after the start of the run, or after the
+     * {@linkplain #startAfter(String) workload that it waits for}. Its stages, warm-up and maximum
+     * duration count from its own start.
+     *
+     * @param delay 0 s to 30 days
+     */
+    public Builder startAfter(Duration delay) {
+      return replaceStart(Optional.empty(), delay);
+    }
+
+    /**
+     * Starts the most recently added workload when another has finished on all drones. That is when
+     * its last iteration has ended, with any outcome: journeys that outlast its load are awaited
+     * for their {@linkplain LoadProfile#grace grace period}. The drones then agree on the start,
+     * which takes 3 s on a swarm, and up to 0.4 s in one process.
+     *
+     * <p>A workload can wait for only one other. Several can wait for the same.
+     */
+    public Builder startAfter(String workload) {
+      return replaceStart(Optional.of(workload), Duration.ZERO);
+    }
+
+    private Builder replaceStart(Optional<String> after, Duration delay) {
+      if (workloads.isEmpty()) {
+        orderErrors.add("call load(...) before startAfter(...)");
+        return this;
+      }
+      Workload last = workloads.removeLast();
+      if (after.isPresent() ? last.after().isPresent() : !last.delay().isZero()) {
+        orderErrors.add(
+            "workload \"%s\" can start after only one workload and one delay"
+                .formatted(last.name()));
+      }
+      workloads.add(
+          new Workload(
+              last.name(),
+              last.profile(),
+              last.scenarios(),
+              after.or(last::after),
+              after.isPresent() ? last.delay() : delay));
       return this;
     }
 
@@ -218,7 +284,7 @@ public final class Plan {
 
     private Builder replaceMix(List<Scenario> mix) {
       Workload last = workloads.remove(workloads.size() - 1);
-      workloads.add(new Workload(last.name(), last.profile(), mix));
+      workloads.add(new Workload(last.name(), last.profile(), mix, last.after(), last.delay()));
       return this;
     }
   }

@@ -38,6 +38,7 @@ final class PlanRules {
       mistakes.rule(names.add(name), "duplicate workload name \"%s\"".formatted(name));
       Mistakes ofLoad = mistakes.at("workload", name);
       PlanRules.check(workload.profile(), ofLoad);
+      checkStart(workload, plan, ofLoad);
       checkMix(workload, ofLoad);
       for (Scenario scenario : workload.scenarios()) {
         checkFeeders(scenario, name, owners, ofLoad.at("scenario", scenario.name()));
@@ -47,6 +48,25 @@ final class PlanRules {
     for (Threshold threshold : plan.thresholds()) {
       ThresholdRules.check(threshold, plan, mistakes.at("threshold " + threshold));
     }
+  }
+
+  private static void checkStart(Workload workload, Plan plan, Mistakes mistakes) {
+    checkTime("startAfter", workload.delay(), mistakes);
+    if (workload.after().isEmpty()) {
+      return;
+    }
+    String after = workload.after().get();
+    List<String> known = plan.workloads().stream().map(Workload::name).toList();
+    mistakes.rule(
+        known.contains(after),
+        "cannot start after unknown workload \"%s\"; expected one of %s".formatted(after, known));
+    List<Workload> chain = plan.chain(workload);
+    mistakes.rule(
+        chain.getLast().after().filter(last -> last.equals(workload.name())).isEmpty(),
+        "the workload waits for itself (%s after %s); remove one startAfter(...)"
+            .formatted(
+                String.join(" after ", chain.stream().map(Workload::name).toList()),
+                workload.name()));
   }
 
   private static void checkVerification(Plan plan, Mistakes mistakes) {
@@ -112,10 +132,14 @@ final class PlanRules {
           "%s cannot combine perUser() with sameOnEveryDrone(): users are numbered across drones"
               .formatted(feeder));
       String owner = owners.putIfAbsent(feeder, load);
+      boolean isUnique =
+          !once.isEmpty() || (feeder.isPerUser() && feeder.order() != Feeder.Order.RANDOM);
       mistakes.rule(
-          owner == null || owner.equals(load),
-          "%s is already used by workload \"%s\"; workloads cannot share a feeder"
-              .formatted(feeder, owner));
+          !isUnique || owner == null || owner.equals(load),
+          ("%s cannot be shared with workload \"%s\": both would get the same rows, despite %s;"
+                  + " give each workload a feeder with its own rows, or put the scenarios in one"
+                  + " workload")
+              .formatted(feeder, owner, once.isEmpty() ? "perUser()" : once));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.orcastrike.api;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A load profile and the mix of scenarios it drives.
@@ -10,11 +12,23 @@ import java.util.List;
  * @param name unique in its plan
  * @param profile how much load over time
  * @param scenarios the mix, at least one
+ * @param after the workload that must have finished before this one starts, if any
+ * @param delay the time from then, or else from the start of the run, to its own start
  */
-public record Workload(String name, LoadProfile profile, List<Scenario> scenarios) {
+public record Workload(
+    String name,
+    LoadProfile profile,
+    List<Scenario> scenarios,
+    Optional<String> after,
+    Duration delay) {
 
   /** Copies the scenarios. */
   public Workload {
     scenarios = List.copyOf(scenarios);
+  }
+
+  /** Tells whether it starts later than the run. */
+  public boolean startsLater() {
+    return after.isPresent() || delay.isPositive();
   }
 }

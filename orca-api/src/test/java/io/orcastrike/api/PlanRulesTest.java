@@ -4,6 +4,7 @@ import static io.orcastrike.api.Plans.FINE;
 import static io.orcastrike.api.Plans.mistakes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,15 +115,65 @@ class PlanRulesTest {
     assertThat(mistakes(plan)).isEmpty();
   }
 
+  private static Plan.Builder sharing(Feeder<?> feeder) {
+    return two().feed(feeder).load("c", FINE).scenario("buy", Plans::nothing).feed(feeder);
+  }
+
+  private static Plan.Builder two() {
+    return Plans.with(FINE).load("b", FINE).scenario("buy", Plans::nothing);
+  }
+
   @Test
-  void rejectsFeederSharedBetweenWorkloads() {
+  void allowsWorkloadsToShareAFeederThatRepeatsRows() {
+    assertThat(List.of(names, names.random(), names.random().perUser()))
+        .allSatisfy(feeder -> assertThat(mistakes(sharing(feeder))).isEmpty());
+  }
+
+  @Test
+  void rejectsWorkloadsThatShareUniqueRows() {
+    assertThat(mistakes(sharing(names.once())))
+        .containsExactly(
+            "feeder \"names\" cannot be shared with workload \"b\": both would get the same rows,"
+                + " despite once(); give each workload a feeder with its own rows, or put the"
+                + " scenarios in one workload (workload \"c\", scenario \"buy\")");
+    assertThat(mistakes(sharing(names.untilUsedUp()))).hasSize(1);
+    assertThat(mistakes(sharing(names.perUser()))).hasSize(1);
+  }
+
+  @Test
+  void addsUpTheDurationsOfWorkloadsInTurn() {
+    Plan plan = two().startAfter(Duration.ofSeconds(7)).startAfter("shoppers").build();
+
+    assertThat(plan.duration()).isEqualTo(FINE.duration().multipliedBy(2).plusSeconds(7));
+  }
+
+  @Test
+  void rejectsStartAfterUnknownWorkload() {
+    assertThat(mistakes(two().startAfter("shopers")))
+        .containsExactly(
+            "cannot start after unknown workload \"shopers\"; expected one of [shoppers, b]"
+                + " (workload \"b\")");
+  }
+
+  @Test
+  void rejectsWorkloadsThatWaitForEachOther() {
     Plan.Builder plan =
-        Plans.with(FINE).feed(names).load("b", FINE).scenario("buy", Plans::nothing).feed(names);
+        two().startAfter("c").load("c", FINE).startAfter("b").scenario("buy", Plans::nothing);
 
     assertThat(mistakes(plan))
-        .containsExactly(
-            "feeder \"names\" is already used by workload \"shoppers\"; workloads cannot share a"
-                + " feeder (workload \"b\", scenario \"buy\")");
+        .hasSize(2)
+        .contains(
+            "the workload waits for itself (b after c after b); remove one startAfter(...)"
+                + " (workload \"b\")");
+  }
+
+  @Test
+  void rejectsMisplacedRepeatedAndNegativeStarts() {
+    assertThat(mistakes(Plan.named("p").startAfter("b")))
+        .contains("call load(...) before startAfter(...)");
+    assertThat(mistakes(two().startAfter("shoppers").startAfter("shoppers")))
+        .containsExactly("workload \"b\" can start after only one workload and one delay");
+    assertThat(mistakes(two().startAfter(Duration.ofSeconds(-1)))).hasSize(1);
   }
 
   @Test

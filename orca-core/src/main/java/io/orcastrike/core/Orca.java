@@ -236,7 +236,10 @@ public final class Orca {
       return this;
     }
 
-    /** Limits the duration of every workload. */
+    /**
+     * Ends every workload within this time from the start of the run. If one cannot start by then,
+     * the run is not completed.
+     */
     public Builder maxDuration(Duration maximum) {
       if (maximum.isNegative() || maximum.isZero()) {
         throw new IllegalArgumentException("maxDuration must be positive, was " + maximum);

@@ -29,7 +29,7 @@ public record Preview(List<WorkloadPreview> workloads) {
    * @param name the workload's name
    * @param unit {@code iterations/s} or {@code users}
    * @param duration of its load, excluding the grace period
-   * @param curve the target at equally spaced times, from the start to just before the end
+   * @param curve the target at equally spaced times, from its start to just before the end
    * @param planned iterations; empty with users, who run as many as they can
    * @param tooFewRows which feeders will run out of rows before the load's end, and when
    */
@@ -65,7 +65,7 @@ public record Preview(List<WorkloadPreview> workloads) {
     double length = schedule.duration().toNanos() / 1e9;
     List<Double> curve = new ArrayList<>();
     for (int i = 0; i < points; i++) {
-      curve.add(schedule.target(Math.min(length * i / (points - 1), length * (1 - 1e-9))));
+      curve.add(schedule.ownTarget(Math.min(length * i / (points - 1), length * (1 - 1e-9))));
     }
     return new WorkloadPreview(
         schedule.workload().name(),

@@ -9,11 +9,16 @@ import java.util.Map;
  * <p>Immutable.
  */
 public interface Rates {
-  /** Returns how long the measured load lasted; 0 if there was none. */
+  /** Returns how long any workload had measured load; 0 if there was none. */
   double seconds();
 
   /** Returns how long the measured load of each workload lasted. */
   Map<String, Double> workloadSeconds();
+
+  /**
+   * Returns, for each measured workload that started later than the run, after how many seconds.
+   */
+  Map<String, Double> workloadStarts();
 
   /** Returns the iterations per second that were due. */
   double planned();

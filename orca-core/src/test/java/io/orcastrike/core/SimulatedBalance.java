@@ -40,7 +40,7 @@ public record SimulatedBalance(long planned, List<Totals> drones) {
     Plan plan = Plan.named("simulated").load("load", load).scenario("nothing", it -> {}).build();
     PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
     RunPlan steered =
-        RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).steered(steering);
+        RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).with(steering, Map.of());
     IterationBalance balance =
         new IterationBalance(
             steered,

@@ -79,6 +79,15 @@ record SearchSettings(
                   + " to search for")
               .formatted(plan.name()));
     }
+    for (Workload workload : plan.workloads()) {
+      if (workload.startsLater()) {
+        throw new InvalidSearchException(
+            Subject.PLAN,
+            ("workload \"%s\" has startAfter(...), but a trial runs all workloads at once; leave it"
+                    + " out with a parameter, and create test data in setUp")
+                .formatted(workload.name()));
+      }
+    }
     double preferred = new TrialLength(asked.hold, thresholds, Journey.BRIEF).minRate(plan);
     double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, preferred)));
     // Only a run shows how many requests an iteration makes.

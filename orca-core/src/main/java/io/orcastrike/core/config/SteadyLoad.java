@@ -74,9 +74,14 @@ public record SteadyLoad(double perSecond, Duration settle, Duration journey, Du
   /**
    * Returns a workload's profile under this steady load.
    *
-   * @throws IllegalArgumentException if no workload has an arrival rate
+   * @throws IllegalArgumentException if no workload has an arrival rate, or this one starts later
    */
   public LoadProfile of(Workload workload, Plan plan) {
+    if (workload.startsLater()) {
+      throw new IllegalArgumentException(
+          "cannot hold a steady rate: workload \"%s\" starts later than the run"
+              .formatted(workload.name()));
+    }
     if (highest(plan) == 0) {
       throw new IllegalArgumentException(
           "cannot hold a steady rate: plan \"%s\" has no workload with an arrival rate"

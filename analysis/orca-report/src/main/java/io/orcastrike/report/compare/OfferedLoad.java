@@ -36,6 +36,9 @@ final class OfferedLoad {
   private final List<TimeSeries.Point> points;
   private final double elapsed;
 
+  /** The second of the run at which the workload started. */
+  private final double start;
+
   /** The bounds of the time for which the load lasted. A workload may end before its run. */
   private final double minSeconds;
 
@@ -52,13 +55,15 @@ final class OfferedLoad {
             .flatMap(each -> each.points().stream())
             .toList();
     elapsed = report.elapsed().toNanos() / 1e9;
+    start = report.rates().workloadStarts().getOrDefault(workload, 0.0);
     double planned = report.info().planned().toNanos() / 1e9;
     double from = points.stream().mapToDouble(TimeSeries.Point::fromSecond).max().orElse(elapsed);
     double to = points.stream().mapToDouble(this::end).max().orElse(elapsed);
     double longest = iterations.stream().mapToDouble(OfferedLoad::longest).max().orElse(0);
     double lastStart = (to == elapsed ? to : from) - longest - START_SECONDS;
-    maxSeconds = Math.min(planned, to);
-    minSeconds = to >= planned ? planned : Math.max(0, lastStart);
+    // One that waited for another may have started later than planned, so its end is not known.
+    maxSeconds = Math.min(planned, to - start);
+    minSeconds = to - start >= planned ? planned : Math.max(0, lastStart - start);
   }
 
   private boolean isIteration(SeriesKey key) {
@@ -97,7 +102,7 @@ final class OfferedLoad {
   private double varianceOfArrivals() {
     double[] due =
         report.timeline().stream()
-            .filter(interval -> interval.toSecond() <= maxSeconds)
+            .filter(each -> each.fromSecond() >= start && each.toSecond() <= start + maxSeconds)
             .mapToDouble(Interval::target)
             .toArray();
     return due.length < MIN_INTERVALS ? Double.POSITIVE_INFINITY : varianceOfSum(due);
@@ -127,8 +132,8 @@ final class OfferedLoad {
     double least = busy;
     double most = busy;
     for (TimeSeries.Point point : points) {
-      least -= point.count() * Math.max(0, end(point) - maxSeconds);
-      most -= point.count() * Math.max(0, point.fromSecond() - maxSeconds);
+      least -= point.count() * Math.max(0, end(point) - start - maxSeconds);
+      most -= point.count() * Math.max(0, point.fromSecond() - start - maxSeconds);
     }
     return new Range(least / maxSeconds, (least + most) / 2 / maxSeconds, most / minSeconds);
   }

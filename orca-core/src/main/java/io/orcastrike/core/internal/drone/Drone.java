@@ -179,6 +179,7 @@ public final class Drone implements Runnable, AutoCloseable {
     DroneRun current = run;
     if (current != null) {
       current.tick();
+      machine.finished(current.finished(), now());
       if (current.hasLapsed()) {
         perform(machine.tick(now())); // usually finds the cause
         perform(machine.lapsed("its lease expired before an iteration was due", now()));
@@ -216,6 +217,7 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Release release -> release();
         case Effect.OfLeader unused -> {}
         case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));
+        case Effect.Follow follow -> onRun(current -> current.follow(follow));
         case Effect.SaveUnsent keep -> settings.unsent().keep(keep.held());
       }
     }

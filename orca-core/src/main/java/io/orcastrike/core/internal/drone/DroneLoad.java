@@ -11,14 +11,18 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.spi.Clock;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /**
  * One drone's share of a run's load. Each workload ends by itself after its duration and grace
- * period.
+ * period. One that follows another starts when the leader has announced that one as finished.
  *
  * <p>Used by one thread at a time; the load itself runs on threads of its own, which inherit the
  * context class loader of the thread that creates and starts it.
@@ -34,11 +38,18 @@ public final class DroneLoad {
   private static final long CHECK_INTERVAL = 100_000_000L;
 
   private final List<Part> parts = new ArrayList<>();
+  private final List<InFlight> users = new CopyOnWriteArrayList<>();
+  private final Function<Schedule, WorkloadRun> runs;
   private final Partition partition;
   private final AssignmentTable assignments;
   private final TimerProbe probe;
   private final long measuredFrom;
   private final List<LoadChange> changes = new ArrayList<>();
+
+  /** By workload, from when others may follow it, as the leader has announced. */
+  private final Map<String, Long> announced = new HashMap<>();
+
+  private RunPlan plan;
   private boolean stoppedEarly;
   private boolean aborted;
 
@@ -91,16 +102,30 @@ public final class DroneLoad {
     this.partition = partition;
     this.assignments = new AssignmentTable(partition.of());
     Pauses pauses = new Pauses(clock, loops);
-    long warmUp = Long.MAX_VALUE;
-    for (Schedule schedule : plan.schedules()) {
-      if (schedule.includes(partition)) {
-        parts.add(
-            new Part(new WorkloadRun(schedule, partition, clock, lease, t0, recorder, pauses)));
-      }
-      warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
-    }
+    this.plan = plan;
+    this.runs =
+        schedule -> new WorkloadRun(schedule, partition, clock, lease, t0, recorder, pauses);
+    addParts(plan.schedules());
+    long warmUp =
+        plan.schedules().stream()
+            .filter(schedule -> !schedule.waits())
+            .mapToLong(each -> each.start() + each.profile().bounds().warmUp().toNanos())
+            .min()
+            .orElseThrow();
     this.measuredFrom = t0 + warmUp;
     this.probe = new TimerProbe(clock, recorder, loops, measuredFrom, WindowsTimer.TICK_NANOS);
+  }
+
+  /** Adds those of some workloads that start, and of which this drone has a share. */
+  private List<Part> addParts(List<Schedule> schedules) {
+    List<Part> added =
+        schedules.stream()
+            .filter(schedule -> schedule.starts() && schedule.includes(partition))
+            .map(runs.andThen(Part::new))
+            .toList();
+    parts.addAll(added);
+    added.forEach(part -> users.add(part.run.inFlight()));
+    return added;
   }
 
   /** Tells whether the shortest warm-up is over at an instant of the clock. Thread-safe. */
@@ -108,9 +133,9 @@ public final class DroneLoad {
     return nanos >= measuredFrom;
   }
 
-  /** Returns the users of each workload. */
+  /** Returns the users of each workload, as a thread-safe list that grows when one starts. */
   List<InFlight> users() {
-    return parts.stream().map(part -> part.run.inFlight()).toList();
+    return Collections.unmodifiableList(users);
   }
 
   /** Adds every request to a log. Call before the start. */
@@ -142,11 +167,47 @@ public final class DroneLoad {
   /** Changes the arrival rates until the next change. */
   public void steer(LoadChange change) {
     changes.add(change);
+    plan = plan.with(changes, announced);
     for (Part part : parts) {
-      Schedule steered = part.plan.steered(changes);
+      Schedule steered = plan.schedule(name(part));
       part.run.steer(steered);
       part.driver.steer(steered, change.instant());
     }
+  }
+
+  /** Returns the workloads that others wait for, and that have finished on this drone. */
+  public List<String> finished() {
+    return plan.schedules().stream()
+        .filter(Schedule::waits)
+        .map(follower -> plan.schedule(follower.workload().after().orElseThrow()))
+        .distinct()
+        .filter(each -> !each.waits() && part(each).map(part -> part.done).orElse(true))
+        .map(each -> each.workload().name())
+        .toList();
+  }
+
+  /**
+   * Starts the workloads that follow one that has finished on all drones. Does nothing unless it
+   * has finished here, so that no leader can raise the load above the drone's limits.
+   *
+   * @param instant from when they may follow, in nanoseconds from T0
+   */
+  public void follow(String workload, long instant) {
+    if (!finished().contains(workload)) {
+      return;
+    }
+    announced.put(workload, instant);
+    plan = plan.with(changes, announced);
+    if (!stoppedEarly) {
+      for (Part part : addParts(plan.followers(plan.schedule(workload)))) {
+        assignments.of(partition.number()).stream().skip(1).forEach(part.driver::takeOver);
+        part.driver.start();
+      }
+    }
+  }
+
+  private Optional<Part> part(Schedule of) {
+    return parts.stream().filter(part -> name(part).equals(of.workload().name())).findFirst();
   }
 
   /**
@@ -173,8 +234,11 @@ public final class DroneLoad {
   public void tick(long now) {
     probe.recordOverdue(now);
     parts.forEach(part -> tick(part, now));
-    if (now >= timedEnd()) {
-      parts.forEach(part -> part.run.loadEnd().end());
+    long timedEnd = timedEnd();
+    if (now >= timedEnd) {
+      parts.stream()
+          .filter(part -> part.run.start() < timedEnd)
+          .forEach(part -> part.run.loadEnd().end());
     }
     if (isDone()) {
       probe.stop();
@@ -250,12 +314,16 @@ public final class DroneLoad {
 
   /** Tells whether no more iterations will start. Some may still be running. */
   public boolean isStopped() {
-    return parts.stream().allMatch(part -> part.driver.isStopped());
+    return !waits() && parts.stream().allMatch(part -> part.driver.isStopped());
   }
 
   /** Tells whether all workloads have ended and are recorded. */
   public boolean isDone() {
-    return parts.stream().allMatch(part -> part.done);
+    return !waits() && parts.stream().allMatch(part -> part.done);
+  }
+
+  private boolean waits() {
+    return !stoppedEarly && plan.waits();
   }
 
   /** Returns how many iterations run now. */
@@ -298,8 +366,11 @@ public final class DroneLoad {
   /** Returns, by workload, how many of this drone's iterations were never due. */
   public Map<String, Long> notReached() {
     Map<String, Long> notReached = new TreeMap<>();
-    for (Part part : parts) {
-      part.driver.notReached().ifPresent(count -> notReached.put(name(part), count));
+    for (Schedule schedule : plan.schedules()) {
+      part(schedule)
+          .map(part -> part.driver.notReached())
+          .orElseGet(() -> schedule.planned(assignments, partition.number(), partition.of()))
+          .ifPresent(count -> notReached.put(schedule.workload().name(), count));
     }
     return notReached;
   }

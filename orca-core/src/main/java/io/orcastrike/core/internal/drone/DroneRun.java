@@ -101,6 +101,21 @@ final class DroneRun {
     load.steer(change);
   }
 
+  /** Returns the workloads that others wait for, and that have finished on this drone. */
+  List<String> finished() {
+    return load.finished();
+  }
+
+  /** Starts the workloads that follow another. Their threads inherit the context class loader. */
+  void follow(Effect.Follow follow) {
+    TestCodeRunner.here(
+        test.loaded().classLoader(),
+        () -> {
+          load.follow(follow.workload(), follow.instant());
+          return true;
+        });
+  }
+
   /** Advances the load, and starts the cleanup when it is done. */
   void tick() {
     long now = clock.nanos();

@@ -39,8 +39,8 @@ final class IterationDriver implements WorkloadDriver {
   private void live(User user) {
     run.inFlight().enter(user);
     try {
-      while (!stopping && run.clock().nanos() < run.t0()) {
-        sleep.sleepUntil(run.clock(), run.t0());
+      while (!stopping && run.clock().nanos() < run.start()) {
+        sleep.sleepUntil(run.clock(), run.start());
       }
       share(user);
     } finally {

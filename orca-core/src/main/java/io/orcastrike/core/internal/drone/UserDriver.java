@@ -101,7 +101,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   @Override
   public void run() {
     try {
-      long now = Math.max(run.t0(), run.clock().nanos());
+      long now = Math.max(run.start(), run.clock().nanos());
       long nextPoll = now;
       int before = 0;
       while (!stopping && now < run.end()) {
@@ -110,7 +110,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
         if (users.isEmpty()) {
           break;
         }
-        int active = curve.active(now - run.t0());
+        int active = curve.active(now - run.start());
         if (active != before || now >= nextPoll) {
           run.loadEnd().limitTo(active);
           startUsers(active, now - run.t0());
@@ -215,6 +215,6 @@ final class UserDriver implements WorkloadDriver, Runnable {
   }
 
   private boolean isActive(long user, long now) {
-    return !stopping && now < run.end() && user < curve.active(now - run.t0());
+    return !stopping && now < run.end() && user < curve.active(now - run.start());
   }
 }

@@ -65,7 +65,7 @@ public final class WorkloadRun {
     this.t0 = t0;
     this.measured =
         new MeasuredPeriod(
-            t0 + schedule.profile().bounds().warmUp().toNanos(),
+            t0 + schedule.start() + schedule.profile().bounds().warmUp().toNanos(),
             t0 + schedule.end(),
             schedule.endsJourneys());
     this.recorder = recorder;
@@ -92,6 +92,11 @@ public final class WorkloadRun {
 
   long t0() {
     return t0;
+  }
+
+  /** Returns when the load starts. */
+  long start() {
+    return t0 + schedule.start();
   }
 
   /** Returns when the load ends at the latest. */

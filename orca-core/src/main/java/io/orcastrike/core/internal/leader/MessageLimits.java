@@ -68,6 +68,7 @@ final class MessageLimits {
     long elapsed = heartbeat.elapsedNanos();
     rule(elapsed <= latestNanos, "elapsedNanos", latestNanos, elapsed);
     count("steeringInTime", heartbeat.steeringInTime());
+    heartbeat.finished().forEach(names::requireWorkload);
   }
 
   void check(Message.Batch batch) {

@@ -110,12 +110,12 @@ final class RunningLoad {
 
   /** Tells whether the plan still has iterations to start. */
   boolean isDue(ClockReading now) {
-    return elapsed(now) < test.plan().duration().toNanos();
+    return plan().waits() || elapsed(now) < plan().duration().toNanos();
   }
 
   /** Tells whether the load should have ended long ago. */
   boolean isOverdue(ClockReading now) {
-    return elapsed(now) > test.plan().durationWithGrace().toNanos() + MAX_OVERDUE;
+    return elapsed(now) > plan().durationWithGrace().toNanos() + MAX_OVERDUE;
   }
 
   /** Returns the progress while iterations are running. */
@@ -127,7 +127,7 @@ final class RunningLoad {
     if (isStopped && stoppedAt.isEmpty()) {
       stoppedAt = Optional.of(progress.elapsed());
     }
-    Duration left = test.plan().graceLeft(progress.elapsed(), stoppedAt);
+    Duration left = plan().graceLeft(progress.elapsed(), stoppedAt);
     return ProgressData.toBuilder(progress).graceLeft(Optional.of(left)).build();
   }
 
@@ -135,7 +135,7 @@ final class RunningLoad {
     long elapsed = elapsed(now);
     return results.progress(
         Duration.ofNanos(elapsed),
-        test.plan().duration(),
+        plan().duration(),
         state,
         steering.factor(elapsed),
         machine::isHeard,
@@ -178,7 +178,7 @@ final class RunningLoad {
     return team.stream().map(TeamMember::name).toList();
   }
 
-  /** Returns the plan with the steering so far. */
+  /** Returns the plan with the steering and the starts so far. */
   RunPlan plan() {
     return steering.plan();
   }

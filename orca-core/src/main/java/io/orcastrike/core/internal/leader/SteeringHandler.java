@@ -22,8 +22,8 @@ final class SteeringHandler {
   static final SteeringResponse NO_LOAD =
       SteeringResponse.no("the load has not started or has already ended");
 
-  private final RunPlan plan;
   private final LeaderStateMachine machine;
+  private RunPlan plan;
 
   SteeringHandler(RunPlan plan, LeaderStateMachine machine) {
     this.plan = plan;
@@ -42,8 +42,8 @@ final class SteeringHandler {
       return NO_LOAD;
     }
     long instant = machine.steerableFrom(now);
-    long end = plan.duration().toNanos();
-    if (instant >= end) {
+    long end = plan().duration().toNanos();
+    if (instant >= end && !plan.waits()) {
       return SteeringResponse.no(
           "too late: the load ends at %s and cannot be changed before %s"
               .formatted(clock(end), clock(instant)));
@@ -66,9 +66,10 @@ final class SteeringHandler {
     return LoadChange.factorAt(machine.steering(), elapsed);
   }
 
-  /** Returns the plan with steering applied. */
+  /** Returns the plan with steering applied, and with the starts that are known by now. */
   RunPlan plan() {
-    return plan.steered(machine.steering());
+    plan = plan.with(machine.steering(), machine.finished());
+    return plan;
   }
 
   private static String clock(long nanos) {

@@ -42,7 +42,8 @@ public record Grace(long period, long perRequest, long deadline) {
   /**
    * Returns the grace of a profile.
    *
-   * @param maxDuration of the run. After it, only the plan's grace period is left, or else 30 s
+   * @param maxDuration what is left of the run's when the load starts. After it, only the plan's
+   *     grace period is left, or else 30 s
    */
   static Grace of(LoadProfile profile, Optional<Duration> maxDuration) {
     Optional<Long> planned = profile.bounds().grace().map(Duration::toNanos);

@@ -54,6 +54,8 @@ public record PlanOverrides(
       chosen.load(
           workload.name(),
           steady.map(load -> load.of(workload, plan)).orElseGet(workload::profile));
+      chosen.startAfter(workload.delay());
+      workload.after().ifPresent(chosen::startAfter);
       for (Scenario scenario : workload.scenarios()) {
         chosen.scenario(scenario.name(), scenario.weight(), scenario.body());
         scenario.feeders().forEach(chosen::feed);

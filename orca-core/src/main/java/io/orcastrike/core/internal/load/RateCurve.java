@@ -102,6 +102,15 @@ final class RateCurve {
     return highest;
   }
 
+  /** Returns the same curve after some seconds without arrivals. */
+  RateCurve delayed(double delay) {
+    List<Segment> later = new ArrayList<>(List.of(new Segment(0, delay, 0, 0, 0)));
+    for (Segment each : pieces) {
+      later.add(new Segment(delay + each.start, each.length, each.rate, each.slope, each.before));
+    }
+    return new RateCurve(later);
+  }
+
   /** Returns how long the curve is. */
   double seconds() {
     return seconds;

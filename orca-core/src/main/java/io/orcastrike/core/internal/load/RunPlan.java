@@ -6,16 +6,19 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.internal.load.Schedule.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +35,12 @@ public final class RunPlan {
 
   private final Plan plan;
   private final List<Schedule> schedules;
+  private final Map<String, Schedule> byName = new HashMap<>();
 
   private RunPlan(Plan plan, List<Schedule> schedules) {
     this.plan = plan;
     this.schedules = List.copyOf(schedules);
+    schedules.forEach(each -> byName.put(each.workload().name(), each));
   }
 
   /**
@@ -51,17 +56,58 @@ public final class RunPlan {
       throw new IllegalArgumentException("plan() returned null");
     }
     Plan overridden = overrides.of(plan);
-    return new RunPlan(
-        overridden,
+    List<Schedule> schedules =
         overridden.workloads().stream()
             .map(workload -> Schedule.of(workload, overrides, tests))
-            .toList());
+            .toList();
+    return new RunPlan(overridden, schedules).with(List.of(), Map.of());
   }
 
-  /** Returns the same plan in a run whose load is steered. */
-  public RunPlan steered(List<LoadChange> changes) {
+  /**
+   * Returns the same plan with all that the leader has announced during the run.
+   *
+   * @param finished by workload, from when others may follow it, in nanoseconds from T0
+   */
+  public RunPlan with(List<LoadChange> changes, Map<String, Long> finished) {
     return new RunPlan(
-        plan, schedules.stream().map(schedule -> schedule.steered(changes)).toList());
+        plan, schedules.stream().map(each -> each.with(timing(each, finished), changes)).toList());
+  }
+
+  private Timing timing(Schedule schedule, Map<String, Long> finished) {
+    Workload workload = schedule.workload();
+    long from = 0;
+    boolean waits = false;
+    if (workload.after().isPresent()) {
+      Schedule before = schedule(workload.after().get());
+      long began = timing(before, finished).start();
+      Long announced = finished.get(workload.after().get());
+      waits = announced == null;
+      // One that is too late for the run finishes without having started, so its followers are too.
+      from =
+          announced == null
+              ? began + before.workload().profile().duration().toNanos()
+              : Math.max(began, announced);
+    }
+    return new Timing(
+        from + workload.delay().toNanos(),
+        waits,
+        finished.getOrDefault(workload.name(), Schedule.UNBOUNDED));
+  }
+
+  /** Returns the schedule of a workload of the plan. */
+  public Schedule schedule(String workload) {
+    return Objects.requireNonNull(byName.get(workload), workload);
+  }
+
+  /** Returns the workloads that wait for one to finish. */
+  public List<Schedule> followers(Schedule of) {
+    Optional<String> name = Optional.of(of.workload().name());
+    return schedules.stream().filter(each -> each.workload().after().equals(name)).toList();
+  }
+
+  /** Tells whether any workload still waits for another. */
+  public boolean waits() {
+    return schedules.stream().anyMatch(Schedule::waits);
   }
 
   /** Tells whether any workload has an arrival rate, which steering can change. */
@@ -101,9 +147,15 @@ public final class RunPlan {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns the first whole second in which no workload warms up. */
+  /** Returns the first whole second after the warm-up of the workloads that start first. */
   public int measuredFrom() {
-    long warmUp = latest(schedule -> schedule.profile().bounds().warmUp()).toNanos();
+    long first = schedules.stream().mapToLong(Schedule::start).min().orElse(0);
+    long warmUp =
+        schedules.stream()
+            .filter(schedule -> schedule.start() == first)
+            .mapToLong(schedule -> first + schedule.profile().bounds().warmUp().toNanos())
+            .max()
+            .orElse(0);
     return Math.toIntExact(Math.ceilDiv(warmUp, 1_000_000_000L));
   }
 
@@ -114,12 +166,12 @@ public final class RunPlan {
 
   /** Returns when the last load ends at the latest, excluding grace. */
   public Duration duration() {
-    return latest(Schedule::duration);
+    return latest(Schedule::end);
   }
 
   /** Returns when the last iteration is cut at the latest. */
   public Duration durationWithGrace() {
-    return latest(schedule -> schedule.duration().plusNanos(schedule.grace().deadline()));
+    return latest(schedule -> schedule.end() + schedule.grace().deadline());
   }
 
   /**
@@ -128,16 +180,16 @@ public final class RunPlan {
    * @param stoppedAt when the run was stopped, if it was
    */
   public Duration graceLeft(Duration elapsed, Optional<Duration> stoppedAt) {
-    Duration end = latest(schedule -> schedule.duration().plusNanos(schedule.grace().period()));
+    Duration end = latest(schedule -> schedule.end() + schedule.grace().period());
     if (stoppedAt.isPresent()) {
-      Duration grace = latest(schedule -> Duration.ofNanos(schedule.grace().stopped(0).period()));
+      Duration grace = latest(schedule -> schedule.grace().stopped(0).period());
       end = Collections.min(List.of(end, stoppedAt.get().plus(grace)));
     }
     return Collections.max(List.of(end.minus(elapsed), Duration.ZERO));
   }
 
-  private Duration latest(Function<Schedule, Duration> end) {
-    return schedules.stream().map(end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+  private Duration latest(ToLongFunction<Schedule> nanos) {
+    return Duration.ofNanos(schedules.stream().mapToLong(nanos).max().orElse(0));
   }
 
   /** Tells whether the initial rate is high enough to need an engine warm-up. */
@@ -154,22 +206,43 @@ public final class RunPlan {
     return needsWarmUp() ? MIN_LEAD : Duration.ZERO;
   }
 
-  /** Returns the highest total rate per second in the first seconds. Each user counts as one. */
+  /** Returns the highest total rate in the workloads' first seconds. Each user counts as one. */
   public double firstRate() {
     double highest = 0;
     for (int second = 0; second <= 5; second++) {
       double sum = 0;
       for (Schedule schedule : schedules) {
-        sum += schedule.users() > 0 ? schedule.users() : schedule.target(second);
+        sum += schedule.users() > 0 ? schedule.users() : schedule.ownTarget(second);
       }
       highest = Math.max(highest, sum);
     }
     return highest;
   }
 
-  /** Returns the highest rate of all arrivals together at any time, per second, unsteered. */
+  /**
+   * Returns the highest rate of all arrivals together at any time, per second, unsteered. Workloads
+   * in turn may peak at any time, though not while those before them run.
+   */
   public double highestRate() {
-    return RateCurve.highest(schedules.stream().flatMap(schedule -> schedule.curve()).toList());
+    List<RateCurve> timed = new ArrayList<>();
+    double inTurn = 0;
+    for (Schedule schedule : schedules) {
+      if (schedule.workload().after().isPresent()) {
+        continue;
+      }
+      if (followers(schedule).isEmpty()) {
+        schedule.curve().forEach(curve -> timed.add(curve.delayed(schedule.start() / 1e9)));
+      } else {
+        inTurn += highestRate(schedule);
+      }
+    }
+    return RateCurve.highest(timed) + inTurn;
+  }
+
+  private double highestRate(Schedule first) {
+    return Math.max(
+        RateCurve.highest(first.curve().toList()),
+        followers(first).stream().mapToDouble(this::highestRate).sum());
   }
 
   /** Returns the sum of all workloads' peak users, even if the peaks do not coincide. */
@@ -188,6 +261,9 @@ public final class RunPlan {
     for (Schedule schedule : schedules) {
       Workload workload = schedule.workload();
       lines.add("load " + workload.name() + " " + ProfileText.of(schedule.profile()));
+      if (workload.startsLater()) {
+        lines.add("start " + workload.delay() + workload.after().map(" after "::concat).orElse(""));
+      }
       for (Scenario scenario : workload.scenarios()) {
         lines.add("scenario " + scenario.name() + " weight " + scenario.weight());
         for (Feeder<?> feeder : scenario.feeders()) {

@@ -10,6 +10,7 @@ import io.orcastrike.api.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,12 @@ public final class Schedule {
   static final long UNBOUNDED = Long.MAX_VALUE;
 
   private final Workload workload;
+  private final PlanOverrides overrides;
+  private final Timing timing;
+
+  /** Whether the run's maximum duration is over before it could start. */
+  private final boolean isTooLate;
+
   private final LoadProfile profile;
   private final boolean endsJourneys;
   private final Grace grace;
@@ -45,65 +52,86 @@ public final class Schedule {
   /** Cached, since every iteration reads it. */
   private final long end;
 
-  private Schedule(Workload workload, PlanOverrides overrides, ClassLoader tests) {
+  /**
+   * When a workload runs, in nanoseconds from T0.
+   *
+   * @param start only an estimate while it waits
+   * @param waits whether the workload before it has yet to finish
+   * @param finished when it finished on all drones, if that was announced; otherwise unbounded
+   */
+  record Timing(long start, boolean waits, long finished) {
+    static final Timing AT_ONCE = new Timing(0, false, UNBOUNDED);
+  }
+
+  /** Creates a schedule. It takes from an earlier one whatever is expensive and has not changed. */
+  private Schedule(
+      Workload workload,
+      PlanOverrides overrides,
+      Timing timing,
+      List<LoadChange> changes,
+      Feeders feeders,
+      @Nullable Schedule earlier) {
     this.workload = workload;
+    this.overrides = overrides;
+    this.timing = timing;
+    Optional<Duration> left = overrides.maxDuration().map(max -> max.minusNanos(timing.start));
+    this.isTooLate = left.isPresent() && !left.get().isPositive();
+    left = left.filter(Duration::isPositive);
     this.profile =
-        overrides
-            .maxDuration()
-            .filter(max -> max.compareTo(workload.profile().duration()) < 0)
+        left.filter(max -> max.compareTo(workload.profile().duration()) < 0)
             .map(max -> workload.profile().maxDuration(max))
             .orElse(workload.profile());
     this.endsJourneys =
         !(profile instanceof Iterations)
             && overrides.steady().filter(load -> load.journey().isPositive()).isPresent();
-    this.grace = grace(overrides);
+    this.grace = grace(left);
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
     this.pauseScale = overrides.pauseScale();
-    this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
-    this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), users(), tests);
+    this.mix =
+        earlier == null
+            ? new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"))
+            : earlier.mix;
+    this.feeders = feeders;
     this.planned =
-        profile instanceof ArrivalRate rate
-            ? Arrivals.of(rate, scale, Seeds.named(seed, "arrivals"))
-            : null;
-    this.arrivals = planned;
-    this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
-    this.rowsEnd = rowsEnd();
-    this.changes = List.of();
-    this.end = profile.duration().toNanos();
-  }
-
-  private Schedule(Schedule plan, List<LoadChange> changes) {
-    this.workload = plan.workload;
-    this.profile = plan.profile;
-    this.endsJourneys = plan.endsJourneys;
-    this.grace = plan.grace;
-    this.seed = plan.seed;
-    this.scale = plan.scale;
-    this.pauseScale = plan.pauseScale;
-    this.mix = plan.mix;
-    this.feeders = plan.feeders;
-    this.planned = plan.planned;
+        earlier != null && earlier.profile.equals(profile) ? earlier.planned : plannedArrivals();
     this.changes = List.copyOf(changes);
-    this.arrivals = planned == null ? null : new SteeredArrivals(planned, changes);
+    this.arrivals =
+        planned == null || (timing.start == 0 && changes.isEmpty())
+            ? planned
+            : new SteeredArrivals(planned, timing.start, changes);
     this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
     this.rowsEnd = rowsEnd();
-    this.end = plan.end;
+    this.end =
+        isTooLate
+            ? overrides.maxDuration().orElseThrow().toNanos()
+            : Math.min(timing.start + profile.duration().toNanos(), timing.finished);
   }
 
   /**
-   * Returns the schedule of a workload.
+   * Returns the schedule of a workload that starts with the run.
    *
    * @param tests where feeders find their files
    * @throws IllegalArgumentException if a feeder's file is missing or wrong
    */
   static Schedule of(Workload workload, PlanOverrides overrides, ClassLoader tests) {
-    return new Schedule(workload, overrides, tests);
+    long seed = Seeds.named(Seeds.named(overrides.seed(), workload.name()), "rows");
+    Feeders feeders =
+        Feeders.of(workload, seed, users(workload.profile(), overrides.scale()), tests);
+    return new Schedule(workload, overrides, Timing.AT_ONCE, List.of(), feeders, null);
   }
 
-  /** Returns this schedule with all of a run's load changes applied, in order. */
-  public Schedule steered(List<LoadChange> all) {
-    return all.isEmpty() ? this : new Schedule(this, all);
+  /** Returns this schedule at another time, and with all of a run's load changes, in order. */
+  Schedule with(Timing given, List<LoadChange> all) {
+    return given.equals(timing) && all.equals(changes)
+        ? this
+        : new Schedule(workload, overrides, given, all, feeders, this);
+  }
+
+  private @Nullable PlannedArrivals plannedArrivals() {
+    return profile instanceof ArrivalRate rate
+        ? Arrivals.of(rate, scale, Seeds.named(seed, "arrivals"))
+        : null;
   }
 
   /** Returns the workload. */
@@ -116,7 +144,22 @@ public final class Schedule {
     return profile;
   }
 
-  /** Returns the latest end of the load, from the start of the run. */
+  /** Returns when the load starts, in nanoseconds from T0; an estimate while it {@link #waits}. */
+  public long start() {
+    return timing.start;
+  }
+
+  /** Tells whether the workload before it has yet to finish. */
+  public boolean waits() {
+    return timing.waits;
+  }
+
+  /** Tells whether its start is known, and lies within the run's maximum duration. */
+  public boolean starts() {
+    return !timing.waits && !isTooLate;
+  }
+
+  /** Returns how long the load lasts at most. */
   public Duration duration() {
     return profile.duration();
   }
@@ -126,8 +169,8 @@ public final class Schedule {
     return grace;
   }
 
-  private Grace grace(PlanOverrides overrides) {
-    Grace usual = Grace.of(profile, overrides.maxDuration());
+  private Grace grace(Optional<Duration> left) {
+    Grace usual = Grace.of(profile, left);
     if (overrides.steady().isEmpty() || overrides.maxDuration().isPresent()) {
       return usual;
     }
@@ -153,7 +196,7 @@ public final class Schedule {
     return endsJourneys && profile instanceof ArrivalRate;
   }
 
-  /** Returns the duration in nanoseconds. */
+  /** Returns the latest end of the load, in nanoseconds from T0. */
   public long end() {
     return end;
   }
@@ -188,6 +231,12 @@ public final class Schedule {
    * @param seconds from the start of the run
    */
   public double target(double seconds) {
+    double own = seconds - timing.start / 1e9;
+    return starts() && own >= 0 ? ownTarget(own) : 0;
+  }
+
+  /** Returns the {@linkplain #target target} some seconds after the workload's own start. */
+  public double ownTarget(double seconds) {
     return switch (profile) {
       case ArrivalRate rate -> RateCurve.of(rate, scale).rate(seconds);
       case Users users -> new UserCurve(users, scale).active((long) (seconds * 1e9));
@@ -204,7 +253,8 @@ public final class Schedule {
 
   /** Returns the rate over time, of profiles that have one. */
   Stream<RateCurve> curve() {
-    return switch (profile) {
+    // One that waits may start sooner than estimated, and then gets further.
+    return switch (waits() ? workload.profile() : profile) {
       case ArrivalRate rate -> Stream.of(RateCurve.of(rate, scale));
       case Users users -> Stream.empty();
       case Iterations iterations -> Stream.empty();
@@ -227,6 +277,10 @@ public final class Schedule {
 
   /** Returns the peak number of users, or 0 for an arrival rate. */
   public int users() {
+    return users(profile, scale);
+  }
+
+  private static int users(LoadProfile profile, double scale) {
     return switch (profile) {
       case ArrivalRate rate -> 0;
       case Users users -> new UserCurve(users, scale).maxUsers();

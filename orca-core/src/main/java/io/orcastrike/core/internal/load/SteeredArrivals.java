@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Arrivals of a plan while its run is steered: number n is due where
+ * Arrivals of a workload that starts late, or while its run is steered: number n is due where
  *
  * <pre>
  *   F(t) = ∫₀ᵗ f(s)·λ(s) ds
@@ -35,6 +35,9 @@ final class SteeredArrivals implements Arrivals {
   private final PlannedArrivals plan;
   private final RateCurve curve;
 
+  /** When the workload starts, in nanoseconds from T0. Until then, λ is 0. */
+  private final long offset;
+
   /** The change that begins each piece. The first piece is the load as planned. */
   private final List<LoadChange> pieces;
 
@@ -47,9 +50,10 @@ final class SteeredArrivals implements Arrivals {
   private final long total;
 
   /** Applies a run's changes, which must be in order. */
-  SteeredArrivals(PlannedArrivals plan, List<LoadChange> changes) {
+  SteeredArrivals(PlannedArrivals plan, long offset, List<LoadChange> changes) {
     this.plan = plan;
     this.curve = plan.curve();
+    this.offset = offset;
     this.pieces = Stream.concat(Stream.of(new LoadChange(0, 1)), changes.stream()).toList();
     this.first = new long[pieces.size()];
     this.count = new double[pieces.size()];
@@ -102,7 +106,7 @@ final class SteeredArrivals implements Arrivals {
     }
     LoadChange piece = pieces.get(i);
     double reached = expected(piece.instant()) + (plan.point(number) - count[i]) / piece.factor();
-    return Math.max(piece.instant(), Math.round(curve.timeOf(reached) * 1e9));
+    return Math.max(piece.instant(), offset + Math.round(curve.timeOf(reached) * 1e9));
   }
 
   /** Returns F at an instant of a piece. */
@@ -117,6 +121,6 @@ final class SteeredArrivals implements Arrivals {
   }
 
   private double expected(long nanos) {
-    return curve.expected(nanos / 1e9);
+    return curve.expected((nanos - offset) / 1e9);
   }
 }

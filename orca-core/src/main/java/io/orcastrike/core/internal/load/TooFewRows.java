@@ -42,8 +42,8 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
               mix.ordinal(schedule.numbers(), feeder),
               feeder,
               rows,
-              time(schedule.arrivals().dueNanos(feeders.numbers(feeder, mix))),
-              time(schedule.end()));
+              time(schedule.arrivals().dueNanos(feeders.numbers(feeder, mix)) - schedule.start()),
+              time(schedule.duration().toNanos()));
       case Iterations iterations ->
           String.format(
               Locale.ROOT,
@@ -57,7 +57,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
               "more rows of %s: its %,d rows ran out in less than %s",
               feeder,
               rows,
-              time(schedule.end()));
+              time(schedule.duration().toNanos()));
     };
   }
 

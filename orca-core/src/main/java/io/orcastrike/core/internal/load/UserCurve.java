@@ -30,7 +30,7 @@ public final class UserCurve {
   /**
    * Returns the users active at a time.
    *
-   * @param nanos from the start of the run
+   * @param nanos from the start of the workload
    */
   public int active(long nanos) {
     if (nanos < 0 || nanos >= end) {

@@ -39,6 +39,6 @@ public final class CodecWarmUp {
         new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
         new Message.Start(List.of(new TeamMember("", "", 0)), 0),
         new Message.Confirm(0),
-        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), List.of()));
+        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), List.of(), Map.of()));
   }
 }

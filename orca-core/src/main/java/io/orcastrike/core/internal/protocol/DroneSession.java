@@ -6,7 +6,9 @@ import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A drone's protocol state for one run, from the announcement until no data is left to send.
@@ -52,6 +54,8 @@ final class DroneSession {
   private List<String> digest = List.of();
   private double maxFactor;
   private Order order = Order.RUN;
+  private List<String> finished = List.of();
+  private final Set<String> followed = new HashSet<>();
   private int lossesKnown;
   private int steeringKnown;
   private int steeringInTime;
@@ -197,22 +201,36 @@ final class DroneSession {
     }
   }
 
+  /** Notes the workloads that have finished; the leader is told at once. */
+  void finished(List<String> workloads, ClockReading now) {
+    if (!finished.containsAll(workloads)) {
+      heartbeatAt = now.nanos();
+    }
+    finished = workloads;
+  }
+
   private void sendStatus(ClockReading now) {
     if (now.nanos() >= heartbeatAt) {
       heartbeatAt = now.nanos() + timing.heartbeat().toNanos();
       long elapsed = state == State.RUNNING ? now.nanos() - startedAt : 0;
       send(
-          new Message.DroneHeartbeat(
-              phase(),
-              outbox.oldest(),
-              outbox.newest(),
-              lossesKnown,
-              steeringKnown,
-              steeringInTime,
-              elapsed),
+          status(phase())
+              .oldestHeld(outbox.oldest())
+              .newestHeld(outbox.newest())
+              .elapsedNanos(elapsed)
+              .build(),
           now);
     }
     outbox.due(now.nanos()).forEach(message -> send(message, now));
+  }
+
+  private DroneHeartbeatBuilder status(Phase phase) {
+    return DroneHeartbeatBuilder.builder()
+        .phase(phase)
+        .lossesKnown(lossesKnown)
+        .steeringKnown(steeringKnown)
+        .steeringInTime(steeringInTime)
+        .finished(finished);
   }
 
   private Phase phase() {
@@ -387,7 +405,7 @@ final class DroneSession {
     }
   }
 
-  /** Applies new losses and load changes. The leader's lists are append-only. */
+  /** Applies new losses, load changes and starts. The leader only adds to them. */
   private void applyUpdates(Message.LeaderHeartbeat heartbeat, ClockReading now) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
       lapse("the leader declared it lost");
@@ -396,6 +414,12 @@ final class DroneSession {
     steer(heartbeat.steering(), now); // first, to take over only load a lost drone cannot have run
     for (; lossesKnown < heartbeat.losses().size(); lossesKnown++) {
       effects.add(new Effect.TakeOver(heartbeat.losses().get(lossesKnown)));
+    }
+    for (String workload : finished) {
+      Long instant = heartbeat.finished().get(workload);
+      if (instant != null && followed.add(workload)) {
+        effects.add(new Effect.Follow(workload, instant));
+      }
     }
   }
 
@@ -416,10 +440,7 @@ final class DroneSession {
   }
 
   private void sendRelease(ClockReading now) {
-    send(
-        new Message.DroneHeartbeat(
-            Phase.RELEASED, 0, 0, lossesKnown, steeringKnown, steeringInTime, 0),
-        now);
+    send(status(Phase.RELEASED).build(), now);
   }
 
   private void begin(ClockReading now) {

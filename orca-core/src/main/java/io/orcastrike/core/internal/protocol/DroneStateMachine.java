@@ -150,6 +150,13 @@ public final class DroneStateMachine {
     }
   }
 
+  /** Says which of the workloads that others wait for have finished on this drone. */
+  public void finished(List<String> workloads, ClockReading now) {
+    if (current != null) {
+      current.finished(workloads, now);
+    }
+  }
+
   /** The drone will not take part. */
   public List<Effect> refused(String reason, boolean prepareFailed, ClockReading now) {
     if (current != null && current.state() == DroneSession.State.PREPARING) {

@@ -70,6 +70,13 @@ public sealed interface Effect {
   /** Drone: the load changes. */
   record ChangeLoad(LoadChange change) implements OfDrone {}
 
+  /**
+   * Drone: a workload has finished on all drones, so start those that wait for it.
+   *
+   * @param instant from when, in nanoseconds from T0
+   */
+  record Follow(String workload, long instant) implements OfDrone {}
+
   /** Drone: save unacknowledged batches to a file. */
   record SaveUnsent(List<Envelope> held) implements OfDrone {
     /** Copies what is held. */

@@ -4,8 +4,10 @@ import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,6 +45,7 @@ public final class LeaderStateMachine {
   private final List<Loss> losses = new ArrayList<>();
   private final Set<String> reportedRefusals = new HashSet<>();
   private final LoadChanges steering;
+  private final Map<String, Long> finished = new HashMap<>();
   private Team team = Team.NONE;
   private State state = State.ANNOUNCING;
   private Order order = Order.RUN;
@@ -100,6 +103,7 @@ public final class LeaderStateMachine {
         order = heartbeat.order();
         reason = heartbeat.reason();
         steering.restore(heartbeat.steering());
+        finished.putAll(heartbeat.finished());
         for (int i = losses.size(); i < heartbeat.losses().size(); i++) {
           Loss loss = heartbeat.losses().get(i);
           losses.add(loss);
@@ -193,6 +197,25 @@ public final class LeaderStateMachine {
     return steering.all();
   }
 
+  /** Returns, for each finished workload, from when others follow it, in nanoseconds from T0. */
+  public Map<String, Long> finished() {
+    return Map.copyOf(finished);
+  }
+
+  /**
+   * Announces the workloads that have finished on all drones. Their followers get as much notice as
+   * the run did, and do not start while a lost drone may still be running.
+   */
+  private void announceFinished(ClockReading now) {
+    for (String workload : team.finishedWorkloads()) {
+      if (order == Order.RUN && !finished.containsKey(workload)) {
+        long soonest = Math.max(0, elapsed(now)) + timing.startLead().toNanos();
+        finished.put(workload, losses.stream().mapToLong(Loss::instant).reduce(soonest, Math::max));
+        effects.decide(heartbeat(), now);
+      }
+    }
+  }
+
   /** Returns how long the load has lasted. */
   private long elapsed(ClockReading now) {
     return team.elapsed(now.wall() - t0, now);
@@ -210,6 +233,7 @@ public final class LeaderStateMachine {
       case ANNOUNCING -> announce(now);
       case STARTING -> start(now);
       case RUNNING -> {
+        announceFinished(now);
         heartbeat(now);
         giveUpOnTimeout(now);
       }
@@ -372,7 +396,7 @@ public final class LeaderStateMachine {
 
   private Message.LeaderHeartbeat heartbeat() {
     return new Message.LeaderHeartbeat(
-        order, reason, loadStarted ? t0 : null, losses, steering.all());
+        order, reason, loadStarted ? t0 : null, losses, steering.all(), finished);
   }
 
   /**

@@ -68,14 +68,22 @@ public sealed interface Message {
    * @param go the confirmed T0, or null if there is none yet
    * @param losses all losses so far, in order
    * @param steering all changes of the load, in order
+   * @param finished for each workload that has finished on all drones, from when others may follow
+   *     it, in nanoseconds from T0
    */
   record LeaderHeartbeat(
-      Order order, String reason, @Nullable Long go, List<Loss> losses, List<LoadChange> steering)
+      Order order,
+      String reason,
+      @Nullable Long go,
+      List<Loss> losses,
+      List<LoadChange> steering,
+      Map<String, Long> finished)
       implements Message {
-    /** Copies the lists. */
+    /** Copies the collections. */
     public LeaderHeartbeat {
       losses = List.copyOf(losses);
       steering = List.copyOf(steering);
+      finished = Map.copyOf(finished);
     }
   }
 
@@ -127,7 +135,9 @@ public sealed interface Message {
    * @param steeringKnown how many load changes it has received
    * @param steeringInTime how many of those in a row, from the first, arrived in time
    * @param elapsedNanos since T0, by its own clock; 0 while it does not run
+   * @param finished the workloads that have finished on it, and for which others still wait
    */
+  @RecordBuilder
   record DroneHeartbeat(
       Phase phase,
       long oldestHeld,
@@ -135,8 +145,14 @@ public sealed interface Message {
       int lossesKnown,
       int steeringKnown,
       int steeringInTime,
-      long elapsedNanos)
-      implements Message {}
+      long elapsedNanos,
+      List<String> finished)
+      implements Message {
+    /** Copies the list. */
+    public DroneHeartbeat {
+      finished = List.copyOf(finished);
+    }
+  }
 
   /** What a drone of a team is doing. */
   enum Phase {

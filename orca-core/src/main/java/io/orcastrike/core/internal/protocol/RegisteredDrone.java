@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.ProtocolTiming;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the leader knows of a drone. */
@@ -16,6 +17,7 @@ final class RegisteredDrone {
   long nextBatch = 1;
   int missedHeartbeats;
   int steeringInTime;
+  List<String> finishedWorkloads = List.of();
   boolean gap;
   boolean finished;
   boolean released;
@@ -44,6 +46,7 @@ final class RegisteredDrone {
   void heard(Message.DroneHeartbeat heartbeat, int steered) {
     elapsedNanos = heartbeat.elapsedNanos();
     steeringInTime = Math.min(steered, heartbeat.steeringInTime());
+    finishedWorkloads = heartbeat.finished();
   }
 
   /** Bars the drone after a protocol violation. */

@@ -65,6 +65,16 @@ final class Team {
     return peers.stream().allMatch(RegisteredDrone::isDone);
   }
 
+  /** Returns the workloads that have finished on all members that still run. */
+  List<String> finishedWorkloads() {
+    List<RegisteredDrone> running = undone();
+    return running.stream()
+        .limit(1)
+        .flatMap(first -> first.finishedWorkloads.stream())
+        .filter(name -> running.stream().allMatch(peer -> peer.finishedWorkloads.contains(name)))
+        .toList();
+  }
+
   /** Tells whether an unfinished member may be lost. */
   boolean hasSuspects(ProtocolTiming timing) {
     return peers.stream().anyMatch(peer -> !peer.isDone() && peer.isSuspect(timing));

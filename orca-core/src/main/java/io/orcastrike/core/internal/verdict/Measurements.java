@@ -12,6 +12,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -41,23 +42,30 @@ public record Measurements(
     return between(start(workload), stoppedAt(workload));
   }
 
-  /** Returns how long the measured load of several workloads lasted, in seconds. */
+  /** Returns how long the measured load of several workloads lasted, without gaps, in seconds. */
   double seconds(List<Schedule> workloads) {
-    double end = workloads.stream().mapToDouble(this::stoppedAt).max().orElse(0);
-    return between(start(workloads), end);
+    double seconds = 0;
+    double covered = 0;
+    for (Schedule workload :
+        workloads.stream().sorted(Comparator.comparingDouble(Selection::warmUpEnd)).toList()) {
+      seconds += between(Math.max(covered, start(workload)), stoppedAt(workload));
+      covered = Math.max(covered, stoppedAt(workload));
+    }
+    return between(0, seconds);
   }
 
   /**
-   * Returns the combined rate of several workloads. One with a longer warm-up than the others is
-   * assumed to have had its measured rate in the meantime.
+   * Returns the combined rate of several workloads. If all start with the run, one with a longer
+   * warm-up than the others is assumed to have had its measured rate in the meantime.
    */
   double perSecond(List<Schedule> workloads, ToDoubleFunction<String> count) {
-    double start = start(workloads);
+    boolean together = workloads.stream().noneMatch(each -> each.workload().startsLater());
     double sum = 0;
     for (Schedule workload : workloads) {
       if (seconds(workload) > 0) {
         double rate = count.applyAsDouble(workload.workload().name()) / seconds(workload);
-        sum += rate * (between(start, stoppedAt(workload)) / seconds(workloads));
+        double start = together ? start(workloads) : start(workload);
+        sum += rate * Math.min(1, between(start, stoppedAt(workload)) / seconds(workloads));
       }
     }
     return sum;

@@ -48,11 +48,12 @@ record Plateau(double from, double to, Map<String, Integer> users) {
   private static NavigableSet<Double> corners(RunPlan plan) {
     NavigableSet<Double> corners = new TreeSet<>();
     for (Schedule workload : plan.schedules()) {
-      if (workload.profile() instanceof Users users) {
-        Duration end = Duration.ZERO;
+      if (workload.starts() && workload.profile() instanceof Users users) {
+        Duration end = Duration.ofNanos(workload.start());
+        corners.add(end.toNanos() / 1e9);
         for (Stage stage : users.stages()) {
           end = end.plus(stage.duration());
-          corners.add(Math.min(end.toNanos(), users.duration().toNanos()) / 1e9);
+          corners.add(Math.min(end.toNanos(), workload.start() + users.duration().toNanos()) / 1e9);
         }
       }
     }

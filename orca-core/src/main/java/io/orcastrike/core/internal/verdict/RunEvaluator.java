@@ -109,9 +109,14 @@ public final class RunEvaluator {
     List<Schedule> all = run.plan().schedules();
     Map<String, Double> seconds = new HashMap<>();
     all.forEach(each -> seconds.put(each.workload().name(), run.seconds(each)));
+    Map<String, Double> starts = new HashMap<>();
+    all.stream()
+        .filter(each -> each.workload().startsLater() && run.seconds(each) > 0)
+        .forEach(each -> starts.put(each.workload().name(), each.start() / 1e9));
     return new RatesData(
         run.seconds(all),
         seconds,
+        starts,
         run.perSecond(all, name -> run.whole().totals(name::equals, false).planned()),
         run.perSecond(all, name -> run.whole().totals(name::equals, false).started()),
         slowdowns.throughput(run, Selector.ALL),
@@ -125,6 +130,7 @@ public final class RunEvaluator {
     List<String> invalid = new ArrayList<>(validity.reasons());
     List<String> outOfTime = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
+      VerdictRules.tooLate(workload, end).ifPresent(outOfTime::add);
       VerdictRules.outOfTime(workload, end)
           .ifPresent(
               reason -> {

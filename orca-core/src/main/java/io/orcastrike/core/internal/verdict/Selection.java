@@ -93,15 +93,14 @@ final class Selection {
   }
 
   static Schedule workload(RunPlan plan, String name) {
-    return plan.schedules().stream()
-        .filter(each -> each.workload().name().equals(name))
-        .findFirst()
-        .orElseThrow();
+    return plan.schedule(name);
   }
 
-  /** Returns the end of a workload's warm-up, in seconds. */
+  /** Returns the end of a workload's warm-up, in seconds of the run; infinite unless it starts. */
   static double warmUpEnd(Schedule workload) {
-    return workload.profile().bounds().warmUp().toNanos() / 1e9;
+    return workload.starts()
+        ? (workload.start() + workload.profile().bounds().warmUp().toNanos()) / 1e9
+        : Double.POSITIVE_INFINITY;
   }
 
   /** Returns the selector of a scenario's iterations, or of one of its steps. */

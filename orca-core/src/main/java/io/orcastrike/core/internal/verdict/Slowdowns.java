@@ -196,9 +196,9 @@ final class Slowdowns {
           long count = run.whole().count(its.and(didNotFail));
           // Think time keeps iterations from ending at first, however fast the target is.
           Schedule schedule = Selection.workload(run.plan(), workload);
+          double warmUp = schedule.profile().bounds().warmUp().toNanos() / 1e9;
           double idle =
-              Math.max(0, meanPause(run, its.and(didNotFail)) - Selection.warmUpEnd(schedule))
-                  / run.seconds(schedule);
+              Math.max(0, meanPause(run, its.and(didNotFail)) - warmUp) / run.seconds(schedule);
           // What was served may include a queue that was left from the warm-up.
           return idle < MAX_IDLE && fellBehind(its, schedule)
               ? Math.min((double) count, served / (1 - idle))

@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  * Reads a throughput or a counter. If nothing happened, the value is 0 rather than missing.
  *
  * <p>A minimum applies only to windows with full load: from when the first iterations have
- * finished, for as long as new ones are due.
+ * finished, for as long as new ones are due. A workload that starts while no other runs builds up
+ * the load anew.
  */
 final class TotalReader implements MetricReader {
   private final Threshold threshold;
@@ -25,6 +26,7 @@ final class TotalReader implements MetricReader {
   private final Selector of;
   private final boolean isMinimum;
   private int fullLoadFrom = Integer.MAX_VALUE;
+  private long builtUpFrom;
   private boolean isLoaded;
 
   TotalReader(Threshold threshold, Slowdowns slowdowns, Selector of) {
@@ -39,14 +41,19 @@ final class TotalReader implements MetricReader {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
     long count = isCounter() ? counts.counters().getOrDefault(counter(), 0L) : successes(counts);
-    List<Schedule> workloads = Selection.workloads(plan, of);
+    List<Schedule> workloads =
+        Selection.workloads(plan, of).stream()
+            .filter(each -> each.starts() && each.start() / 1e9 < second.end())
+            .toList();
     boolean isMeasured =
         workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
     Sample sample = Sample.of(count, isMeasured ? 1 : 0);
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     // What ends after the load is not in the rate of steps, so later stalls excuse nothing.
-    if (of.scope() == Selector.Scope.ITERATIONS
-        || workloads.stream().anyMatch(each -> second.number() < each.end() / 1e9)) {
+    if (workloads.stream()
+        .anyMatch(
+            each ->
+                of.scope() == Selector.Scope.ITERATIONS || second.number() < each.end() / 1e9)) {
       sample.stalledMicros = Math.max(lag.stalled(), Math.round(lateShare(workloads, lag) * 1e6));
       sample.delayMicros = lag.stalledDuring(of);
     }
@@ -88,7 +95,17 @@ final class TotalReader implements MetricReader {
   }
 
   private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
-    double start = workloads.stream().mapToDouble(Selection::warmUpEnd).max().orElse(0);
+    long from = lastStartFromIdle(workloads);
+    if (from != builtUpFrom) {
+      builtUpFrom = from;
+      fullLoadFrom = Integer.MAX_VALUE;
+    }
+    double start =
+        workloads.stream()
+            .filter(each -> each.start() == from)
+            .mapToDouble(Selection::warmUpEnd)
+            .max()
+            .orElse(Double.POSITIVE_INFINITY);
     double end = workloads.stream().mapToLong(Schedule::end).max().orElse(0) / 1e9;
     long oldest = second.counts().oldestMicros();
     int now = second.end();
@@ -109,7 +126,16 @@ final class TotalReader implements MetricReader {
         oldest > 0
             && workloads.stream()
                 .anyMatch(each -> each.profile() instanceof Users && now <= each.end() / 1e9);
-    isLoaded = sample.planned > 0 || usersWait;
+    isLoaded = (sample.planned > 0 && now <= end) || usersWait;
+  }
+
+  /** Returns the last start of a workload at which no other was running. */
+  private static long lastStartFromIdle(List<Schedule> workloads) {
+    return workloads.stream()
+        .mapToLong(Schedule::start)
+        .filter(at -> workloads.stream().noneMatch(each -> each.start() < at && at < each.end()))
+        .max()
+        .orElse(0);
   }
 
   @Override

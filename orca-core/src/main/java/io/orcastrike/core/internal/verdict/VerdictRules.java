@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Determines the verdict of a run that generated load. The first matching rule wins.
  *
- * @param outOfTime the fixed iterations that were cut off by time
+ * @param outOfTime the workloads and fixed iterations that were cut off by time
  * @param measured iterations and steps that succeeded or failed after the warm-up
  * @param mostFailed whether most iterations failed for reasons other than the drones
  * @param invalid why the load differed from the plan
@@ -31,10 +31,20 @@ record VerdictRules(
     List<String> invalid,
     List<ThresholdResult> thresholds) {
 
+  /** Says so if the run's maximum duration was over before a workload could start. */
+  static Optional<String> tooLate(Schedule workload, RunEnd end) {
+    return workload.starts() || !end.isRegular()
+        ? Optional.empty()
+        : Optional.of(
+            "workload \"%s\" did not start within the run's maximum duration"
+                .formatted(workload.workload().name()));
+  }
+
   /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
   static Optional<String> outOfTime(Schedule workload, RunEnd end) {
     Totals totals = end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
     if (!(workload.profile() instanceof Iterations)
+        || !workload.starts()
         || totals.notReached() == 0
         || !end.isRegular()
         || end.isTrial()) {

@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.protocol.LeaderFixture;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LoadChangeTest extends LeaderFixture {
@@ -112,7 +113,7 @@ class LoadChangeTest extends LeaderFixture {
 
     List<Effect.ChangeLoad> learns(LoadChange... known) {
       return only(
-          hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(known))),
+          hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(), List.of(known), Map.of())),
           Effect.ChangeLoad.class);
     }
   }

@@ -110,7 +110,7 @@ public final class SimulatedLoad {
   /** Changes the load, as {@link DroneLoad#steer} does. */
   public void steer(LoadChange change) {
     changes.add(change);
-    arrivals = new SteeredArrivals(plan, changes);
+    arrivals = new SteeredArrivals(plan, 0, changes);
     total = arrivals.total();
     cursor.steer(arrivals, total, change.instant(), clock.nanos());
     excess += cursor.takeEarly();

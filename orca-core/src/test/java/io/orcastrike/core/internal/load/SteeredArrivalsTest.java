@@ -34,7 +34,7 @@ class SteeredArrivalsTest {
   }
 
   private static Arrivals steered(ArrivalRate profile, long seed, List<LoadChange> changes) {
-    return new SteeredArrivals(Arrivals.of(profile, 1, seed), changes);
+    return new SteeredArrivals(Arrivals.of(profile, 1, seed), 0, changes);
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -70,7 +71,7 @@ class CodecTest {
             .mapToObj(i -> new LoadChange((8_000_000L + i) * 1_000_000_000L, 1 / 3.0))
             .toList();
     Message.LeaderHeartbeat heartbeat =
-        new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, steering);
+        new Message.LeaderHeartbeat(Order.RUN, "", Long.MAX_VALUE, losses, steering, Map.of());
     byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
     assertThat(bytes.length).isLessThan(Codec.MAX_BYTES - 1_024);
     assertThat(codec.decode(bytes).message()).isEqualTo(heartbeat);
@@ -80,7 +81,7 @@ class CodecTest {
   void rejectsPositionBeyondMaxTeamSize() throws Exception {
     Message.LeaderHeartbeat heartbeat =
         new Message.LeaderHeartbeat(
-            Order.RUN, "", 5L, List.of(new Loss(1, 2, 0, List.of(1_000))), List.of());
+            Order.RUN, "", 5L, List.of(new Loss(1, 2, 0, List.of(1_000))), List.of(), Map.of());
     byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
     assertThatThrownBy(() -> codec.decode(bytes))
         .isInstanceOf(CodecException.class)

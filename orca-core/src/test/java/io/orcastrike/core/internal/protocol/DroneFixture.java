@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A drone and the leader that it hears. */
 public abstract class DroneFixture {
@@ -98,11 +99,12 @@ public abstract class DroneFixture {
   }
 
   public List<Effect> go(long t0, Loss... losses) {
-    return hear(new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(losses), List.of()));
+    return hear(
+        new Message.LeaderHeartbeat(Order.RUN, "", t0, List.of(losses), List.of(), Map.of()));
   }
 
   List<Effect> order(Order order, long t0) {
-    return hear(new Message.LeaderHeartbeat(order, "because", t0, List.of(), List.of()));
+    return hear(new Message.LeaderHeartbeat(order, "because", t0, List.of(), List.of(), Map.of()));
   }
 
   static List<String> aborts(List<Effect> effects) {

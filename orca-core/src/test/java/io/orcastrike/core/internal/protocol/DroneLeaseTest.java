@@ -8,6 +8,7 @@ import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DroneLeaseTest extends DroneFixture {
@@ -69,7 +70,9 @@ class DroneLeaseTest extends DroneFixture {
     long ahead = 400 * SECOND;
     answeredWith(times.now().wall() + ahead, times.now().wall());
     hear(start(times.in(403_000)));
-    hear(new Message.LeaderHeartbeat(Order.RUN, "", times.in(403_000), List.of(), List.of()));
+    hear(
+        new Message.LeaderHeartbeat(
+            Order.RUN, "", times.in(403_000), List.of(), List.of(), Map.of()));
     times.pass(10_000);
     assertThat(until(answeredWith(times.in(-4_000) + ahead, times.in(-4_000))))
         .isEqualTo(times.now().nanos() + 26 * SECOND - 10 * DRIFT_PER_SECOND);

@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DroneStateMachineTest extends DroneFixture {
@@ -173,12 +174,14 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(
             hear(
                 number,
-                new Message.LeaderHeartbeat(Order.ABORT, "a double", t0, List.of(), List.of())))
+                new Message.LeaderHeartbeat(
+                    Order.ABORT, "a double", t0, List.of(), List.of(), Map.of())))
         .isEmpty();
     assertThat(
             hear(
                 number - 1,
-                new Message.LeaderHeartbeat(Order.ABORT, "from before", t0, List.of(), List.of())))
+                new Message.LeaderHeartbeat(
+                    Order.ABORT, "from before", t0, List.of(), List.of(), Map.of())))
         .isEmpty();
     assertThat(only(order(Order.ABORT, t0), Effect.Abort.class)).hasSize(1);
   }
@@ -210,7 +213,8 @@ class DroneStateMachineTest extends DroneFixture {
     List<Message.DroneHeartbeat> heartbeats = sent(pass(10), Message.DroneHeartbeat.class);
     assertThat(heartbeats).hasSize(10).allMatch(heartbeat -> heartbeat.phase() == Phase.RUNNING);
     assertThat(heartbeats.getLast())
-        .isEqualTo(new Message.DroneHeartbeat(Phase.RUNNING, 1, 1, 0, 0, 0, 7_000_000_000L));
+        .isEqualTo(
+            new Message.DroneHeartbeat(Phase.RUNNING, 1, 1, 0, 0, 0, 7_000_000_000L, List.of()));
   }
 
   @Test
@@ -257,7 +261,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(batches.getFirst().last()).isNull();
     assertThat(batches.getLast().last()).isEqualTo(last.skewed(0, 0));
     assertThat(sent(effects, Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.STOPPED, 1, 2, 0, 0, 0, 0));
+        .containsExactly(new Message.DroneHeartbeat(Phase.STOPPED, 1, 2, 0, 0, 0, 0, List.of()));
   }
 
   @Test
@@ -282,11 +286,11 @@ class DroneStateMachineTest extends DroneFixture {
     drone.ended(Slices.of(0, 1), Slices.last(Slices.sums()), times.now());
     List<Effect> effects = order(Order.RELEASE, t0);
     assertThat(sent(effects, Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0));
+        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
     assertThat(only(effects, Effect.Abort.class)).isEmpty();
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
     assertThat(sent(order(Order.RELEASE, t0), Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0));
+        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
   }
 
   @Test

@@ -77,7 +77,8 @@ public abstract class LeaderFixture {
     for (int i = 0; i < seconds; i++) {
       times.pass(1_000);
       for (String process : alive) {
-        effects.addAll(hear(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0)));
+        effects.addAll(
+            hear(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of())));
       }
       effects.addAll(tick());
     }

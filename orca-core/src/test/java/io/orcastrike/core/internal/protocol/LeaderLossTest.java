@@ -44,7 +44,7 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void marksDroneLostIfIdleBeforeDataArrived() {
     running();
-    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0));
+    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
     pass(1, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b");
     hear("a", lastBatch(1, 1));
@@ -124,9 +124,13 @@ class LeaderLossTest extends LeaderFixture {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
     running();
     pass(16, "a");
-    assertThat(answerTo("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0)).view())
+    assertThat(
+            answerTo("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of()))
+                .view())
         .isEqualTo(Membership.PUT_OUT);
-    assertThat(answerTo("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0)).view())
+    assertThat(
+            answerTo("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of()))
+                .view())
         .isEqualTo(Membership.WELCOME);
   }
 
@@ -199,7 +203,7 @@ class LeaderLossTest extends LeaderFixture {
       hear("b", batch(i, 1));
       long after = number;
       number = before - 1;
-      hear("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, 0, 0, 0));
+      hear("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, 0, 0, 0, List.of()));
       number = after;
       pass(1, "a");
     }
@@ -223,11 +227,14 @@ class LeaderLossTest extends LeaderFixture {
     running();
     hear(
         "a",
-        new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 25 * SECOND)); // it was suspended
+        new Message.DroneHeartbeat(
+            Phase.RUNNING, 1, 0, 0, 0, 0, 25 * SECOND, List.of())); // it was suspended
     Loss loss = null;
     for (int i = 1; loss == null; i++) {
       pass(1);
-      hear("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, (25 + i) * SECOND));
+      hear(
+          "a",
+          new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, (25 + i) * SECOND, List.of()));
       loss = leader.losses().isEmpty() ? null : leader.losses().getFirst();
     }
     assertThat(loss.instant()).isBetween((25 + 15 + 32 - 1) * SECOND, (25 + 15 + 32 + 1) * SECOND);

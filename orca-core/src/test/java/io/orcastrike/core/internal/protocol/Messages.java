@@ -102,13 +102,14 @@ final class Messages {
             HOSTILE,
             5L,
             List.of(new Loss(1, 2, 0, List.of(0, 2)), new Loss(999, 2, 0, List.of(7, 999))),
-            List.of(new LoadChange(2_000_000_000L, 0.5))),
-        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of()),
+            List.of(new LoadChange(2_000_000_000L, 0.5)),
+            Map.of()),
+        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of(), Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
         new Message.Preparing(HOSTILE, true),
         new Message.Refuse("north", HOSTILE, true),
         new Message.Confirm(Long.MIN_VALUE),
-        new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, 0, 0, 0),
+        new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, 0, 0, 0, List.of()),
         new Message.Batch(3, 1, full, true, null),
         new Message.Batch(4, 1, null, false, Slices.last(Slices.sums(full))));
   }

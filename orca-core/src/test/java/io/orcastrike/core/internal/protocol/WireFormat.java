@@ -62,7 +62,8 @@ final class WireFormat {
   String describe() throws Exception {
     Channels channels = new Channels("n");
     Loss loss = new Loss(1, 2, 3, List.of(0, 9));
-    Message beat = new Message.LeaderHeartbeat(Message.Order.RUN, "", 1L, List.of(loss), List.of());
+    Message beat =
+        new Message.LeaderHeartbeat(Message.Order.RUN, "", 1L, List.of(loss), List.of(), Map.of());
     RunSettings started = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
     RunSettings settings = RunSettingsBuilder.builder(started).maxLag(Duration.ofDays(1)).build();
     return String.join(

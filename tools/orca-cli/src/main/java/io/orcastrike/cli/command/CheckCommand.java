@@ -219,6 +219,9 @@ public final class CheckCommand implements Callable<Integer> {
                       ? Formats.count(workload.planned().getAsLong()) + " iterations"
                       : "as many iterations as the users can run"));
       lines.add("  " + mix(plan.workloads().get(i)));
+      if (plan.workloads().get(i).startsLater()) {
+        lines.add("  " + TerminalText.harmless(start(plan.workloads().get(i))));
+      }
       lines.addAll(TextChart.lines(workload, capabilities));
       workload
           .tooFewRows()
@@ -231,6 +234,13 @@ public final class CheckCommand implements Callable<Integer> {
     addList(lines, "final checks", plan.finalChecks().stream().map(Plan.FinalCheck::name).toList());
     lines.add("");
     return lines;
+  }
+
+  private static String start(Workload workload) {
+    return "starts %safter %s"
+        .formatted(
+            workload.delay().isZero() ? "" : Formats.duration(workload.delay()) + " ",
+            workload.after().map("\"%s\" has finished"::formatted).orElse("the run has started"));
   }
 
   private void addList(List<String> lines, String title, List<String> items) {

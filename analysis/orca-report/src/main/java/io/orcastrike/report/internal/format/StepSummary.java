@@ -144,14 +144,19 @@ public record StepSummary(
   public static double perSecond(List<SeriesStats> all, Rates rates) {
     double perSecond = 0;
     boolean hasRate = false;
+    // The rates of workloads that ran at different times do not add up.
+    List<String> workloads = all.stream().map(each -> each.key().workload()).distinct().toList();
+    boolean isStaggered =
+        workloads.size() > 1 && workloads.stream().anyMatch(rates.workloadStarts()::containsKey);
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       long ofIterations = key.warmUp() ? 0 : series.count();
-      double rate =
-          rates.perSecond(key.workload(), key.isIteration() ? ofIterations : series.duringLoad());
+      long count = key.isIteration() ? ofIterations : series.duringLoad();
+      double rate = rates.perSecond(key.workload(), count);
       if (rate > 0) {
         hasRate = true;
-        perSecond += key.outcome() == IterationOutcome.SUCCEEDED ? rate : 0;
+        double share = isStaggered ? count / rates.seconds() : rate;
+        perSecond += key.outcome() == IterationOutcome.SUCCEEDED ? share : 0;
       }
     }
     return hasRate ? perSecond : Double.NaN;

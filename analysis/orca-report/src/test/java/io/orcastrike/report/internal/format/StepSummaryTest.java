@@ -138,6 +138,17 @@ class StepSummaryTest {
     assertThat(StepSummary.requestsOrIterations(series, TEN_SECONDS).count()).isEqualTo(320);
   }
 
+  @Test
+  void averagesTheRatesOfWorkloadsInTurn() {
+    add("buy", ALL_REQUESTS, "", "", 100);
+    add(new SeriesKey("late", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
+    Rates rates =
+        new RatesData(40, Map.of("load", 10.0, "late", 30.0), Map.of("late", 15.0), 0, 0, 0, 0);
+
+    assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
+    assertThat(StepSummary.perSecond(series.subList(1, 2), rates)).isEqualTo(30);
+  }
+
   private SeriesKey add(String scenario, Kind kind, String parent, String step, long count) {
     SeriesKey key = new SeriesKey("load", scenario, kind, parent, step, SUCCEEDED, false);
     add(key, count, count);

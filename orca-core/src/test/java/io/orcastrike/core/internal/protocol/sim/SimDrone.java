@@ -147,7 +147,8 @@ final class SimDrone extends Participant {
           yield List.of(doubled);
         }
         Message go =
-            new Message.LeaderHeartbeat(Message.Order.RUN, "", start.t0(), List.of(), List.of());
+            new Message.LeaderHeartbeat(
+                Message.Order.RUN, "", start.t0(), List.of(), List.of(), Map.of());
         Envelope odd = numbered(heard, 2 * header.number() + 1, header.sentAt());
         yield List.of(doubled, new Envelope(odd.header(), go));
       }
@@ -257,6 +258,7 @@ final class SimDrone extends Participant {
           preparedAt = Long.MAX_VALUE;
         }
         case Effect.ChangeLoad steer -> steer(steer.change());
+        case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
         case Effect.SaveUnsent keep -> world.counts.kept++;
         case Effect.OfLeader unused -> {}
       }

@@ -1,0 +1,110 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The schedule of a workload that starts later, and a drone's share of it. */
+@Timeout(5)
+class LateLoadTest {
+  private static final long SECOND = 1_000_000_000L;
+  private static final ArrivalRate TEN = arrivalRate(perSecond(10)).hold(ofSeconds(10));
+
+  private static Plan.Builder two(LoadProfile first, LoadProfile second) {
+    return Plan.named("plan")
+        .load("first", first)
+        .scenario("a", it -> {})
+        .load("second", second)
+        .scenario("b", it -> {});
+  }
+
+  @Test
+  void shiftsDueTimesWithoutChangingThem() {
+    RunPlan plan = Plans.runPlan(two(TEN, TEN.poisson()).startAfter("first").build());
+    Arrivals atOnce = Plans.runPlan(two(TEN, TEN.poisson()).build()).schedule("second").arrivals();
+
+    Arrivals late = plan.with(List.of(), Map.of("first", 12_345L)).schedule("second").arrivals();
+
+    assertThat(late.total()).isEqualTo(atOnce.total());
+    for (long number = 0; number < late.total(); number++) {
+      assertThat(late.dueNanos(number)).isEqualTo(12_345 + atOnce.dueNanos(number));
+    }
+  }
+
+  @Test
+  void steersByTheTimeOfTheRun() {
+    RunPlan plan = Plans.runPlan(two(TEN, TEN).startAfter(ofSeconds(20)).build());
+    List<LoadChange> changes =
+        List.of(new LoadChange(5 * SECOND, 2), new LoadChange(24 * SECOND, 1));
+
+    assertThat(plan.with(changes, Map.of()).schedule("second").planned()).hasValue(4 * 20 + 6 * 10);
+  }
+
+  @Test
+  void endsWithTheRunsMaximumDuration() {
+    RunPlan plan =
+        RunPlan.of(
+                two(iterations(1), TEN).startAfter("first").startAfter(ofSeconds(1)).build(),
+                new PlanOverrides(0, 1, Optional.of(ofSeconds(7))),
+                getClass().getClassLoader())
+            .with(List.of(), Map.of("first", 2 * SECOND));
+
+    assertThat(plan.duration()).isEqualTo(ofSeconds(7));
+    assertThat(plan.schedule("second").planned()).hasValue(40);
+  }
+
+  @Test
+  void addsUpOnlyRatesThatCanCoincide() {
+    assertThat(highestRate(two(TEN, TEN).startAfter(ofSeconds(9)))).isEqualTo(20);
+    assertThat(highestRate(two(TEN, TEN).startAfter(ofSeconds(10)))).isEqualTo(10);
+    assertThat(highestRate(two(TEN, TEN).startAfter("first"))).isEqualTo(10);
+  }
+
+  private static double highestRate(Plan.Builder plan) {
+    return Plans.runPlan(plan.build()).highestRate();
+  }
+
+  @Test
+  void distinguishesPlansByTheirStarts() {
+    assertThat(
+            List.of(
+                two(iterations(1), iterations(1)),
+                two(iterations(1), iterations(1)).startAfter("first"),
+                two(iterations(1), iterations(1)).startAfter(ofSeconds(1))))
+        .map(plan -> Plans.runPlan(plan.build()).canonical())
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void takesOverFromADroneThatWasLostBeforeTheStart() {
+    Bench bench = new Bench(two(iterations(1), TEN).startAfter("first").build(), 0, 2);
+    bench.load.start();
+    bench.load.lose(1, SECOND, 0, List.of(0));
+    bench.at(0).until(() -> bench.load.finished().contains("first"));
+
+    bench.load.follow("first", 2 * SECOND);
+
+    assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(100);
+  }
+
+  @Test
+  void ignoresAStartWhileTheWorkloadBeforeStillRuns() {
+    Bench bench = Bench.started(two(TEN, TEN).startAfter("first").build());
+
+    bench.load.follow("first", 0);
+
+    assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(200);
+    assertThat(bench.load.stoppedMicros()).containsOnlyKeys("first");
+  }
+}

@@ -1,0 +1,66 @@
+package io.orcastrike.core.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.internal.protocol.Message.Order;
+import io.orcastrike.core.internal.protocol.Message.Phase;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** How the leader decides that a workload has finished, so that others can follow. */
+class FinishedWorkloadsTest extends LeaderFixture {
+  private void finishes(String drone) {
+    hear(drone, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of("first")));
+    tick();
+  }
+
+  @Test
+  void announcesOnceWhenAllDronesHaveFinished() {
+    running(); // until T0
+    finishes("a");
+    assertThat(leader.finished()).isEmpty();
+
+    times.pass(2_000);
+    finishes("b");
+    times.pass(1_000);
+    finishes("b");
+
+    assertThat(leader.finished()).isEqualTo(Map.of("first", 5_000_000_000L));
+  }
+
+  @Test
+  void waitsUntilALostDroneHasSurelyStopped() {
+    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    running();
+    pass(17, "a");
+
+    finishes("a");
+
+    assertThat(leader.finished()).isEqualTo(Map.of("first", leader.losses().getFirst().instant()));
+  }
+
+  @Test
+  void startsNothingAfterAStop() {
+    running();
+    done(leader.order(Order.STOP, "enough", times.now()));
+
+    finishes("a");
+    finishes("b");
+
+    assertThat(leader.finished()).isEmpty();
+  }
+
+  @Test
+  void restoresAnnouncementsFromTheJournal() {
+    running();
+    finishes("a");
+    finishes("b");
+
+    LeaderStateMachine restored = leader(2, 2);
+    journal.forEach(entry -> restored.restore(entry, times.now()));
+
+    assertThat(restored.finished()).isNotEmpty().isEqualTo(leader.finished());
+  }
+}

@@ -1,0 +1,72 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.throughput;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.ThresholdResult.State;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** The throughput of two workloads with a gap between them. */
+class LateThroughputTest {
+  private static final ArrivalRate TEN = arrivalRate(perSecond(10)).hold(ofSeconds(10));
+
+  private final ScriptedRun run =
+      new ScriptedRun(
+          Plan.named("plan")
+              .load("load", TEN)
+              .scenario("a", it -> {})
+              .load("other", TEN.warmUp(ofSeconds(2)))
+              .startAfter(ofSeconds(20))
+              .scenario("c", it -> {})
+              .threshold(throughput().above(perSecond(7)).over(ofSeconds(3)))
+              .build(),
+          1);
+
+  private static UnaryOperator<Slices> first(int ended) {
+    return second -> second.load(10, 10, 0).succeeded(ended, 5);
+  }
+
+  private static UnaryOperator<Slices> late(int ended) {
+    return second ->
+        second
+            .load("other", 10, 10, 0, 0)
+            .series(Slices.key("c", "", IterationOutcome.SUCCEEDED), ended, 5);
+  }
+
+  @Test
+  void leavesOutTheGapAndTheLateWarmUp() {
+    run.seconds(10, first(10)).idle(12).seconds(8, late(10));
+
+    Rates rates = run.report().rates();
+
+    assertThat(rates.seconds()).isEqualTo(18);
+    assertThat(rates.workloadSeconds()).isEqualTo(Map.of("load", 10.0, "other", 8.0));
+    assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
+    assertThat(rates.throughput()).isEqualTo(10);
+    assertThat(run.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void judgesWindowsBeforeTheLateStart() {
+    run.seconds(6, first(10)).seconds(4, first(4)).idle(12).seconds(8, late(10));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void judgesWindowsAfterTheLateStart() {
+    run.seconds(10, first(10)).idle(12).seconds(4, late(10)).seconds(4, late(4));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
+}
