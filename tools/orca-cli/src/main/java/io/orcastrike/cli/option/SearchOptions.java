@@ -88,7 +88,7 @@ public final class SearchOptions {
         String.valueOf(thrown.getMessage()),
         switch (thrown.subject()) {
           case THRESHOLDS -> "--threshold \"p95 < 800 ms\"";
-          case PLAN -> "a workload with arrivalRate(...)";
+          case PLAN -> "a plan with arrivalRate(...) and without startAfter(...)";
           case SAMPLES -> "a longer --hold";
           case DURATIONS -> "--settle 5s --hold 30s";
           case RANGE -> "orca find --help";
