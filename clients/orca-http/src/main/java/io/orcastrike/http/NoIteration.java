@@ -7,6 +7,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.client.RequestDetails;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class NoIteration implements Iteration, ClientIteration {
   private final Map<Object, @Nullable Object> state = new HashMap<>();
 
   @Override
-  @SuppressWarnings("unchecked") // the factory for a key always creates the same type
+  @SuppressWarnings({"unchecked", "NullAway"}) // the value is what the factory returned, a T
   public synchronized <T extends @Nullable Object, E extends Exception> T userState(
       Object key, Factory<T, E> factory) throws E {
     if (!state.containsKey(key)) {
@@ -101,6 +102,9 @@ final class NoIteration implements Iteration, ClientIteration {
 
   @Override
   public void trace(String id) {}
+
+  @Override
+  public void describe(Supplier<RequestDetails> details) {}
 
   @Override
   public void exchange(Supplier<String> text) {}
