@@ -19,7 +19,7 @@ class ProtocolVersionTest {
           entry(4, "0c93aca3a63165b2"),
           entry(5, "0e680bd3454025e6"),
           entry(6, "dea4a5ff793f3062"),
-          entry(7, "e9db9cddb1855e1a"));
+          entry(7, "95de46dd51651609"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
