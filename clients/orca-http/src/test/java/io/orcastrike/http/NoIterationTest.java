@@ -40,6 +40,16 @@ class NoIterationTest {
   }
 
   @Test
+  void keepsHeadersPerSession() throws Exception {
+    HttpUser admin = http.user().header("X-Role", "admin");
+
+    http.user().get("/");
+    assertThat(target.last().header("X-Role")).isNull();
+    admin.get("/");
+    assertThat(target.last().header("X-Role")).isEqualTo("admin");
+  }
+
+  @Test
   void throwsForAnErrorStatus() {
     target.on("/broken", exchange -> Target.answer(exchange, 500, ""));
 
