@@ -72,6 +72,24 @@ class RequestLogTest {
   }
 
   @Test
+  void logsAWorkloadThatFollowsAnother() throws Exception {
+    Plan plan =
+        Plan.named("log")
+            .load("first", iterations(1))
+            .scenario("stock", it -> it.step("stock", () -> {}))
+            .load("second", iterations(2))
+            .startAfter("first")
+            .scenario("buy", it -> it.step("buy", () -> {}))
+            .build();
+
+    RunReport report = Orca.test(() -> parameters -> plan).requestLog(folder).start().await();
+
+    assertThat(rows(report, 1))
+        .map(row -> row.split(",", -1)[2])
+        .containsExactly("stock", "buy", "buy");
+  }
+
+  @Test
   void masksAndQuotesFields() throws Exception {
     RequestDetails details =
         new RequestDetails(

@@ -50,6 +50,7 @@ public final class DroneLoad {
   private final Map<String, Long> announced = new HashMap<>();
 
   private RunPlan plan;
+  private Optional<RequestLog> requestLog = Optional.empty();
   private boolean stoppedEarly;
   private boolean aborted;
 
@@ -140,13 +141,18 @@ public final class DroneLoad {
 
   /** Adds every request to a log. Call before the start. */
   void logTo(RequestLog log) {
-    parts.forEach(part -> part.run.logTo(log));
+    requestLog = Optional.of(log);
   }
 
   /** Starts the drivers. No iteration starts before the run does. */
   public void start() {
     probe.start();
-    parts.forEach(part -> part.driver.start());
+    parts.forEach(this::start);
+  }
+
+  private void start(Part part) {
+    requestLog.ifPresent(part.run::logTo);
+    part.driver.start();
   }
 
   /**
@@ -201,7 +207,7 @@ public final class DroneLoad {
     if (!stoppedEarly) {
       for (Part part : addParts(plan.followers(plan.schedule(workload)))) {
         assignments.of(partition.number()).stream().skip(1).forEach(part.driver::takeOver);
-        part.driver.start();
+        start(part);
       }
     }
   }
