@@ -95,14 +95,14 @@ final class TotalReader implements MetricReader {
   }
 
   private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
-    long from = lastStartFromIdle(workloads);
-    if (from != builtUpFrom) {
+    long from = lastStartFromIdle(workloads, second);
+    if (from > builtUpFrom) {
       builtUpFrom = from;
       fullLoadFrom = Integer.MAX_VALUE;
     }
     double start =
         workloads.stream()
-            .filter(each -> each.start() == from)
+            .filter(each -> each.start() == builtUpFrom)
             .mapToDouble(Selection::warmUpEnd)
             .max()
             .orElse(Double.POSITIVE_INFINITY);
@@ -129,11 +129,17 @@ final class TotalReader implements MetricReader {
     isLoaded = (sample.planned > 0 && now <= end) || usersWait;
   }
 
-  /** Returns the last start of a workload at which no other was running. */
-  private static long lastStartFromIdle(List<Schedule> workloads) {
+  /**
+   * Returns the last start of a workload at which no other was running. Fixed iterations usually
+   * finish before their scheduled end, which only the second before the start shows.
+   */
+  private long lastStartFromIdle(List<Schedule> workloads, Second second) {
     return workloads.stream()
         .mapToLong(Schedule::start)
-        .filter(at -> workloads.stream().noneMatch(each -> each.start() < at && at < each.end()))
+        .filter(
+            at ->
+                (!isLoaded && at / 1e9 >= second.number())
+                    || workloads.stream().noneMatch(each -> each.start() < at && at < each.end()))
         .max()
         .orElse(0);
   }

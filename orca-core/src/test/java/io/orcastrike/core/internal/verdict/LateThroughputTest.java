@@ -1,12 +1,14 @@
 package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
@@ -20,17 +22,20 @@ import org.junit.jupiter.api.Test;
 class LateThroughputTest {
   private static final ArrivalRate TEN = arrivalRate(perSecond(10)).hold(ofSeconds(10));
 
-  private final ScriptedRun run =
-      new ScriptedRun(
-          Plan.named("plan")
-              .load("load", TEN)
-              .scenario("a", it -> {})
-              .load("other", TEN.warmUp(ofSeconds(2)))
-              .startAfter(ofSeconds(20))
-              .scenario("c", it -> {})
-              .threshold(throughput().above(perSecond(7)).over(ofSeconds(3)))
-              .build(),
-          1);
+  private final ScriptedRun run = startingWith(TEN);
+
+  private static ScriptedRun startingWith(LoadProfile first) {
+    return new ScriptedRun(
+        Plan.named("plan")
+            .load("load", first)
+            .scenario("a", it -> {})
+            .load("other", TEN.warmUp(ofSeconds(2)))
+            .startAfter(ofSeconds(20))
+            .scenario("c", it -> {})
+            .threshold(throughput().above(perSecond(7)).over(ofSeconds(3)))
+            .build(),
+        1);
+  }
 
   private static UnaryOperator<Slices> first(int ended) {
     return second -> second.load(10, 10, 0).succeeded(ended, 5);
@@ -54,6 +59,16 @@ class LateThroughputTest {
     assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
     assertThat(rates.throughput()).isEqualTo(10);
     assertThat(run.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void leavesOutTheGapAfterFixedIterations() {
+    ScriptedRun early = startingWith(iterations(200));
+
+    early.seconds(10, second -> second.load(20, 20, 0).succeeded(20, 5));
+    early.idle(12).seconds(8, late(10));
+
+    assertThat(early.state()).isEqualTo(State.PASSED);
   }
 
   @Test
