@@ -67,7 +67,7 @@ record DefaultThresholds(Plan plan) {
         && switch (threshold.metric()) {
           // Fixed iterations last until the last one ends, so one straggler can fill the time.
           case Metric.FailedTime time ->
-              Selection.workload(plan, time.workload()).profile() instanceof Iterations;
+              plan.schedule(time.workload()).profile() instanceof Iterations;
           case Metric.ErrorRate rate -> threshold.bound() >= MAX_UNSEEN && reading.value() < 1;
           case Metric.LostConnections lost -> true;
           default -> false;

@@ -81,7 +81,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
 
   private static boolean isIgnored(SeriesKey key, RunPlan plan) {
     return key.outcome() == IterationOutcome.INTERRUPTED
-        && Selection.workload(plan, key.workload()).ignoresInterrupted();
+        && plan.schedule(key.workload()).ignoresInterrupted();
   }
 
   /** An iteration that lasted until it was interrupted counts, even if it began in the warm-up. */

@@ -42,7 +42,7 @@ final class FailedTimeReader implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    Schedule schedule = Selection.workload(plan, workload);
+    Schedule schedule = plan.schedule(workload);
     double middle = second.number() + 0.5;
     double afterLoad = Math.max(0, middle - schedule.end() / 1e9);
     Sample inIterations = new Sample();
@@ -92,7 +92,7 @@ final class FailedTimeReader implements MetricReader {
                     > run.iterations(workload, scenario, IterationOutcome.FAILED));
     requests.forEach((scenario, lost) -> scenarios.merge(scenario, lost, FailedTimeReader::longer));
     Sample whole = Sample.sum(scenarios.values().stream());
-    Schedule schedule = Selection.workload(run.plan(), workload);
+    Schedule schedule = run.plan().schedule(workload);
     whole.total = run.userSeconds(schedule);
     double stalled = stalls.seconds(run, schedule) / run.seconds(schedule);
     if (stalled >= HANG) {
@@ -116,14 +116,14 @@ final class FailedTimeReader implements MetricReader {
 
   @Override
   public Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
-    double users = Math.max(1, Selection.workload(plan, workload).target(second + 0.5));
+    double users = Math.max(1, plan.schedule(workload).target(second + 0.5));
     double share = Math.min(1, sample.count / users);
     return Optional.of(new MetricReading(share, share, share, sample.count));
   }
 
   @Override
   public OptionalLong onset(Measurements run) {
-    Schedule schedule = Selection.workload(run.plan(), workload);
+    Schedule schedule = run.plan().schedule(workload);
     return stalls.seconds(run, schedule) / run.seconds(schedule) >= HANG
         ? stalls.start(workload)
         : OptionalLong.empty();
@@ -132,7 +132,7 @@ final class FailedTimeReader implements MetricReader {
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     Set<String> scenarios =
-        Selection.workload(run.plan(), workload).workload().scenarios().stream()
+        run.plan().schedule(workload).workload().scenarios().stream()
             .map(Scenario::name)
             .collect(Collectors.toSet());
     return passed

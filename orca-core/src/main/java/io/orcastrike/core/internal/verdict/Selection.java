@@ -92,10 +92,6 @@ final class Selection {
         && load.succeeded() < load.started() - load.ended();
   }
 
-  static Schedule workload(RunPlan plan, String name) {
-    return plan.schedule(name);
-  }
-
   /** Returns the end of a workload's warm-up, in seconds of the run; infinite unless it starts. */
   static double warmUpEnd(Schedule workload) {
     return workload.starts()

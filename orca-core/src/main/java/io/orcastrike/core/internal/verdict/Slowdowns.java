@@ -49,7 +49,7 @@ final class Slowdowns {
     Second second = lag.second();
     for (SeriesCount series : second.counts().counts()) {
       SeriesKey key = series.key();
-      Schedule workload = Selection.workload(plan, key.workload());
+      Schedule workload = plan.schedule(key.workload());
       if (key.outcome() != IterationOutcome.SUCCEEDED || workload.profile() instanceof Iterations) {
         continue;
       }
@@ -195,7 +195,7 @@ final class Slowdowns {
           }
           long count = run.whole().count(its.and(didNotFail));
           // Think time keeps iterations from ending at first, however fast the target is.
-          Schedule schedule = Selection.workload(run.plan(), workload);
+          Schedule schedule = run.plan().schedule(workload);
           double warmUp = schedule.profile().bounds().warmUp().toNanos() / 1e9;
           double idle =
               Math.max(0, meanPause(run, its.and(didNotFail)) - warmUp) / run.seconds(schedule);
