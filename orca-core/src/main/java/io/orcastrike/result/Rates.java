@@ -15,9 +15,7 @@ public interface Rates {
   /** Returns how long the measured load of each workload lasted. */
   Map<String, Double> workloadSeconds();
 
-  /**
-   * Returns, for each measured workload that started later than the run, after how many seconds.
-   */
+  /** Returns the second of the run at which each late workload started, if it was measured. */
   Map<String, Double> workloadStarts();
 
   /** Returns the iterations per second that were due. */
