@@ -103,11 +103,11 @@ public final class Http implements AutoCloseable {
    *
    * <pre>{@code
    * try (Http http = Http.to("https://shop.example").sharedConnections(1).open()) {
-   *   return Map.of("catalog", http.user().post("/catalogs").json("/id", String.class));
+   *   return Map.of("catalog", http.unmeasured().post("/catalogs").json("/id", String.class));
    * }
    * }</pre>
    */
-  public HttpUser user() {
+  public HttpUser unmeasured() {
     return user(new NoIteration());
   }
 

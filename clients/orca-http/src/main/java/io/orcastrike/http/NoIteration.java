@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the iteration of a {@linkplain Http#user() session outside the load}. It runs calls
- * and records nothing. Closing the client closes the session's connections.
+ * Stands in for the iteration of a {@linkplain Http#unmeasured() session outside the load}. It runs
+ * calls and records nothing. Closing the client closes the session's connections.
  *
  * <p>Safe for use by many threads.
  */

@@ -41,10 +41,10 @@ class CookiesTest {
 
   @Test
   void keepsCookiesPerSessionOutsideAnIteration() throws Exception {
-    HttpUser admin = http.user();
+    HttpUser admin = http.unmeasured();
     admin.get("/login?admin");
 
-    http.user().get("/");
+    http.unmeasured().get("/");
     assertThat(target.last().header("Cookie")).isNull();
     admin.get("/");
     assertThat(target.last().header("Cookie")).isEqualTo("sid=admin");

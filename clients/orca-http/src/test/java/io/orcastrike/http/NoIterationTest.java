@@ -34,16 +34,16 @@ class NoIterationTest {
             Target.answer(exchange, 200, "{\"access_token\":\"t1\",\"token_type\":\"Bearer\"}"));
     AccessToken token = http.oauth(target.url() + "/token", "root", "sesame").token();
 
-    http.user().request().bearer(token).post("/catalogs");
+    http.unmeasured().request().bearer(token).post("/catalogs");
 
     assertThat(target.last().header("Authorization")).isEqualTo("Bearer t1");
   }
 
   @Test
   void keepsHeadersPerSession() throws Exception {
-    HttpUser admin = http.user().header("X-Role", "admin");
+    HttpUser admin = http.unmeasured().header("X-Role", "admin");
 
-    http.user().get("/");
+    http.unmeasured().get("/");
     assertThat(target.last().header("X-Role")).isNull();
     admin.get("/");
     assertThat(target.last().header("X-Role")).isEqualTo("admin");
@@ -53,19 +53,21 @@ class NoIterationTest {
   void throwsForAnErrorStatus() {
     target.on("/broken", exchange -> Target.answer(exchange, 500, ""));
 
-    assertThatThrownBy(() -> http.user().get("/broken")).isInstanceOf(HttpStatusException.class);
+    assertThatThrownBy(() -> http.unmeasured().get("/broken"))
+        .isInstanceOf(HttpStatusException.class);
   }
 
   @Test
   void throwsForAFailedCheck() {
-    assertThatThrownBy(() -> http.user().request().check(HttpCheck.bodyContains("price")).get("/"))
+    assertThatThrownBy(
+            () -> http.unmeasured().request().check(HttpCheck.bodyContains("price")).get("/"))
         .isInstanceOf(HttpRequirementException.class)
         .hasMessageContaining("price");
   }
 
   @Test
   void refusesAnEventStreamWithoutSendingIt() {
-    assertThatThrownBy(() -> http.user().request().events("GET", "/news"))
+    assertThatThrownBy(() -> http.unmeasured().request().events("GET", "/news"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("http.user(iteration)");
     assertThat(target.asked()).isEmpty();
