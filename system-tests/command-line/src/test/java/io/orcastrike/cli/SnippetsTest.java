@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Java in the documentation compiles. Each block is a whole compilation unit; the blocks of one
- * file are compiled together, so that a later one may use what an earlier one declares.
+ * file are compiled together, so that a later one may use what an earlier one declares. A block
+ * marked {@code java members} is the body of a class, with the imports that come before it.
  */
 @Tag("machine")
 class SnippetsTest {
@@ -68,6 +69,15 @@ class SnippetsTest {
     assertThat(mistakes(blocks("x.md", lines))).isEmpty();
   }
 
+  @Test
+  void compilesMembersWithEarlierImports() {
+    String page = "```java\nimport java.util.*;\n```\n```java members\nList<?> a;\nint b = a;\n```";
+    assertThat(mistakes(blocks("x.md", page.lines().toList())))
+        .singleElement()
+        .asString()
+        .startsWith("x.md:6: incompatible types");
+  }
+
   private List<String> mistakes(List<Block> blocks) {
     if (blocks.isEmpty()) {
       return List.of();
@@ -108,15 +118,22 @@ class SnippetsTest {
   private static List<Block> blocks(String document, List<String> lines) {
     List<Block> blocks = new ArrayList<>();
     Optional<StringBuilder> open = Optional.empty();
+    StringBuilder imports = new StringBuilder();
+    String end = "";
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       if (open.isPresent() && !line.strip().equals("```")) {
         open.get().append(line).append('\n');
+        imports.append(line.startsWith("import ") ? line : "");
       } else if (open.isPresent()) {
-        blocks.add(new Block(document, blocks.size(), open.get().toString()));
+        blocks.add(new Block(document, blocks.size(), open.get() + end));
         open = Optional.empty();
       } else if (line.strip().equals("```java")) {
         open = Optional.of(new StringBuilder("\n".repeat(i + 1))); // so that lines count the same
+        end = "";
+      } else if (line.strip().equals("```java members")) {
+        open = Optional.of(new StringBuilder(imports + "class At" + i + " {" + "\n".repeat(i + 1)));
+        end = "}";
       }
     }
     open.ifPresent(text -> blocks.add(new Block(document, blocks.size(), text.toString())));
