@@ -140,14 +140,12 @@ public record StepSummary(
         .build();
   }
 
-  /** Returns the throughput of series, as thresholds define it; NaN if they have none. */
+  /** Returns the throughput of series over their measured load; NaN if they have none. */
   public static double perSecond(List<SeriesStats> all, Rates rates) {
     double perSecond = 0;
     boolean hasRate = false;
     // The rates of workloads that ran at different times do not add up.
-    List<String> workloads = all.stream().map(each -> each.key().workload()).distinct().toList();
-    boolean isStaggered =
-        workloads.size() > 1 && workloads.stream().anyMatch(rates.workloadStarts()::containsKey);
+    boolean isCombined = all.stream().map(each -> each.key().workload()).distinct().count() > 1;
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       long ofIterations = key.warmUp() ? 0 : series.count();
@@ -155,7 +153,7 @@ public record StepSummary(
       double rate = rates.perSecond(key.workload(), count);
       if (rate > 0) {
         hasRate = true;
-        double share = isStaggered ? count / rates.seconds() : rate;
+        double share = isCombined ? count / rates.seconds() : rate;
         perSecond += key.outcome() == IterationOutcome.SUCCEEDED ? share : 0;
       }
     }

@@ -149,6 +149,15 @@ class StepSummaryTest {
     assertThat(StepSummary.perSecond(series.subList(1, 2), rates)).isEqualTo(30);
   }
 
+  @Test
+  void doesNotAddTheRateOfAWorkloadThatEndedEarly() {
+    add("buy", ALL_REQUESTS, "", "", 100);
+    add(new SeriesKey("long", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
+    Rates rates = new RatesData(40, Map.of("load", 0.5, "long", 40.0), Map.of(), 0, 0, 0, 0);
+
+    assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
+  }
+
   private SeriesKey add(String scenario, Kind kind, String parent, String step, long count) {
     SeriesKey key = new SeriesKey("load", scenario, kind, parent, step, SUCCEEDED, false);
     add(key, count, count);
