@@ -1,5 +1,6 @@
 package io.orcastrike.samples.costs;
 
+import static java.time.Duration.ZERO;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -22,9 +23,11 @@ class CountersTest {
   void countsWhatAnIterationDoes() throws Exception {
     try (Carrier carrier = Carrier.start();
         StoreProcess store = StoreProcess.start(Change.NONE, carrier)) {
-      RunReport report = LoadTestRunner.run(store.test(ofSeconds(8), ofSeconds(8)));
+      // A run of its own warms the store up, so that no iteration is counted only in part.
+      LoadTestRunner.run(store.test(ZERO, ofSeconds(6)));
+      RunReport report = LoadTestRunner.run(store.test(ZERO, ofSeconds(8)));
 
-      // From the store's source. Iterations in flight at a reading cause the tolerance.
+      // From the store's source. A busy machine may miss a reading, hence the tolerance.
       Map.of(
               Cost.SQL_STATEMENTS, 5.0,
               Cost.REPOSITORY_CALLS, 4.0,
