@@ -72,6 +72,16 @@ final class Selection {
     return plan.schedules().stream().filter(each -> of.covers(each.workload())).toList();
   }
 
+  /** Returns those of some workloads that have recorded a selected series. */
+  static List<Schedule> occurredIn(List<Schedule> workloads, Selector of, MetricsAggregator run) {
+    return workloads.stream()
+        .filter(
+            each ->
+                run.count(key -> key.workload().equals(each.workload().name()) && matches(of, key))
+                    > 0)
+        .toList();
+  }
+
   /** Matches the names of the workloads that have a selected scenario. */
   static Predicate<String> workloadNames(RunPlan plan, Selector of) {
     return workloads(plan, of).stream()

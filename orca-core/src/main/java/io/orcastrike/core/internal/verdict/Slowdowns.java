@@ -159,17 +159,9 @@ final class Slowdowns {
   List<Schedule> workloads(Measurements run, Selector of) {
     List<Schedule> selected = Selection.workloads(run.plan(), of);
     List<Schedule> withStep =
-        selected.stream()
-            .filter(
-                each ->
-                    run.whole()
-                            .count(
-                                key ->
-                                    key.workload().equals(each.workload().name())
-                                        && of.scope() != Selector.Scope.ITERATIONS
-                                        && Selection.matches(of, key))
-                        > 0)
-            .toList();
+        of.scope() == Selector.Scope.ITERATIONS
+            ? selected
+            : Selection.occurredIn(selected, of, run.whole());
     return withStep.isEmpty() ? selected : withStep;
   }
 

@@ -12,6 +12,7 @@ import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * Reads a throughput or a counter. If nothing happened, the value is 0 rather than missing.
@@ -42,7 +43,7 @@ final class TotalReader implements MetricReader {
     MetricsAggregator counts = second.counts();
     long count = isCounter() ? counts.counters().getOrDefault(counter(), 0L) : successes(counts);
     List<Schedule> workloads =
-        Selection.workloads(plan, of).stream()
+        candidates(plan, second).stream()
             .filter(each -> each.starts() && each.start() / 1e9 < second.end())
             .toList();
     boolean isMeasured =
@@ -59,6 +60,23 @@ final class TotalReader implements MetricReader {
     }
     watchLoad(workloads, second, sample);
     return sample;
+  }
+
+  /**
+   * Returns the selected workloads in which the step has occurred. A step that has not occurred yet
+   * may belong to the workloads that start last.
+   */
+  private List<Schedule> candidates(RunPlan plan, Second second) {
+    List<Schedule> selected = Selection.workloads(plan, of);
+    if (of.step().isEmpty() || selected.stream().noneMatch(each -> each.workload().startsLater())) {
+      return selected;
+    }
+    List<Schedule> withStep = Selection.occurredIn(selected, of, second.whole());
+    ToLongFunction<Schedule> start = each -> each.starts() ? each.start() : Long.MAX_VALUE;
+    long last = selected.stream().mapToLong(start).max().orElseThrow();
+    return withStep.isEmpty()
+        ? selected.stream().filter(each -> start.applyAsLong(each) == last).toList()
+        : withStep;
   }
 
   /** Returns the share of the rate that is missing because users' pauses ended late. */

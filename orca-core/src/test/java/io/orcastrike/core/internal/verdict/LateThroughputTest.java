@@ -10,13 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The throughput of two workloads with a gap between them. */
 class LateThroughputTest {
@@ -25,6 +29,10 @@ class LateThroughputTest {
   private final ScriptedRun run = startingWith(TEN);
 
   private static ScriptedRun startingWith(LoadProfile first) {
+    return startingWith(first, throughput().above(perSecond(7)));
+  }
+
+  private static ScriptedRun startingWith(LoadProfile first, Threshold minimum) {
     return new ScriptedRun(
         Plan.named("plan")
             .load("load", first)
@@ -32,7 +40,7 @@ class LateThroughputTest {
             .load("other", TEN.warmUp(ofSeconds(2)))
             .startAfter(ofSeconds(20))
             .scenario("c", it -> {})
-            .threshold(throughput().above(perSecond(7)).over(ofSeconds(3)))
+            .threshold(minimum.over(ofSeconds(3)))
             .build(),
         1);
   }
@@ -69,6 +77,18 @@ class LateThroughputTest {
     early.idle(12).seconds(8, late(10));
 
     assertThat(early.state()).isEqualTo(State.PASSED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, PASSED", "4, FAILED"})
+  void judgesAStepOnlyWhileItsWorkloadRuns(int lastRate, State expected) {
+    ScriptedRun audited = startingWith(TEN, throughput().step("audit").above(perSecond(7)));
+    SeriesKey audit = Slices.key("c", "audit", IterationOutcome.SUCCEEDED);
+    audited.seconds(10, first(10)).idle(12);
+    audited.seconds(5, second -> late(10).apply(second).series(audit, 10, 5));
+    audited.seconds(3, second -> late(10).apply(second).series(audit, lastRate, 5));
+
+    assertThat(audited.state()).isEqualTo(expected);
   }
 
   @Test
