@@ -104,6 +104,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
       long now = Math.max(run.start(), run.clock().nanos());
       long nextPoll = now;
       int before = 0;
+      recordLateStart(now);
       while (!stopping && now < run.end()) {
         run.clock().sleepUntil(now);
         adopt();
@@ -126,6 +127,20 @@ final class UserDriver implements WorkloadDriver, Runnable {
       failure = e;
     } finally {
       done.countDown();
+    }
+  }
+
+  /**
+   * If the leader's announcement came too late, the users' wait counts as a pause that ended late.
+   */
+  private void recordLateStart(long now) {
+    long from = run.start() + run.schedule().profile().bounds().warmUp().toNanos();
+    long missed = Math.min(now, run.end()) - from;
+    if (missed > 0 && run.schedule().workload().after().isPresent()) {
+      int active = curve.active(from + missed / 2 - run.start());
+      for (long user = run.partition().number(); user < active; user += run.partition().of()) {
+        run.counts().paused(missed);
+      }
     }
   }
 

@@ -209,7 +209,7 @@ public final class LeaderStateMachine {
   private void announceFinished(ClockReading now) {
     for (String workload : team.finishedWorkloads()) {
       if (order == Order.RUN && !finished.containsKey(workload)) {
-        long soonest = Math.max(0, elapsed(now)) + timing.startLead().toNanos();
+        long soonest = Math.max(0, elapsed(now)) + startLead;
         finished.put(workload, losses.stream().mapToLong(Loss::instant).reduce(soonest, Math::max));
         effects.decide(heartbeat(), now);
       }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.metrics.PauseSums;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,20 @@ class LateLoadTest {
     bench.load.follow("first", 2 * SECOND);
 
     assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(100);
+  }
+
+  @Test
+  void countsTheTimeThatUsersLoseByALateAnnouncement() {
+    Bench bench =
+        Bench.started(
+            two(iterations(1), LoadProfile.users(3).hold(ofSeconds(2)))
+                .startAfter("first")
+                .build());
+    bench.at(0).until(() -> bench.load.finished().contains("first"));
+    bench.at(5_000);
+
+    bench.load.follow("first", SECOND);
+    assertThat(bench.ended().drone().pauses()).containsEntry("second", new PauseSums(3, 6_000));
   }
 
   @Test
