@@ -300,10 +300,10 @@ public final class HttpBuilder {
    * @param bypass a list as in {@code NO_PROXY}, such as {@code localhost,.acme.com,10.0.0.0/8}. A
    *     name includes its subdomains, with or without a leading dot. An address or range applies
    *     only to URLs that have an address as their host. An entry may end in a port, and {@code *}
-   *     stands for all hosts
+   *     stands for all hosts. Null, as from a variable that is not set, stands for none
    */
-  public HttpBuilder proxy(String address, String bypass) {
-    tried(() -> proxy = HttpProxy.of(address, bypass));
+  public HttpBuilder proxy(String address, @Nullable String bypass) {
+    tried(() -> proxy = HttpProxy.of(address, bypass == null ? "" : bypass));
     return this;
   }
 

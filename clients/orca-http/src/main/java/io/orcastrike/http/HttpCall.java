@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.encoding.FormEncoding;
@@ -235,9 +236,14 @@ public final class HttpCall {
    * that {@link HttpBuilder#restrictTo} forbids to follow.
    *
    * <p>Other statuses below 400 still pass. To demand a status, {@link #require} it.
+   *
+   * @throws UsageException if a status does not have three digits
    */
   public HttpCall acceptStatus(int... statuses) {
     for (int each : statuses) {
+      if (each < 100 || each > 999) {
+        throw new UsageException("an accepted status must have three digits, was " + each);
+      }
       accepted = plus(accepted, each);
     }
     return this;
