@@ -1,6 +1,7 @@
 package io.orcastrike.api;
 
 import io.orcastrike.api.client.ClientContext;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,6 +29,16 @@ public interface DroneContext {
 
   /** Returns what {@link LoadTest#setUp} returned on the leader. */
   Map<String, String> values();
+
+  /**
+   * Returns all rows of a feeder as an unmodifiable list, for iterations that {@linkplain
+   * Iteration#pick pick} several. No scenario needs to declare the feeder. Each call reads its
+   * file, so keep the list in a field.
+   *
+   * @throws IllegalArgumentException if the file is missing, malformed or empty, or if the feeder
+   *     has {@code once}, {@code untilUsedUp} or {@code perUser}, which a list cannot honor
+   */
+  <T> List<T> rows(Feeder<T> feeder);
 
   /**
    * Throws unless this drone may send load to a target. Call it before you connect with a

@@ -7,7 +7,8 @@ import java.util.List;
  * Test data for a scenario, picked by iteration number. Across all drones, no row repeats until
  * every row has been used, except with {@link #random} or {@link #sameOnEveryDrone}. Declare it
  * with {@link Plan.Builder#feed} and read it with {@link Iteration#row}. Feeders are compared by
- * identity, so keep yours in a field: {@code feed(users.once())} declares a different feeder.
+ * identity, so keep yours in a field: {@code feed(users.once())} declares a different feeder. For
+ * several rows in one iteration, pick from {@link DroneContext#rows}.
  *
  * <p>The scenarios of a workload that declare the same feeder share its rows. Each workload starts
  * at the first row, so workloads cannot share a feeder whose rows must be unique: one with {@link

@@ -1,17 +1,20 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Feeder;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
 import io.orcastrike.core.internal.bundle.OpenResources;
+import io.orcastrike.core.internal.load.FeederFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,6 +80,13 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   @Override
   public Map<String, String> values() {
     return values;
+  }
+
+  @Override
+  public <T> List<T> rows(Feeder<T> feeder) {
+    ClassLoader context = Thread.currentThread().getContextClassLoader();
+    return FeederFiles.sharedRows(
+        feeder, Objects.requireNonNullElseGet(context, ClassLoader::getSystemClassLoader));
   }
 
   /** Permits only these targets. By default, all are permitted. */

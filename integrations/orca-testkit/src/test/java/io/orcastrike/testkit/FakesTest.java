@@ -20,6 +20,18 @@ class FakesTest {
   private final FakeIteration it = new FakeIteration();
 
   @Test
+  void droneListsRowsUnlessTheyAreReserved() {
+    Feeder<Integer> sizes = Feeder.of("sizes", List.of(1, 2, 3));
+    try (FakeDrone drone = new FakeDrone()) {
+      assertThat(drone.rows(sizes.random())).containsExactly(1, 2, 3);
+      for (Feeder<Integer> reserved : List.of(sizes.once(), sizes.untilUsedUp(), sizes.perUser())) {
+        assertThatThrownBy(() -> drone.rows(reserved))
+            .hasMessageStartingWith("cannot list the rows of feeder \"sizes\"");
+      }
+    }
+  }
+
+  @Test
   void droneClosesAllResourcesOnceNewestFirst() {
     List<String> closed = new ArrayList<>();
     FakeDrone drone = new FakeDrone();

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
@@ -9,6 +10,7 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
+import io.orcastrike.core.internal.load.FeederFiles;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
@@ -194,6 +196,11 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   @Override
   public Map<String, String> values() {
     return values;
+  }
+
+  @Override
+  public <T> List<T> rows(Feeder<T> feeder) {
+    return FeederFiles.sharedRows(feeder, loaded.classLoader());
   }
 
   @Override

@@ -57,6 +57,19 @@ public final class FeederFiles {
     return rows;
   }
 
+  /** Returns the rows for a test that chooses among them itself, so none can be reserved. */
+  @SuppressWarnings("unchecked") // a feeder's rows are of its type
+  public static <T> List<T> sharedRows(Feeder<T> feeder, ClassLoader tests) {
+    if (feeder.isPerUser()
+        || feeder.order() == Feeder.Order.ONCE
+        || feeder.order() == Feeder.Order.UNTIL_USED_UP) {
+      throw new IllegalArgumentException(
+          "cannot list the rows of %s: a list would ignore once(), untilUsedUp() or perUser(); remove that call, or use feed(...) and row(...)"
+              .formatted(feeder));
+    }
+    return (List<T>) rows(feeder, tests);
+  }
+
   /** Reads one file at a time. Callers that read the same content share the rows. */
   private static List<Row> read(
       Feeder.Source<Row> source,
