@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,17 +33,32 @@ public record Row(Map<String, String> fields) {
   }
 
   /**
-   * Returns a field as a whole number.
+   * Returns a field as an integer.
    *
-   * @throws IllegalArgumentException if the field is missing or is not a whole number
+   * @throws IllegalArgumentException if the field is missing or is not an integer
    */
-  public long number(String field) {
+  public long integer(String field) {
     String value = text(field);
     try {
       return Long.parseLong(value.strip());
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
           "field \"%s\" is not an integer: \"%s\"".formatted(field, value), e);
+    }
+  }
+
+  /**
+   * Returns a field as a number, such as {@code 200} or {@code 0.5}.
+   *
+   * @throws IllegalArgumentException if the field is missing or is not a decimal number
+   */
+  public double number(String field) {
+    String value = text(field);
+    try {
+      return new BigDecimal(value.strip()).doubleValue(); // parseDouble accepts "NaN" and "7d"
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(
+          "field \"%s\" is not a number such as 200 or 0.5: \"%s\"".formatted(field, value), e);
     }
   }
 }

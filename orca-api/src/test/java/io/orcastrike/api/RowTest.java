@@ -16,7 +16,7 @@ class RowTest {
 
     assertThat(row.text("name")).isEqualTo("Ann");
     assertThat(row.text("age")).isEqualTo(" 42 ");
-    assertThat(row.number("age")).isEqualTo(42);
+    assertThat(row.integer("age")).isEqualTo(42);
   }
 
   @Test
@@ -33,8 +33,18 @@ class RowTest {
   @Test
   void rejectsNonNumericField() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Row(Map.of("age", "4.5")).number("age"))
+        .isThrownBy(() -> new Row(Map.of("age", "4.5")).integer("age"))
         .withMessage("field \"age\" is not an integer: \"4.5\"");
+  }
+
+  @Test
+  void readsDecimalNumbersOnly() {
+    Row row = new Row(Map.of("price", " 4.5 ", "term", "7d"));
+
+    assertThat(row.number("price")).isEqualTo(4.5);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> row.number("term"))
+        .withMessage("field \"term\" is not a number such as 200 or 0.5: \"7d\"");
   }
 
   @Test
