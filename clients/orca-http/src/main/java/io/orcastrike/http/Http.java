@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpSettings.Owner;
@@ -144,6 +145,11 @@ public final class Http implements AutoCloseable {
     String base = target.scheme() + "://" + target.authority() + settings.basePath();
     return new OAuth(
         this, url.startsWith("/") ? base + url : url, client, secret, System::nanoTime);
+  }
+
+  /** Like {@link #oauth(String, String, String)}, with a {@link Secret}. */
+  public OAuth oauth(String url, String client, Secret secret) {
+    return oauth(url, client, secret.reveal());
   }
 
   /** Closes all connections. Waiting or reading threads get an exception. */

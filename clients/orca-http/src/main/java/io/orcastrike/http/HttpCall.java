@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.WaitTimes;
@@ -125,9 +126,19 @@ public final class HttpCall {
     return header("Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
   }
 
+  /** Like {@link #basicAuth(String, String)}, with a secret password. */
+  public HttpCall basicAuth(String name, Secret password) {
+    return basicAuth(name, password.reveal());
+  }
+
   /** Adds a bearer token header, which is not forwarded to other origins. */
   public HttpCall bearer(String token) {
     return header("Authorization", "Bearer " + token);
+  }
+
+  /** Like {@link #bearer(String)}, with a secret token. */
+  public HttpCall bearer(Secret token) {
+    return bearer(token.reveal());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.BoundedCache;
@@ -144,6 +145,11 @@ public final class OAuth {
     BoundedCache<TokenKey, AccessToken> tokens =
         iteration.userState(TokenKey.class, () -> new BoundedCache<>(TokenKey::newToken));
     return tokens.of(new TokenKey(this, form));
+  }
+
+  /** Like {@link #token(Iteration, String, String)}, with a secret password. */
+  public AccessToken token(Iteration iteration, String name, Secret password) {
+    return token(iteration, name, password.reveal());
   }
 
   /** Everything that identifies a token. */

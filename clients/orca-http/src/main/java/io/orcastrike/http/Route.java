@@ -35,7 +35,6 @@ final class Route {
   Route(HttpSettings settings, Key key) {
     HeaderField.requireToken("method", key.method());
     this.method = key.method();
-    this.name = key.method() + " " + key.path();
     boolean isUrl = key.path().startsWith("http://") || key.path().startsWith("https://");
     int end = isUrl ? endOfOrigin(key.path()) : 0;
     this.origin =
@@ -43,6 +42,9 @@ final class Route {
     this.isOwn = origin.equals(settings.origin());
     this.basePath = isUrl ? "" : settings.basePath();
     String rest = key.path().substring(end);
+    boolean isBelowBase = isUrl && isOwn && rest.startsWith(settings.basePath() + "/");
+    this.name =
+        method + " " + (isBelowBase ? rest.substring(settings.basePath().length()) : key.path());
     this.path = PathTemplate.of(isUrl && !rest.startsWith("/") ? "/" + rest : rest);
     this.plain = path.hasPlaceholders() ? null : plain(settings);
   }
@@ -70,7 +72,7 @@ final class Route {
     return from;
   }
 
-  /** Returns the method and the path as the author wrote them. */
+  /** Returns the method and the path as written, without the base URL that a link repeats. */
   String name() {
     return name;
   }

@@ -265,6 +265,30 @@ class PageTest {
   }
 
   @Test
+  void namesLinkBelowTheBaseUrlByItsPath() throws Exception {
+    try (Http api = Http.to(target.url() + "/api").sharedConnections(1).open();
+        FakeIteration visit = new FakeIteration()) {
+      api.user(visit).get(target.url() + "/api/items");
+      api.user(visit).get(target.url() + "/apiary");
+
+      assertThat(visit.events())
+          .filteredOn(event -> event instanceof IterationEvent.Step step && !step.phase())
+          .extracting(event -> ((IterationEvent.Step) event).name())
+          .containsExactly("GET /items", "GET " + target.url() + "/apiary");
+    }
+  }
+
+  @Test
+  void sendsSecretCredentialsUnmasked() throws Exception {
+    Secret secret = Parameters.of(Map.of(), name -> Optional.of("secret")).secret("key");
+
+    user.request().basicAuth("ann", secret).get("/x");
+    assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
+    user.request().bearer(secret).get("/x");
+    assertThat(target.last().header("Authorization")).isEqualTo("Bearer secret");
+  }
+
+  @Test
   void sendsCredentialsAsHeader() throws Exception {
     user.request().basicAuth("ann", "secret").get("/x");
     assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
