@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.table;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
@@ -13,6 +15,7 @@ import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -65,6 +68,24 @@ public final class StepTable {
     }
   }
 
+  /** Adds the workload to the name of a scenario that several workloads have. */
+  private record ScenarioNames(Map<String, Set<String>> workloads) {
+    static ScenarioNames of(List<Row> rows) {
+      return of(rows.stream().map(row -> row.summary.key()));
+    }
+
+    static ScenarioNames of(Stream<StepSummary.Key> keys) {
+      return new ScenarioNames(
+          keys.collect(
+              groupingBy(StepSummary.Key::scenario, mapping(StepSummary.Key::workload, toSet()))));
+    }
+
+    String name(StepSummary.Key key) {
+      boolean isShared = workloads.getOrDefault(key.scenario(), Set.of()).size() > 1;
+      return isShared ? key.scenario() + " (" + key.workload() + ")" : key.scenario();
+    }
+  }
+
   private StepTable() {}
 
   /** Returns all requests, then both times of each scenario, followed by its steps. */
@@ -86,9 +107,10 @@ public final class StepTable {
         rows.add(row.service(false));
       }
     }
+    ScenarioNames scenarios = ScenarioNames.of(judged);
     Table<Row> table =
         new Table<>(rows, Table.omitted(judged.size() - max, "more"))
-            .name("scenario", row -> row.summary.key().scenario())
+            .name("scenario", row -> scenarios.name(row.summary.key()))
             .name("step", row -> name.apply(row.summary))
             .word("time", Row::time);
     return withTimes(withCounts(table), PERCENTS, " ms");
@@ -109,9 +131,10 @@ public final class StepTable {
         rows.add(row.service(true));
       }
     }
+    ScenarioNames scenarios = ScenarioNames.of(judged);
     Table<Row> table =
         new Table<>(rows, Table.omitted(judged.size() - shown.size(), "more"))
-            .name("", row -> indentedName(row.summary))
+            .name("", row -> indentedName(row.summary, scenarios))
             .blankIf(Row::continues)
             .word("", Row::time);
     return withTimes(withCounts(table), PERCENTS, "");
@@ -138,8 +161,10 @@ public final class StepTable {
     return kept.reversed();
   }
 
-  private static String indentedName(StepSummary row) {
-    return row.isIteration() ? row.key().scenario() : indent("  ", row.depth()) + row.key().label();
+  private static String indentedName(StepSummary row, ScenarioNames scenarios) {
+    return row.isIteration()
+        ? scenarios.name(row.key())
+        : indent("  ", row.depth()) + row.key().label();
   }
 
   private static String indent(String space, int levels) {
@@ -161,24 +186,27 @@ public final class StepTable {
                     .map(series -> StepSummary.Key.of(series.key())))
             .flatMap(key -> all.stream().filter(row -> row.summary.key().equals(key)).limit(1))
             .toList();
+    ScenarioNames scenarios = ScenarioNames.of(all);
     boolean hasSteps = rows.stream().anyMatch(row -> !row.summary.isIteration());
     Table<Row> table =
         Table.of(rows)
             .name(
                 hasSteps ? "slowest steps" : "slowest scenarios",
-                row -> place(row.summary.key().scenario(), row.summary.key().name()));
+                row -> place(scenarios.name(row.summary.key()), row.summary.key().name()));
     return withTimes(withCounts(table).withoutDetails(), MAIN_PERCENTS, " ms");
   }
 
   /** Returns the times of the iterations and steps that failed or were interrupted. */
   public static Table<SeriesStats> unsuccessful(List<SeriesStats> all) {
+    ScenarioNames scenarios =
+        ScenarioNames.of(all.stream().map(series -> StepSummary.Key.of(series.key())));
     return Table.of(
             SeriesStats.byName(all).stream()
                 .filter(series -> series.key().isIteration() || series.key().isRequestOrGroup())
                 .filter(series -> series.key().outcome() != IterationOutcome.SUCCEEDED)
                 .filter(series -> !series.key().warmUp())
                 .toList())
-        .name("scenario", series -> series.key().scenario())
+        .name("scenario", series -> scenarios.name(StepSummary.Key.of(series.key())))
         .name("step", series -> series.key().step())
         .word("outcome", series -> series.key().outcome())
         .count("count", SeriesStats::count)

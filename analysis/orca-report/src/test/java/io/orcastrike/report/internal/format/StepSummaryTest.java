@@ -9,6 +9,7 @@ import static io.orcastrike.result.SeriesKey.Kind.PHASE;
 import static io.orcastrike.result.SeriesKey.Kind.REQUEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
@@ -156,6 +157,19 @@ class StepSummaryTest {
     Rates rates = new RatesData(40, Map.of("load", 0.5, "long", 40.0), Map.of(), 0, 0, 0, 0);
 
     assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
+  }
+
+  @Test
+  void namesTheWorkloadOfAScenarioThatSeveralHave() {
+    add("buy", ITERATION, "", "", 1);
+    add("look", ITERATION, "", "", 1);
+    add(new SeriesKey("rush", "buy", ITERATION, "", "", SUCCEEDED, false), 1, 1);
+
+    var table = StepTable.steps(rows(), 10);
+
+    assertThat(table.rows())
+        .extracting(row -> table.columns().getFirst().cell(row).text())
+        .containsOnly("buy (load)", "look", "buy (rush)");
   }
 
   private SeriesKey add(String scenario, Kind kind, String parent, String step, long count) {
