@@ -64,6 +64,7 @@ class UnsentCallTest {
     assertThat(run.warnings())
         .singleElement()
         .asString()
-        .startsWith("never sent, or not finished when the iteration ended: step \"order\";");
+        .startsWith(
+            "not recorded, because never sent or ended after the iteration: step \"order\";");
   }
 }

@@ -46,10 +46,10 @@ class MistakesTest {
   private static final Duration LONG = Duration.ofHours(1);
 
   private static String unrecorded(String steps) {
-    return "never sent, or not finished when the iteration ended: "
+    return "not recorded, because never sent or ended after the iteration: "
         + steps
-        + "; end each call with a method that sends it, such as post or await, and wait for threads"
-        + " that the scenario starts";
+        + "; end each call with a method that sends it, such as post or await, wait for threads"
+        + " that the scenario starts, and use only unmeasured calls to close user state";
   }
 
   private static Orca.Builder few(Scenario.Body body) {

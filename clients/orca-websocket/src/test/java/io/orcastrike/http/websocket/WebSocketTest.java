@@ -77,7 +77,8 @@ class WebSocketTest {
       assertThat(DebugRun.of(Orca.test(() -> parameters -> plan)).warnings())
           .singleElement()
           .asString()
-          .startsWith("never sent, or not finished when the iteration ended: step \"reply\";");
+          .startsWith(
+              "not recorded, because never sent or ended after the iteration: step \"reply\";");
     }
   }
 

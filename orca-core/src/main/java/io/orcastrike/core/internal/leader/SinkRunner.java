@@ -108,7 +108,7 @@ final class SinkRunner {
   List<String> join(Duration max) throws InterruptedException {
     boolean isQuick = max.compareTo(QUIET) <= 0;
     if (!isQuick && !thread.join(QUIET)) {
-      LOG.warn("waiting for sink {}, up to {} s", sink.name(), max.toSeconds());
+      LOG.warn("still writing the results ({}); waiting up to {} s", sink.name(), max.toSeconds());
     }
     if (!thread.join(isQuick ? max : max.minus(QUIET))) {
       givenUp = true;

@@ -48,7 +48,7 @@ public final class UnsentSteps {
 
   /** Returns the warning that some steps were not recorded. */
   public static String warning(Collection<String> steps) {
-    return "never sent, or not finished when the iteration ended: %s; %s, and wait for threads that the scenario starts"
+    return "not recorded, because never sent or ended after the iteration: %s; %s, wait for threads that the scenario starts, and use only unmeasured calls to close user state"
         .formatted(
             steps.stream()
                 .distinct()
