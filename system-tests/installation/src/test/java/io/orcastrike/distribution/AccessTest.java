@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs docs/how-to/access.md: needs redis-server, redis-cli and openssl. */
 @Tag("machine")
-@Timeout(240)
+@Timeout(600) // it may be the test that waits for the installation to be built
 class AccessTest {
   private static final String CONNECT =
       "--namespace shop --trust-certificates access/ca.pem --accept-inline --on ";
