@@ -250,7 +250,8 @@ public final class Distribution {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Distribution that && histogram().equals(that.histogram());
+    return this == other
+        || (other instanceof Distribution that && histogram().equals(that.histogram()));
   }
 
   @Override
