@@ -28,17 +28,20 @@ import java.util.Set;
  * assertTrue(result.passed());
  * }</pre>
  *
- * <p>A run is judged against the last twenty stored runs, and from three on against their spread;
- * see {@link RunComparer#history}. Several processes can share a folder. Immutable.
+ * <p>A run is judged against the levels and the spread of the last twenty stored runs; see {@link
+ * RunComparer#history}. Several processes can share a folder. Immutable.
  */
 public final class Baseline {
   private final Path folder;
   private final CompareSettings settings;
   private final Set<String> ignored;
   private final boolean stores;
+  private final boolean accepts;
 
-  private Baseline(Path folder, CompareSettings settings, Set<String> ignored, boolean stores) {
+  private Baseline(
+      Path folder, CompareSettings settings, Set<String> ignored, boolean stores, boolean accepts) {
     this.stores = stores;
+    this.accepts = accepts;
     this.folder = folder;
     this.settings = settings;
     this.ignored = Set.copyOf(ignored);
@@ -51,7 +54,7 @@ public final class Baseline {
 
   /** Like {@link #in(Path)}, with other limits for the changes that matter. */
   public static Baseline in(Path folder, CompareSettings settings) {
-    return new Baseline(folder, settings, Set.of(), true);
+    return new Baseline(folder, settings, Set.of(), true, false);
   }
 
   /**
@@ -61,12 +64,21 @@ public final class Baseline {
   public Baseline ignoring(String... parameters) {
     Set<String> all = new HashSet<>(ignored);
     all.addAll(List.of(parameters));
-    return new Baseline(folder, settings, all, stores);
+    return new Baseline(folder, settings, all, stores, accepts);
   }
 
   /** Returns a baseline that compares runs without storing them, as a pull request needs. */
   public Baseline readOnly() {
-    return new Baseline(folder, settings, ignored, false);
+    return new Baseline(folder, settings, ignored, false, accepts);
+  }
+
+  /**
+   * Returns a baseline that accepts a run which passed, even if it is worse or not comparable. The
+   * run becomes the level of each figure in which it is worse; the learned spread stays. A
+   * read-only baseline lets the run pass, and does not change.
+   */
+  public Baseline accepting() {
+    return new Baseline(folder, settings, ignored, stores, true);
   }
 
   /** Whether a run became part of the baseline. */
@@ -87,9 +99,10 @@ public final class Baseline {
    * The result of a check.
    *
    * @param verdict the run's own
-   * @param reference the median stored run; empty if there was none
+   * @param reference the latest stored run; empty if there was none
    * @param comparison what changed; empty if there was no stored run
    * @param storage whether the run was stored
+   * @param accepted whether the run was {@linkplain Baseline#accepting accepted}
    * @param warnings about files that could not be read or written
    */
   public record Result(
@@ -97,20 +110,21 @@ public final class Baseline {
       Optional<RunReport> reference,
       Optional<Comparison> comparison,
       Storage storage,
+      boolean accepted,
       List<String> warnings) {
     /** Copies the warnings. */
     public Result {
       warnings = List.copyOf(warnings);
     }
 
-    /** Tells whether the run passed and is no worse than the baseline, if there is one. */
+    /** Tells whether the run passed, and is accepted or no worse than the baseline, if any. */
     public boolean passed() {
       return exitCode() == 0;
     }
 
-    /** Returns the run's exit code, unless it passed and is worse or not comparable. */
+    /** Returns the run's exit code, unless it passed and the comparison rejects it. */
     public int exitCode() {
-      return verdict == Verdict.PASSED && comparison.isPresent()
+      return verdict == Verdict.PASSED && comparison.isPresent() && !accepted
           ? comparison.get().outcome().exitCode()
           : verdict.exitCode();
     }
@@ -126,8 +140,21 @@ public final class Baseline {
               ? "⚠️ **Nothing was compared:** the baseline has no run of this plan and load.\n\n"
               : "";
       return comparison
-          .map(changes -> SummaryMarkdown.text(report, changes))
+          .map(changes -> SummaryMarkdown.text(report, changes, advice(report)))
           .orElseGet(() -> notice + SummaryMarkdown.text(report));
+    }
+
+    private String advice(RunReport report) {
+      if (accepted) {
+        return storage == Storage.STORED
+            ? "**Accepted:** this run is the new level."
+            : "**Accepted,** but not stored. Accept the first run after the merge too.";
+      }
+      return passed() || !BaselineFolder.isGood(report)
+          ? ""
+          : "If this is intended, accept it: run once with `--baseline-accept` (Maven:"
+              + " `-Dorca.baselineAccept`, Java: `Baseline.accepting()`) where the baseline is"
+              + " stored. With the GitHub job from Orca's docs, add the label `accept-baseline`.";
     }
 
     /**
@@ -148,33 +175,34 @@ public final class Baseline {
     }
   }
 
-  /** Compares a run with the baseline, and stores it if it passed and is no worse. */
+  /** Compares a run with the baseline, and stores it if it passed and is no worse or accepted. */
   public Result check(RunReport report) {
     BaselineFolder runs = new BaselineFolder(folder, ignored);
     List<RunReport> stored = runs.history(report);
     List<RunReport> history = stored.stream().map(run -> withParametersOf(report, run)).toList();
     Optional<RunReport> reference =
-        stored.isEmpty() ? Optional.empty() : Optional.of(RunComparer.median(stored));
+        stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
     List<String> warnings = new ArrayList<>(runs.troubles());
     Optional<Comparison> comparison =
-        reference.map(any -> RunComparer.history(history, report, settings));
+        reference.map(any -> RunComparer.history(history, runs.accepted(), report, settings));
     Storage storage;
     if (!stores) {
       storage = Storage.READ_ONLY;
     } else if (!BaselineFolder.isGood(report)) {
       storage = Storage.INELIGIBLE;
-    } else if (comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
+    } else if (!accepts && comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
       storage = Storage.REJECTED;
     } else {
       try {
-        runs.keep(report);
+        runs.keep(report, accepts);
         storage = Storage.STORED;
       } catch (IOException e) {
         warnings.add("cannot save the run to %s: %s".formatted(folder, e));
         storage = Storage.WRITE_FAILED;
       }
     }
-    return new Result(report.verdict(), reference, comparison, storage, warnings);
+    boolean accepted = accepts && BaselineFolder.isGood(report) && storage != Storage.WRITE_FAILED;
+    return new Result(report.verdict(), reference, comparison, storage, accepted, warnings);
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */
@@ -182,10 +210,5 @@ public final class Baseline {
     RunInfo info =
         RunInfoData.toBuilder(before.info()).parameters(report.info().parameters()).build();
     return RunReportData.toBuilder(before).info(info).build();
-  }
-
-  /** Returns the prefix of the names of a plan's files. Deleting them resets its baseline. */
-  public static String filePrefix(RunInfo info) {
-    return BaselineFolder.prefix(info);
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +33,14 @@ final class BaselineFolder {
 
   private static final int MAX_NAME_LENGTH = 60;
 
+  private static final String ACCEPTED = ".accepted.json";
+
   private record StoredRun(Path file, RunReport report) {}
 
   private final Path folder;
   private final Set<String> ignored;
   private final List<String> troubles = new ArrayList<>();
+  private final Set<String> accepted = new HashSet<>();
 
   BaselineFolder(Path folder, Set<String> ignored) {
     this.folder = folder;
@@ -45,11 +49,20 @@ final class BaselineFolder {
 
   /** Returns the stored runs with the same plan and load, the oldest first. */
   List<RunReport> history(RunReport report) {
-    return kept(report).stream()
+    List<StoredRun> kept = kept(report);
+    kept.stream()
+        .filter(run -> name(run.file).endsWith(ACCEPTED))
+        .forEach(run -> accepted.add(run.report.info().runId()));
+    return kept.stream()
         .map(StoredRun::report)
         .filter(run -> !run.info().runId().equals(report.info().runId()))
         .toList()
         .reversed();
+  }
+
+  /** Returns the ids of the accepted runs that {@link #history} has found. */
+  Set<String> accepted() {
+    return accepted;
   }
 
   /** Tells whether a run can be a baseline: passed, complete and not steered. */
@@ -60,9 +73,10 @@ final class BaselineFolder {
   }
 
   /** Stores a run, and prunes the oldest runs with the same plan and load. */
-  void keep(RunReport report) throws IOException {
-    String run = safe(report.info().runId());
-    ResultJson.write(folder.resolve(prefix(report.info()) + run + ".json"), report);
+  void keep(RunReport report, boolean isAccepted) throws IOException {
+    String name = prefix(report.info()) + safe(report.info().runId());
+    ResultJson.write(folder.resolve(name + (isAccepted ? ACCEPTED : ".json")), report);
+    Files.deleteIfExists(folder.resolve(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
     List<StoredRun> kept = kept(report);
     for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS, kept.size()), kept.size())) {
       Files.deleteIfExists(tooMany.file);
@@ -128,7 +142,7 @@ final class BaselineFolder {
     return parameters;
   }
 
-  static String prefix(RunInfo info) {
+  private static String prefix(RunInfo info) {
     return safe(info.plan()) + "--";
   }
 

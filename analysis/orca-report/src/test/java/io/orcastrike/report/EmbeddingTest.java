@@ -79,16 +79,21 @@ class EmbeddingTest {
   }
 
   @Test
-  void baselineStoresFirstRunAndRejectsSlowerRun() {
+  void baselineRejectsSlowerRunUntilItIsAccepted() {
     Baseline baseline = Baseline.in(folder);
+    for (int day = 1; day <= 3; day++) {
+      assertThat(baseline.check(new SimulatedRun(day).day(day).report()).storage())
+          .isEqualTo(Baseline.Storage.STORED);
+    }
+    RunReport slower = new SimulatedRun(4).day(4).slower(3).report();
 
-    Baseline.Result first = baseline.check(new SimulatedRun(1).report());
-    Baseline.Result slower = baseline.check(new SimulatedRun(2).day(2).slower(2).report());
+    assertThat(baseline.check(slower).storage()).isEqualTo(Baseline.Storage.REJECTED);
+    assertThat(baseline.readOnly().accepting().check(slower).passed()).isTrue();
+    assertThat(baseline.check(slower).passed()).isFalse();
+    assertThat(baseline.accepting().check(slower).accepted()).isTrue();
 
-    assertThat(first.passed()).isTrue();
-    assertThat(first.storage()).isEqualTo(Baseline.Storage.STORED);
-    assertThat(slower.passed()).isFalse();
-    assertThat(slower.storage()).isEqualTo(Baseline.Storage.REJECTED);
+    assertThat(baseline.check(new SimulatedRun(5).day(5).slower(9).report()).passed()).isFalse();
+    assertThat(baseline.check(new SimulatedRun(6).day(6).slower(3).report()).passed()).isTrue();
   }
 
   @Test

@@ -117,8 +117,8 @@ public final class OrcaRunner {
 
   /**
    * Like {@link #run(Orca.Builder)}, and also fails if the run is worse than the baseline or not
-   * comparable with it. Otherwise the run is stored there, unless the baseline is read-only. A
-   * smoke run is neither compared nor stored.
+   * comparable with it, and not accepted. Otherwise the run is stored there, unless the baseline is
+   * read-only. A smoke run is neither compared nor stored.
    */
   public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
     Path folder = nextFolder();
@@ -140,8 +140,7 @@ public final class OrcaRunner {
                       + " leave out a changing parameter with Baseline.ignoring");
       if (!result.passed()) {
         throw new AssertionError(
-            "%s\n  to accept this run, delete %s*.json from the baseline's folder and run again"
-                .formatted(text, Baseline.filePrefix(report.info())));
+            text + "\n  to accept the change, run once with Baseline.accepting()");
       }
       System.out.println(text);
     }
@@ -256,7 +255,11 @@ public final class OrcaRunner {
 
   private static String summary(Comparison comparison) {
     return lines(
-        "compared with the baseline: " + comparison.outcome(),
+        "compared with the baseline: "
+            + comparison.outcome()
+            + (comparison.unjudged().isEmpty()
+                ? ""
+                : "; could not judge " + String.join(", ", comparison.unjudged())),
         Stream.concat(comparison.reasons().stream(), comparison.notes().stream()).toList());
   }
 

@@ -199,6 +199,7 @@ final class Examples {
     public Plan plan(Parameters parameters) {
       long millis = parameters.integer("millis", 0);
       boolean works = parameters.flag("works", true);
+      String step = parameters.flag("renamed", false) ? "rest" : "wait";
       return Plan.named("slow")
           .load(
               "load",
@@ -208,7 +209,7 @@ final class Examples {
           .scenario(
               "wait",
               it -> {
-                it.step("wait", () -> Thread.sleep(millis));
+                it.step(step, () -> Thread.sleep(millis));
                 it.require("works", works);
               })
           .threshold(Metric.errorRate().below(0.5))
@@ -219,10 +220,10 @@ final class Examples {
   @ExtendWith(OrcaExtension.class)
   static class Compared {
     @Test
-    void getsSlower(OrcaRunner orca, @TempDir Path folder) throws Exception {
-      Baseline baseline = Baseline.in(folder).ignoring("millis");
-      orca.run(Orca.test(Slow::new).parameter("millis", 1), baseline);
-      orca.run(Orca.test(Slow::new).parameter("millis", 900), baseline);
+    void losesStep(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      Baseline baseline = Baseline.in(folder).ignoring("renamed");
+      orca.run(Orca.test(Slow::new).parameter("renamed", false), baseline);
+      orca.run(Orca.test(Slow::new).parameter("renamed", true), baseline);
     }
   }
 

@@ -239,10 +239,10 @@ class OrcaTestTest {
 
   @Test
   @Tag("machine")
-  void failsRunThatIsWorseThanBaseline() {
-    assertThat(failure(run(Examples.Compared.class), "getsSlower"))
-        .hasMessageContaining("compared with the baseline: WORSE")
-        .hasMessageContaining("delete slow--*.json");
+  void failsRunThatBaselineRejects() {
+    assertThat(failure(run(Examples.Compared.class), "losesStep"))
+        .hasMessageContainingAll("compared with the baseline", "wait is no longer reached")
+        .hasMessageContaining("Baseline.accepting()");
   }
 
   @Test

@@ -31,6 +31,10 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.baselineReadOnly")
   private boolean baselineReadOnly;
 
+  /** Whether the run is accepted as the baseline's new level, even if it is worse. */
+  @Parameter(property = "orca.baselineAccept")
+  private boolean baselineAccept;
+
   /** The address of a sink, such as {@code chat:https://…}. Default: {@code ORCA_SINK}. */
   @Parameter(property = "orca.sink")
   private @Nullable String sink;
@@ -49,6 +53,7 @@ abstract class LoadMojo extends OrcaMojo {
             .option("--out", out)
             .option("--baseline", baseline)
             .flag("--baseline-read-only", baselineReadOnly)
+            .flag("--baseline-accept", baselineAccept)
             .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
     addPlugins(process);
     int exitCode = process.run();

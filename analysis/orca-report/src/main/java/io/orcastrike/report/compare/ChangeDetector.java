@@ -17,17 +17,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects changes in the key figures of the scenarios and steps that two runs share. A change must
- * exceed the chance within the two runs, and the {@link Spread} of all runs if that is known.
+ * exceed the chance within the two runs, and the {@link Spread} of all runs if that is known. In a
+ * {@link History}, each figure is compared with the run that sets its level.
  */
 final class ChangeDetector {
   /** The false-positive rate for two equal runs, over all figures together. */
   private static final double FALSE_ALARMS = 0.05;
 
   /** The figure that stands for all latencies in a summary. */
-  static final String HEADLINE = "p95";
+  private static final String HEADLINE = "p95";
 
   private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
   private static final List<Integer> OF_STEP = List.of(50, 95);
@@ -49,16 +51,26 @@ final class ChangeDetector {
   private final CompareSettings settings;
   private final List<RunSamples> allBefore;
   private final List<RunSamples> allAfter;
+  private final @Nullable History history;
   private final List<Figure> found = new ArrayList<>();
+  private boolean fellBehind;
 
   /** The names of scenarios, by the note that says what was not compared for them. */
   private final Map<String, List<String>> omissions = new LinkedHashMap<>();
 
-  /** A change between the two median runs, and how to read its figure from any run. */
-  private record Figure(Change change, ToDoubleFunction<RunSamples> value) {}
+  /** A change between two runs, and the spread of its figure among all runs. */
+  private record Figure(Change change, Optional<Spread> spread) {}
 
-  ChangeDetector(List<RunReport> before, List<RunReport> after, CompareSettings settings) {
-    this.before = new RunSamples(RunComparer.median(before));
+  /** The earlier run with which a figure is compared. */
+  private record Reference(RunSamples run, Optional<Spread> spread) {}
+
+  ChangeDetector(
+      List<RunReport> before,
+      List<RunReport> after,
+      @Nullable History history,
+      CompareSettings settings) {
+    this.history = history;
+    this.before = new RunSamples(history == null ? RunComparer.median(before) : before.getLast());
     this.after = new RunSamples(RunComparer.median(after));
     this.allBefore = before.stream().map(RunSamples::new).toList();
     this.allAfter = after.stream().map(RunSamples::new).toList();
@@ -117,6 +129,11 @@ final class ChangeDetector {
     return all;
   }
 
+  /** Tells whether {@link #of} found that the target completed less than was due. */
+  boolean fellBehind() {
+    return fellBehind;
+  }
+
   /** Says which figures {@link #of} left out, and why. */
   List<String> notes() {
     return omissions.entrySet().stream()
@@ -161,15 +178,30 @@ final class ChangeDetector {
             run -> run.isCutOff(scenario) || run.lastsLongerThan(settings.minChange(), scenario));
   }
 
+  /**
+   * Returns what to compare a figure with.
+   *
+   * @param figure the higher the worse; NaN if a run does not have it
+   */
+  private Reference reference(ToDoubleFunction<RunSamples> figure) {
+    if (history == null) {
+      return new Reference(before, Spread.of(values(figure, allBefore), values(figure, allAfter)));
+    }
+    return history
+        .level(allBefore.stream().mapToDouble(figure).toArray(), figure.applyAsDouble(after))
+        .map(level -> new Reference(allBefore.get(level.run()), level.spread()))
+        .orElse(new Reference(before, Optional.empty()));
+  }
+
   private Change againstSpread(Figure figure, int family) {
     Change change = figure.change();
-    Optional<Spread> spread =
-        Spread.of(List.of(), values(figure, allBefore), values(figure, allAfter));
-    if (spread.isEmpty()) {
+    boolean isShare = change.kind() == Kind.ERRORS || change.kind() == Kind.CHECK;
+    if (figure.spread().isEmpty() && (history == null || isShare)) {
       return change;
     }
-    double margin = spread.get().margin(family);
-    double direction = Math.signum(change.after() - change.before());
+    double margin =
+        figure.spread().map(spread -> spread.margin(family)).orElse(Double.POSITIVE_INFINITY);
+    double rise = figure.spread().map(Spread::difference).orElse(0.0);
     double smallest =
         switch (change.kind()) {
           case ERRORS, CHECK -> margin;
@@ -183,12 +215,14 @@ final class ChangeDetector {
         change.before(),
         change.after(),
         Math.max(change.smallest(), smallest < MAX_SMALLEST ? smallest : Double.POSITIVE_INFINITY),
-        direction * spread.get().difference() > margin ? change.outcome() : Outcome.NOISE);
+        (change.outcome() == Outcome.WORSE ? rise : -rise) > margin
+            ? change.outcome()
+            : Outcome.NOISE);
   }
 
   /** Leaves out the runs that do not have the figure. */
-  private static double[] values(Figure figure, List<RunSamples> runs) {
-    return runs.stream().mapToDouble(figure.value()).filter(Double::isFinite).toArray();
+  private static double[] values(ToDoubleFunction<RunSamples> figure, List<RunSamples> runs) {
+    return runs.stream().mapToDouble(figure).filter(Double::isFinite).toArray();
   }
 
   /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
@@ -250,7 +284,8 @@ final class ChangeDetector {
 
   private void addShare(
       SeriesKey key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
-    EventShare was = share.apply(before);
+    Reference reference = reference(run -> share.apply(run).value());
+    EventShare was = share.apply(reference.run());
     EventShare is = share.apply(after);
     if (was.all() > 0 && is.all() > 0) {
       double smallest =
@@ -261,7 +296,7 @@ final class ChangeDetector {
       found.add(
           new Figure(
               new ChangeData(key, kind, figure, was.value(), is.value(), smallest, outcome),
-              run -> share.apply(run).value()));
+              reference.spread()));
     }
   }
 
@@ -275,7 +310,9 @@ final class ChangeDetector {
    */
   private void addThroughput(SeriesKey key, double deviations) {
     String figure = key.isIteration() ? "completion rate" : "throughput";
-    EventRate was = before.throughput(key);
+    Reference reference =
+        reference(run -> run.total(key) > 0 ? -run.throughput(key).value() : Double.NaN);
+    EventRate was = reference.run().throughput(key);
     EventRate is = after.throughput(key);
     if (was.events() + is.events() > 0) {
       double smallest =
@@ -284,11 +321,12 @@ final class ChangeDetector {
               less ->
                   isLess(new EventRate(was.events() * (1 - less), was.seconds()), was, deviations));
       Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
+      fellBehind |= outcome == Outcome.WORSE && after.hasDueTimes(key);
       found.add(
           new Figure(
               new ChangeData(
                   key, Kind.THROUGHPUT, figure, was.value(), is.value(), smallest, outcome),
-              run -> run.throughput(key).value()));
+              reference.spread()));
     }
   }
 
@@ -302,7 +340,8 @@ final class ChangeDetector {
       return; // reported as errors
     }
     for (int percent : percents) {
-      LatencySample was = before.times(key, percent);
+      Reference reference = reference(run -> Spread.ofTime(run.millis(key, percent)));
+      LatencySample was = reference.run().times(key, percent);
       LatencySample is = after.times(key, percent);
       Outcome outcome =
           outcome(isLonger(is, was, percent, deviations), isLonger(was, is, percent, deviations));
@@ -321,7 +360,7 @@ final class ChangeDetector {
               is.percentile(percent) / 1e3,
               smallest,
               outcome);
-      found.add(new Figure(change, run -> Spread.ofTime(run.millis(key, percent))));
+      found.add(new Figure(change, reference.spread()));
     }
   }
 
@@ -336,7 +375,8 @@ final class ChangeDetector {
   private void addGrowth(SeriesKey key, double deviations) {
     LatencySample first = after.atFirst(key);
     LatencySample last = after.atLast(key);
-    double was = before.growth(key);
+    Reference reference = reference(run -> Math.log(run.growth(key)));
+    double was = reference.run().growth(key);
     double is = after.growth(key);
     if (was > 0 && is > 0) {
       LatencySample expected = first.times(Math.max(1, was));
@@ -346,8 +386,13 @@ final class ChangeDetector {
       found.add(
           new Figure(
               new ChangeData(key, Kind.GROWTH, "growth", was, is, Double.NaN, outcome),
-              run -> Math.log(run.growth(key))));
+              reference.spread()));
     }
+  }
+
+  /** Tells whether a change is of the p95 of a scenario, or of all its requests. */
+  static boolean isHeadline(Change change) {
+    return change.key().hasResponseTimes() && change.figure().equals(HEADLINE);
   }
 
   static Outcome outcome(boolean worse, boolean better) {

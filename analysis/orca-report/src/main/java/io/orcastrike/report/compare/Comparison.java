@@ -26,7 +26,14 @@ public interface Comparison {
   /** Returns the costs per iteration that both sides have, whether or not they changed. */
   List<CostChange> costs();
 
-  /** Returns sentences on what the comparison could not have seen. */
+  /**
+   * Returns what could not be judged, such as {@code times} or {@code SQL statements}: figures that
+   * were left out, or that rose far but no further than chance explains. They do not affect the
+   * outcome.
+   */
+  List<String> unjudged();
+
+  /** Returns sentences on how the test changed, and what the comparison could not have seen. */
   List<String> notes();
 
   /** Returns the number of earlier runs. */
@@ -66,7 +73,7 @@ public interface Comparison {
     /** Returns the cost's {@linkplain CostResult#name name}. */
     String name();
 
-    /** Returns the mean of the earlier runs that count. */
+    /** Returns the mean of the earlier runs or, against a baseline, the level. */
     double before();
 
     /** Returns the mean of the later runs. */
@@ -113,7 +120,7 @@ public interface Comparison {
     /** Returns the figure's name as people read it, such as {@code p95} or {@code errors}. */
     String figure();
 
-    /** Returns the earlier value. */
+    /** Returns the earlier value or, against a baseline, the level. */
     double before();
 
     /** Returns the later value. */

@@ -11,6 +11,7 @@ record ComparisonData(
     String smallest,
     List<Change> changes,
     List<CostChange> costs,
+    List<String> unjudged,
     List<String> notes,
     int runsBefore,
     int runsAfter,
@@ -20,6 +21,7 @@ record ComparisonData(
     reasons = List.copyOf(reasons);
     changes = List.copyOf(changes);
     costs = List.copyOf(costs);
+    unjudged = List.copyOf(unjudged);
     notes = List.copyOf(notes);
     setUp = List.copyOf(setUp);
   }

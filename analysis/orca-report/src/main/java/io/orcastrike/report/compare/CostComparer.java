@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares what an iteration cost the target, among the runs that had the same probes. */
 final class CostComparer {
@@ -25,49 +25,70 @@ final class CostComparer {
   /** Keeps rare background work from counting where a counter is 0, or nearly so. */
   private static final double MIN_EVENTS = 0.05;
 
+  /** Stands in for the unknown spread of a history; between starts, 1.4% has been measured. */
+  private static final double ASSUMED_MARGIN_OF_BYTES = 0.1;
+
+  /** How the later runs' load relates to the earlier ones'. */
+  enum Load {
+    SAME,
+    /** Background work weighs less, so only the rise of a counter is certain. */
+    HIGHER,
+    OTHER,
+    /** A run was invalid or overloaded, so its work and its iterations do not match. */
+    UNSOUND
+  }
+
   private final List<RunReport> before;
   private final List<RunReport> after;
+  private final @Nullable History history;
+  private final Load load;
   private final CompareSettings settings;
-  private final boolean isHistory;
+  private final List<String> probes;
   private final Set<String> names = new LinkedHashSet<>();
   private final List<CostChange> changes = new ArrayList<>();
+  private final List<String> unjudged = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private boolean knowsSpread = true;
 
-  /**
-   * Compares the costs.
-   *
-   * @param isSameLoad whether the load was the same; otherwise background work would weigh
-   *     differently
-   * @param isHistory whether the earlier runs are of successive builds, the oldest first
-   */
   CostComparer(
       List<RunReport> before,
       List<RunReport> after,
-      boolean isSameLoad,
-      CompareSettings settings,
-      boolean isHistory) {
-    List<String> probes = SetupDifferences.probes(after.getLast());
-    Predicate<RunReport> isAlike = run -> SetupDifferences.probes(run).equals(probes);
-    this.before = before.stream().filter(isAlike).toList();
-    this.after = after.stream().filter(isAlike).toList();
+      @Nullable History history,
+      Load load,
+      CompareSettings settings) {
+    this.before = before;
+    this.after = after;
+    this.history = history;
+    this.load = load;
     this.settings = settings;
-    this.isHistory = isHistory;
-    if (isSameLoad && !this.before.isEmpty()) {
-      Stream.concat(this.after.stream(), this.before.stream())
-          .forEach(run -> run.costs().forEach(cost -> names.add(cost.name())));
+    this.probes = SetupDifferences.probes(after.getLast());
+    List<RunReport> recent = history == null ? before : history.sinceAccepted();
+    List<RunReport> all = Stream.concat(after.stream(), recent.stream()).toList();
+    all.stream()
+        .filter(this::hasProbes)
+        .forEach(run -> run.costs().forEach(cost -> names.add(cost.name())));
+    if (all.stream().allMatch(run -> run.costs().isEmpty())) {
+      return;
+    }
+    if (load == Load.UNSOUND) {
+      omit("costs", "Costs are not compared, because a run was invalid or overloaded.");
+    } else if (load == Load.OTHER) {
+      omit("costs", "Costs are not compared, because the runs had different loads.");
+    } else if (before.stream().noneMatch(this::hasProbes)) {
+      omit("costs", "Costs are not compared, because the runs had different probes.");
+    } else {
       names.forEach(this::compare);
-    } else if (Stream.concat(before.stream(), after.stream())
-        .anyMatch(run -> !run.costs().isEmpty())) {
-      notes.add(
-          "Costs are not compared, because the runs had different %s."
-              .formatted(isSameLoad ? "probes" : "loads"));
     }
   }
 
   List<CostChange> changes() {
     return changes;
+  }
+
+  /** Returns the titles of the costs that could not be judged. */
+  List<String> unjudged() {
+    return unjudged;
   }
 
   /** Returns the reasons why a regression may have been missed. */
@@ -76,7 +97,7 @@ final class CostComparer {
   }
 
   List<String> notes() {
-    return notes;
+    return List.copyOf(notes);
   }
 
   /** Tells whether each cost had enough runs to know their spread. */
@@ -84,34 +105,122 @@ final class CostComparer {
     return knowsSpread;
   }
 
+  private void omit(String title, String note) {
+    unjudged.add(title);
+    notes.add(note);
+  }
+
   private void compare(String name) {
+    CostFormat cost = new CostFormat(name);
+    String title = cost.title();
     List<CostResult> was = figures(before, name);
     List<CostResult> is = figures(after, name);
-    String title = new CostFormat(name).title();
-    boolean mayBeRemoved =
-        Cost.withId(name).isEmpty() && after.stream().allMatch(run -> isAbsent(run, name));
-    if (is.isEmpty() && !mayBeRemoved) {
+    if (is.isEmpty()
+        && !(cost.isCounter() && after.stream().allMatch(run -> isAbsent(run, name)))) {
       doubts.add(
           "the later run measured %s for less than half of its iterations; check its probes"
               .formatted(title));
-    } else if (is.isEmpty() || was.isEmpty()) {
-      notes.add("Only one side has a figure for %s.".formatted(title));
+    } else if (is.isEmpty()) {
+      if (was.stream().anyMatch(run -> run.perIteration() > MIN_EVENTS)) {
+        omit(title, "The counter of %s is gone; check the target's metrics.".formatted(title));
+      }
+    } else if (history != null && !was.isEmpty()) {
+      compareWithLevel(history, is.getFirst());
+    } else if (!was.isEmpty()) {
+      compare(was, Spread.mean(scaled(was)), is, Spread.of(scaled(was), scaled(is)));
+    } else if (isZeroBefore(name)) {
+      List<CostResult> zero = List.of(new CostResultData(name, 0, 0, 1, List.of()));
+      compare(zero, 0, is, Optional.empty());
     } else {
-      List<List<CostResult>> levels = isHistory ? levels(was) : List.of(was);
-      changes.add(change(levels, is));
-      knowsSpread &= spread(levels, is).isPresent();
+      omit(title, "Only one side has a figure for %s.".formatted(title));
     }
   }
 
+  private void compareWithLevel(History history, CostResult later) {
+    List<Optional<CostResult>> runs =
+        before.stream().map(run -> figure(run, later.name())).toList();
+    double[] values =
+        runs.stream()
+            .mapToDouble(run -> run.map(CostComparer::scaled).orElse(Double.NaN))
+            .toArray();
+    String title = new CostFormat(later.name()).title();
+    history
+        .level(values, scaled(later))
+        .ifPresentOrElse(
+            level ->
+                compare(
+                    level.peers().stream().flatMap(run -> runs.get(run).stream()).toList(),
+                    values[level.run()],
+                    List.of(later),
+                    level.spread()),
+            () -> omit(title, "Only one side has a figure for %s.".formatted(title)));
+  }
+
+  /**
+   * @param level of the earlier runs, {@linkplain #scaled(CostResult) scaled}
+   */
+  private void compare(
+      List<CostResult> earlier, double level, List<CostResult> later, Optional<Spread> spread) {
+    CostFormat cost = new CostFormat(later.getFirst().name());
+    boolean isTime = cost.is(Cost.PROCESSOR_MILLIS);
+    DoubleUnaryOperator unscaled = isTime ? Math::exp : DoubleUnaryOperator.identity();
+    double was = unscaled.applyAsDouble(level);
+    double is = unscaled.applyAsDouble(Spread.mean(scaled(later)));
+    double assumed = history == null || cost.isCounter() ? 0 : ASSUMED_MARGIN_OF_BYTES * was;
+    double margin =
+        spread
+            .map(known -> known.margin(names.size()))
+            .orElse(
+                isTime
+                    ? Double.POSITIVE_INFINITY
+                    : Math.max(assumed, chanceWithinRuns(earlier, later)));
+    DoubleUnaryOperator smallest =
+        from -> Math.max(minIncrease(cost, from), isTime ? from * Math.expm1(margin) : margin);
+    Outcome outcome =
+        ChangeDetector.outcome(
+            is - was > smallest.applyAsDouble(was), was - is > smallest.applyAsDouble(is));
+    if (load == Load.HIGHER && !(cost.isCounter() && outcome == Outcome.WORSE)) {
+      omit(cost.title(), "At a higher load, only the rise of a counter can be judged.");
+      return;
+    }
+    GrownMethods methods =
+        outcome == Outcome.WORSE ? GrownMethods.of(earlier, later, is - was) : GrownMethods.NONE;
+    changes.add(
+        new CostChangeData(
+            cost.name(),
+            was,
+            is,
+            smallest.applyAsDouble(was),
+            outcome,
+            methods.labels(),
+            Math.min(1, methods.explained())));
+    knowsSpread &= spread.isPresent() || was == 0;
+    double suspicious =
+        Math.max(minIncrease(cost, was), spread.isPresent() ? RunComparer.SUSPICIOUS * was : 0);
+    if (outcome == Outcome.NOISE && (Double.isInfinite(margin) || is - was > suspicious)) {
+      unjudged.add(cost.title());
+    }
+  }
+
+  private List<CostResult> figures(List<RunReport> runs, String name) {
+    return runs.stream().flatMap(run -> figure(run, name).stream()).toList();
+  }
+
+  private Optional<CostResult> figure(RunReport run, String name) {
+    return hasProbes(run) && RunComparer.isSound(run)
+        ? run.cost(name).filter(CostResultData::coversRun)
+        : Optional.empty();
+  }
+
+  private boolean hasProbes(RunReport run) {
+    return SetupDifferences.probes(run).equals(probes);
+  }
+
   /** Many counters appear on a page only with their first event, so a well-known one is 0 then. */
-  private static List<CostResult> figures(List<RunReport> runs, String name) {
-    boolean mayBeZero = Cost.withId(name).isPresent() && new CostFormat(name).isCounter();
-    CostResult zero = new CostResultData(name, 0, 0, 1, List.of());
-    return runs.stream()
-        .flatMap(
-            run -> mayBeZero && isAbsent(run, name) ? Stream.of(zero) : run.cost(name).stream())
-        .filter(CostResultData::coversRun)
-        .toList();
+  private boolean isZeroBefore(String name) {
+    return Cost.withId(name).isPresent()
+        && new CostFormat(name).isCounter()
+        && before.stream().anyMatch(run -> hasProbes(run) && isAbsent(run, name));
   }
 
   /** Tells whether the target did not have a cost, although all probes worked. */
@@ -119,70 +228,13 @@ final class CostComparer {
     return run.cost(name).isEmpty() && run.probes().stream().allMatch(ProbeResult::hasData);
   }
 
-  /** Splits a history before each run that was better than its predecessors. */
-  private List<List<CostResult>> levels(List<CostResult> history) {
-    List<List<CostResult>> levels = new ArrayList<>();
-    for (CostResult run : history) {
-      if (levels.isEmpty() || startsLevel(change(levels, List.of(run)))) {
-        levels.add(new ArrayList<>());
-      }
-      levels.getLast().add(run);
-    }
-    return levels;
-  }
-
-  /**
-   * A quiet minute on a busy machine lowers processor time too. As a level, it would make all later
-   * runs worse, and none of those is stored to correct it.
-   */
-  private static boolean startsLevel(CostChange change) {
-    boolean isTime = new CostFormat(change.name()).is(Cost.PROCESSOR_MILLIS);
-    return change.outcome() == Outcome.BETTER && (!isTime || change.after() <= change.before() / 2);
-  }
-
-  /** Compares with the last level. Earlier ones only tell the spread. */
-  private CostChange change(List<List<CostResult>> levels, List<CostResult> later) {
-    List<CostResult> earlier = levels.getLast();
-    CostFormat cost = new CostFormat(later.getFirst().name());
-    boolean isTime = cost.is(Cost.PROCESSOR_MILLIS);
-
-    double margin =
-        spread(levels, later)
-            .map(spread -> spread.margin(names.size()))
-            .orElse(isTime ? Double.POSITIVE_INFINITY : chanceWithinRuns(earlier, later));
-    DoubleUnaryOperator unscaled = isTime ? Math::exp : DoubleUnaryOperator.identity();
-    double was = unscaled.applyAsDouble(Spread.mean(scaled(earlier)));
-    double is = unscaled.applyAsDouble(Spread.mean(scaled(later)));
-    DoubleUnaryOperator smallest =
-        from -> Math.max(minIncrease(cost, from), isTime ? from * Math.expm1(margin) : margin);
-
-    Outcome outcome =
-        ChangeDetector.outcome(
-            is - was > smallest.applyAsDouble(was), was - is > smallest.applyAsDouble(is));
-    GrownMethods methods =
-        outcome == Outcome.WORSE ? GrownMethods.of(earlier, later, is - was) : GrownMethods.NONE;
-    return new CostChangeData(
-        cost.name(),
-        was,
-        is,
-        smallest.applyAsDouble(was),
-        outcome,
-        methods.labels(),
-        Math.min(1, methods.explained()));
-  }
-
-  private static Optional<Spread> spread(List<List<CostResult>> levels, List<CostResult> later) {
-    return Spread.of(
-        levels.subList(0, levels.size() - 1).stream().map(CostComparer::scaled).toList(),
-        scaled(levels.getLast()),
-        scaled(later));
-  }
-
   private static double[] scaled(List<CostResult> runs) {
-    boolean isTime = new CostFormat(runs.getFirst().name()).is(Cost.PROCESSOR_MILLIS);
-    return runs.stream()
-        .mapToDouble(run -> isTime ? Spread.ofTime(run.perIteration()) : run.perIteration())
-        .toArray();
+    return runs.stream().mapToDouble(CostComparer::scaled).toArray();
+  }
+
+  private static double scaled(CostResult cost) {
+    boolean isTime = new CostFormat(cost.name()).is(Cost.PROCESSOR_MILLIS);
+    return isTime ? Spread.ofTime(cost.perIteration()) : cost.perIteration();
   }
 
   private double minIncrease(CostFormat cost, double from) {

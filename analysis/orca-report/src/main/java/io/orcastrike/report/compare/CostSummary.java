@@ -68,9 +68,7 @@ final class CostSummary {
       }
     }
     for (Change change : changes) {
-      if (change.key().hasResponseTimes()
-          && change.figure().equals(ChangeDetector.HEADLINE)
-          && change.outcome() == Outcome.NOISE) {
+      if (ChangeDetector.isHeadline(change) && change.outcome() == Outcome.NOISE) {
         String of = change.key().isIteration() ? "scenario " : "request ";
         smallest.merge(of + change.figure(), change.smallest(), Math::max);
       }

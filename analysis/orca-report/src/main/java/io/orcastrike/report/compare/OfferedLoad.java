@@ -1,11 +1,13 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -64,6 +66,30 @@ final class OfferedLoad {
     // One that waited for another may have started later than planned, so its end is not known.
     maxSeconds = Math.min(planned, to - start);
     minSeconds = to - start >= planned ? planned : Math.max(0, lastStart - start);
+  }
+
+  /** Says in plain words which workloads are new in the later run, or have more load. */
+  static List<String> rises(RunReport before, RunReport after) {
+    List<String> rises = new ArrayList<>();
+    for (String workload : after.workloads().keySet()) {
+      OfferedLoad first = new OfferedLoad(before, workload);
+      OfferedLoad second = new OfferedLoad(after, workload);
+      boolean isRate = first.hasDueTimes() || second.hasDueTimes();
+      Range was = isRate ? first.arrivals() : first.users();
+      Range is = isRate ? second.arrivals() : second.users();
+      if (!before.workloads().containsKey(workload)) {
+        rises.add("workload %s is new".formatted(workload));
+      } else if (was.isBelow(is)) {
+        rises.add(
+            "workload %s rose from %s to %s %s"
+                .formatted(
+                    workload,
+                    Formats.threeDigits(was.value()),
+                    Formats.threeDigits(is.value()),
+                    isRate ? "iterations per second" : "users"));
+      }
+    }
+    return rises;
   }
 
   private boolean isIteration(SeriesKey key) {

@@ -3,6 +3,7 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.CostComparer.Load;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a run is worse than another.
@@ -34,6 +36,12 @@ import java.util.stream.Stream;
  * <p>Safe for use by many threads.
  */
 public final class RunComparer {
+  /** A rise by more than this share is not called "no change", even if chance explains it. */
+  static final double SUSPICIOUS = 0.25;
+
+  /** A run that dropped more than this share of its iterations was overloaded. */
+  private static final double MAX_DROPPED = 0.01;
+
   private RunComparer() {}
 
   /**
@@ -60,18 +68,27 @@ public final class RunComparer {
    */
   public static Comparison runs(
       List<RunReport> before, List<RunReport> after, CompareSettings settings) {
-    return compare(before, after, settings, false);
+    return compare(before, after, null, settings);
   }
 
   /**
-   * Like {@link #runs(List, List, CompareSettings)}, for earlier runs of successive builds. Once a
-   * cost has become better, only the runs from then on set its level.
+   * Compares a run with the levels that the runs of successive builds have set.
+   *
+   * <p>The level of a figure is the best median of nine runs in a row, and is returned as the
+   * figure's earlier value. The count starts again at a run with more load, and at an accepted run
+   * that is worse than the level. Times are judged once three runs tell their spread. The latest
+   * run stands for the history in all else, such as its load and steps.
    *
    * @param history the oldest first
+   * @param accepted the ids of those runs that were accepted
+   * @throws IllegalArgumentException if the history is empty
    */
   public static Comparison history(
-      List<RunReport> history, RunReport after, CompareSettings settings) {
-    return compare(history, List.of(after), settings, true);
+      List<RunReport> history, Set<String> accepted, RunReport after, CompareSettings settings) {
+    if (history.isEmpty()) {
+      throw new IllegalArgumentException("history must not be empty");
+    }
+    return compare(history, List.of(after), new History(history, accepted), settings);
   }
 
   /**
@@ -104,8 +121,11 @@ public final class RunComparer {
   }
 
   private static Comparison compare(
-      List<RunReport> earlier, List<RunReport> later, CompareSettings settings, boolean isHistory) {
-    RunReport before = median(earlier);
+      List<RunReport> earlier,
+      List<RunReport> later,
+      @Nullable History history,
+      CompareSettings settings) {
+    RunReport before = history == null ? median(earlier) : earlier.getLast();
     RunReport after = median(later);
     List<RunReport> all = Stream.concat(earlier.stream(), later.stream()).toList();
     ComparisonDataBuilder comparison =
@@ -123,6 +143,7 @@ public final class RunComparer {
           .smallest("")
           .changes(List.of())
           .costs(List.of())
+          .unjudged(List.of())
           .notes(List.of())
           .build();
     }
@@ -134,12 +155,19 @@ public final class RunComparer {
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
     Predicate<SeriesKey> otherSteps =
         scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
-    ChangeDetector detector = new ChangeDetector(earlier, later, settings);
+    ChangeDetector detector = new ChangeDetector(earlier, later, history, settings);
     List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
-    boolean isSameLoad =
-        scenarios.stream().noneMatch(otherLoad)
-            && before.workloads().keySet().equals(after.workloads().keySet());
-    CostComparer costs = new CostComparer(earlier, later, isSameLoad, settings, isHistory);
+    Load load;
+    if (detector.fellBehind()
+        || !(history == null ? all : later).stream().allMatch(RunComparer::isSound)) {
+      load = Load.UNSOUND;
+    } else if (scenarios.stream().anyMatch(less::hasLessLoad)
+        || !before.workloads().keySet().equals(after.workloads().keySet())) {
+      load = Load.OTHER;
+    } else {
+      load = scenarios.stream().anyMatch(more::hasLessLoad) ? Load.HIGHER : Load.SAME;
+    }
+    CostComparer costs = new CostComparer(earlier, later, history, load, settings);
 
     List<String> reasons = broken(before, after);
     Set<Outcome> outcomes = EnumSet.of(reasons.isEmpty() ? Outcome.NOISE : Outcome.WORSE);
@@ -178,11 +206,20 @@ public final class RunComparer {
     } else {
       outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
     }
-    List<String> notes = new ArrayList<>(CostSummary.unnoticed(costs.changes(), changes));
+    List<String> unjudged = new ArrayList<>(costs.unjudged());
+    if (changes.stream().anyMatch(change -> isUnjudgedTime(change, settings))) {
+      unjudged.addFirst("times");
+    }
+    List<String> notes = new ArrayList<>();
+    SetupDifferences.ofTest(before, after).ifPresent(notes::add);
+    notes.addAll(CostSummary.unnoticed(costs.changes(), changes));
     if (all.size() < Spread.MIN_RUNS || !costs.knowsSpread()) {
       notes.add(
-          "There are too few runs to know how much they differ by chance, so a busy machine can"
-              + " cause a false alarm. That takes three runs on one side, or two on each.");
+          history == null
+              ? "There are too few runs to know how much they differ by chance, so a busy machine"
+                  + " can cause a false alarm. That takes three runs on one side, or two on each."
+              : "There are too few runs to know how much they differ by chance. That takes three"
+                  + " earlier runs; until then, a time cannot fail a build.");
     }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
@@ -192,8 +229,27 @@ public final class RunComparer {
         .smallest(ChangeSummary.smallest(changes))
         .changes(changes)
         .costs(costs.changes())
+        .unjudged(unjudged)
         .notes(notes)
         .build();
+  }
+
+  /** Tells whether a p95 could not have shown a change, or rose far without being worse. */
+  private static boolean isUnjudgedTime(Change change, CompareSettings settings) {
+    double suspicious =
+        Math.max(
+            Math.max(SUSPICIOUS, settings.minChange()) * change.before(),
+            settings.minDifferenceMicros() / 1e3);
+    return ChangeDetector.isHeadline(change)
+        && change.outcome() == Outcome.NOISE
+        && (Double.isInfinite(change.smallest()) || change.after() - change.before() > suspicious);
+  }
+
+  /** Tells whether a run did the work that it planned, and has all its data. */
+  static boolean isSound(RunReport run) {
+    return validityProblems(run).findAny().isEmpty()
+        && run.invalid().isEmpty()
+        && run.totals().dropped().total() <= MAX_DROPPED * run.totals().planned();
   }
 
   /** Adds a reason if the runs differ in a setting that rules out any comparison. */

@@ -279,7 +279,7 @@ final class RunSamples {
     return !due.isAbove(others, SURE) && !others.isAbove(due, SURE);
   }
 
-  private boolean hasDueTimes(SeriesKey scenario) {
+  boolean hasDueTimes(SeriesKey scenario) {
     return new OfferedLoad(report, scenario.workload()).hasDueTimes();
   }
 

@@ -16,14 +16,20 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the differences in the setup of two runs. */
 final class SetupDifferences {
   private static final int MAX_FILES = 20;
   private static final int DIGITS = 12;
+  private static final int MAX_EDITS = 8;
+
+  /** A step with no more calls may be missing from another run of the same test by chance. */
+  private static final int MIN_CALLS = 10;
 
   private SetupDifferences() {}
 
@@ -66,6 +72,33 @@ final class SetupDifferences {
     addEach(found, "", before.setup(), after.setup());
     addEach(found, "tag ", first.tags(), second.tags());
     return found;
+  }
+
+  /** Returns a sentence on how the test itself has changed, if it has. */
+  static Optional<String> ofTest(RunReport before, RunReport after) {
+    List<Difference> files = new ArrayList<>();
+    addEach(files, "", digests(before.info().lock()), digests(after.info().lock()));
+    int minCalls = files.isEmpty() ? MIN_CALLS : 0;
+    List<String> edits = new ArrayList<>(OfferedLoad.rises(before, after));
+    onlyIn(after, before, minCalls).forEach(part -> edits.add(part + " is new"));
+    onlyIn(before, after, minCalls).forEach(part -> edits.add(part + " is gone"));
+    files.forEach(file -> edits.add(file.what() + " differs"));
+    String listed = edits.stream().limit(MAX_EDITS).collect(Collectors.joining("; "));
+    String more =
+        edits.size() > MAX_EDITS ? "; and %s more".formatted(edits.size() - MAX_EDITS) : "";
+    return edits.isEmpty()
+        ? Optional.empty()
+        : Optional.of("The test has changed: %s%s.".formatted(listed, more));
+  }
+
+  /** Names the scenarios and steps of one run that the other does not have. */
+  private static Stream<String> onlyIn(RunReport one, RunReport other, int minCalls) {
+    RunSamples its = new RunSamples(one);
+    RunSamples others = new RunSamples(other);
+    return RunSamples.scenarios(one).stream()
+        .flatMap(scenario -> Stream.concat(Stream.of(scenario), its.steps(scenario).stream()))
+        .filter(key -> others.total(key) == 0 && its.total(key) > minCalls)
+        .map(key -> (key.isIteration() ? "scenario " : "step ") + StepSummary.nameOf(key));
   }
 
   private static void add(List<Difference> to, String what, String before, String after) {

@@ -1,10 +1,7 @@
 package io.orcastrike.report.compare;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * How far the means of a figure in two sets of runs may differ by chance.
@@ -26,17 +23,11 @@ record Spread(double difference, double standardError, int degrees) {
   /** With one degree of freedom, the interval would be 32 standard deviations wide or more. */
   private static final int MIN_DEGREES = 2;
 
-  private static final int LONG_HISTORY = 10;
-
   /** On both sides together. Each side takes one degree of freedom for its mean. */
   static final int MIN_RUNS = MIN_DEGREES + 2;
 
-  /**
-   * Returns the spread, unless there are too few runs to know it.
-   *
-   * @param earlier sets of runs at other levels, which tell the variance but not the mean
-   */
-  static Optional<Spread> of(List<double[]> earlier, double[] before, double[] after) {
+  /** Returns the spread, unless there are too few runs to know it. */
+  static Optional<Spread> of(double[] before, double[] after) {
     int n = before.length;
     int m = after.length;
     if (n == 0 || m == 0) {
@@ -50,13 +41,31 @@ record Spread(double difference, double standardError, int degrees) {
       return Optional.of(
           new Spread(difference, Math.sqrt(a + b), Math.max(MIN_DEGREES, (int) degrees)));
     }
-    List<double[]> sets = Stream.concat(earlier.stream(), Stream.of(before, after)).toList();
-    int degrees = sets.stream().mapToInt(Spread::degrees).sum();
-    double variance =
-        sets.stream().mapToDouble(set -> degrees(set) * variance(set)).sum() / degrees;
+    int degrees = n + m - 2;
+    double variance = (squares(before) + squares(after)) / degrees;
     return degrees < MIN_DEGREES
         ? Optional.empty()
         : Optional.of(new Spread(difference, Math.sqrt(variance * (1.0 / n + 1.0 / m)), degrees));
+  }
+
+  /**
+   * Returns the spread of one run around a level, unless there are too few runs to know it.
+   *
+   * <p>A slow drift would widen the sample variance as fast as it moves the mean, and never show.
+   * So this uses the mean square successive difference, which has fewer degrees of freedom (von
+   * Neumann, Kent, Bellinson and Hart, Annals of Mathematical Statistics 12, 1941). The level
+   * counts as no more certain than one run: it may be one, and the best of several medians is low.
+   *
+   * @param steps the differences between successive runs
+   */
+  static Optional<Spread> ofNeighbours(double[] steps, double difference) {
+    int n = steps.length;
+    if (n < MIN_DEGREES) {
+      return Optional.empty();
+    }
+    double variance = DoubleStream.of(steps).map(step -> step * step).sum() / n;
+    return Optional.of(
+        new Spread(difference, Math.sqrt(variance), Math.round(2f * n * n / (3 * n - 1))));
   }
 
   /** Returns the largest difference that chance explains, with Bonferroni's correction. */
@@ -71,24 +80,6 @@ record Spread(double difference, double standardError, int degrees) {
 
   static double mean(double[] values) {
     return DoubleStream.of(values).average().orElseThrow();
-  }
-
-  /**
-   * A slow drift would widen the sample variance as fast as it moves the mean, and never show. So a
-   * long history uses the mean square successive difference, which has fewer degrees of freedom
-   * (von Neumann, Kent, Bellinson and Hart, Annals of Mathematical Statistics 12, 1941).
-   */
-  private static double variance(double[] values) {
-    int n = values.length;
-    return n < LONG_HISTORY
-        ? squares(values) / Math.max(1, n - 1)
-        : IntStream.range(1, n).mapToDouble(at -> Math.pow(values[at] - values[at - 1], 2)).sum()
-            / (2 * (n - 1));
-  }
-
-  private static int degrees(double[] values) {
-    int n = values.length;
-    return n < LONG_HISTORY ? n - 1 : 2 * (n - 1) * (n - 1) / (3 * n - 4);
   }
 
   private static double squares(double[] values) {

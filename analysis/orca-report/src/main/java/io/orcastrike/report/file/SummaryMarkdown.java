@@ -9,6 +9,7 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
@@ -64,7 +65,16 @@ public final class SummaryMarkdown implements ResultSink {
    * the run is worse.
    */
   public static String text(RunReport report, Comparison comparison) {
-    String changes = changes(report, comparison);
+    return text(report, comparison, "");
+  }
+
+  /**
+   * Like {@link #text(RunReport, Comparison)}, with advice below the changes.
+   *
+   * @param advice a paragraph in Markdown; may be empty
+   */
+  public static String text(RunReport report, Comparison comparison, String advice) {
+    String changes = changes(report, comparison) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
     if (report.verdict() == Verdict.PASSED) {
       return "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
           .formatted(changes, text(report));
@@ -75,10 +85,14 @@ public final class SummaryMarkdown implements ResultSink {
   }
 
   private static String changes(RunReport report, Comparison comparison) {
+    boolean isJudged = comparison.unjudged().isEmpty();
     String heading =
         switch (comparison.outcome()) {
-          case BETTER -> "✅ Orca: %s: BETTER than %s";
-          case NOISE -> "✅ Orca: %s: no change against %s";
+          case BETTER -> (isJudged ? "✅" : "⚠️") + " Orca: %s: BETTER than %s";
+          case NOISE ->
+              isJudged
+                  ? "✅ Orca: %s: no change against %s"
+                  : "⚠️ Orca: %s: partly compared with %s";
           case WORSE -> "❌ Orca: %s: WORSE than %s";
           case NOT_COMPARABLE -> "⚠️ Orca: %s: NOT COMPARABLE with %s";
         };
@@ -88,6 +102,7 @@ public final class SummaryMarkdown implements ResultSink {
             heading.formatted(
                 plain(report.info().plan()),
                 Formats.plural(comparison.runsBefore(), "earlier run")))
+        .append(plain(ComparisonTables.unjudged(comparison)))
         .append('\n');
     List<String> others = new ArrayList<>(comparison.reasons());
     List<String> costs = new ArrayList<>();

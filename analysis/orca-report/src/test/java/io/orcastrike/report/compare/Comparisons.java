@@ -35,6 +35,7 @@ public final class Comparisons {
                 Comparison.Outcome.BETTER)),
         List.of(),
         List.of(),
+        List.of(),
         1,
         1,
         List.of(new Comparison.Difference("parameter rate", "10", "20")));

@@ -1,18 +1,27 @@
 package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -90,7 +99,7 @@ class CostComparisonTest {
             .toList();
     RunReport slower = new SimulatedRun(9).slower(1.4).report();
 
-    assertThat(judged(history.subList(2, 3), slower).outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(judged(history.subList(2, 3), slower).unjudged()).containsExactly("times");
     assertThat(judged(history, slower).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(judged(history, new SimulatedRun(9).slower(6).report()).outcome())
         .isEqualTo(Outcome.WORSE);
@@ -117,22 +126,82 @@ class CostComparisonTest {
     assertThat(comparison.notes().getFirst()).startsWith("A change in SQL statements below ");
   }
 
-  @Test
-  void noticesThatImprovementIsUndone() {
-    List<RunReport> history = history("allocatedBytes", 1000, 1004, 996, 1002, 800);
+  @ParameterizedTest
+  @CsvSource({"1, 1000, NOISE", "4, 1002, NOISE", "5, 800, WORSE", "16, 800, WORSE"})
+  void setsLevelOnceGainHasLastedFiveRuns(int lowRuns, double level, Outcome backAgain) {
+    List<RunReport> history =
+        new ArrayList<>(history("allocatedBytes", 1000, 1004, 996, 1002, 1004));
+    history.addAll(Collections.nCopies(lowRuns, run(cost("allocatedBytes", 800))));
 
-    Comparison comparison = judged(history, run(cost("allocatedBytes", 900)));
+    Comparison comparison = judged(history, run(cost("allocatedBytes", 1000)));
 
-    assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.costs().getFirst().before()).isEqualTo(800);
+    assertThat(comparison.outcome()).isEqualTo(backAgain);
+    assertThat(comparison.costs().getFirst().before()).isCloseTo(level, within(10.0));
   }
 
-  @ParameterizedTest
-  @CsvSource({"1.3, NOISE", "0.7, WORSE"})
-  void lowersLevelOfProcessorTimeOnlyIfItHalves(double lower, Outcome backAgain) {
-    List<RunReport> history = history("processorMillis", 2.03, 2.32, 2.1, 2.2, lower, lower);
+  @Test
+  void noticesThatGainInTimeIsLost() {
+    List<RunReport> history =
+        IntStream.range(0, 20)
+            .mapToObj(day -> new SimulatedRun(day).rate(10).slower(day < 12 ? 1 : 0.5).report())
+            .toList();
 
-    assertThat(judged(history, run(cost("processorMillis", 2.2))).outcome()).isEqualTo(backAgain);
+    assertThat(judged(history, history.getFirst()).outcome()).isEqualTo(Outcome.WORSE);
+  }
+
+  @Test
+  void warnsOfVanishedCounterAndKeepsItsLevel() {
+    List<RunReport> history = List.of(run(sql(5)), run(sql(5)), run(sql(5)), run());
+
+    Comparison gone = judged(history.subList(0, 3), run());
+
+    assertThat(gone.outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(gone.notes()).anyMatch(note -> note.contains("SQL statements is gone"));
+    assertThat(judged(history, run(sql(5))).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(judged(history, run(sql(6))).outcome()).isEqualTo(Outcome.WORSE);
+  }
+
+  @Test
+  void isNotGreenIfChanceHidesLargeRise() {
+    RunReport change = run(cost("allocatedBytes", 1420));
+
+    Comparison comparison = judged(history("allocatedBytes", 950, 1050, 1000), change);
+
+    assertThat(SummaryMarkdown.text(change, comparison))
+        .startsWith(
+            "## ⚠️ Orca: shop: partly compared with 3 earlier runs; could not judge allocation\n");
+  }
+
+  @Test
+  void judgesOnlyRiseOfCounterAtHigherRate() {
+    List<RunReport> history = Collections.nCopies(3, atRate(10, sql(5)));
+
+    Comparison same = judged(history, atRate(12, sql(5)));
+
+    assertThat(judged(history, atRate(12, sql(20))).outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(same.unjudged()).containsExactly("SQL statements");
+    assertThat(same.notes().getFirst()).contains("shoppers rose from 10.0 to 12.0 iterations");
+  }
+
+  @Test
+  void startsLevelsAgainAtHigherRate() {
+    List<RunReport> history = new ArrayList<>(Collections.nCopies(9, atRate(10, bytes(100, 0, 0))));
+    history.add(atRate(20, bytes(110, 0, 0)));
+
+    assertThat(judged(history, history.getLast()).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void claimsNoChangeInCostsOfInvalidOrOverloadedRun() {
+    List<RunReport> history = Collections.nCopies(3, atRate(10, sql(8)));
+    RunReport invalid =
+        RunReportData.toBuilder(atRate(10, sql(8.8))).verdict(Verdict.INVALID).build();
+    RunReport overloaded = atRate(10, new SimulatedRun(1).capacity(0.5), sql(8.8));
+
+    for (RunReport run : List.of(invalid, overloaded)) {
+      assertThat(judged(history, run).costs()).isEmpty();
+      assertThat(judged(history, run).unjudged()).contains("costs");
+    }
   }
 
   @Test
@@ -218,7 +287,7 @@ class CostComparisonTest {
   }
 
   private static Comparison judged(List<RunReport> history, RunReport run) {
-    return RunComparer.history(history, run, CompareSettings.DEFAULT);
+    return RunComparer.history(history, Set.of(), run, CompareSettings.DEFAULT);
   }
 
   private static List<RunReport> history(String name, double... values) {
@@ -227,6 +296,26 @@ class CostComparisonTest {
 
   private static RunReport run(CostResult... costs) {
     return RunReportData.toBuilder(PLAIN).probes(BOTH).costs(List.of(costs)).build();
+  }
+
+  private static RunReport atRate(int rate, CostResult cost) {
+    return atRate(rate, new SimulatedRun(1), cost);
+  }
+
+  /** Returns a run whose iterations were due at a rate, and so waited a little. */
+  private static RunReport atRate(int rate, SimulatedRun run, CostResult cost) {
+    RunReport report = run.rate(rate).lasting(300, 30).report();
+    SeriesStats its = report.series().getFirst();
+    long due = 300L * rate;
+    return RunReportData.toBuilder(report)
+        .series(
+            List.of(
+                new SeriesStatsData(
+                    its.key(), its.response(), Distribution.EMPTY, 0, its.duringLoad())))
+        .workloads(Map.of("shoppers", new Totals(due, due, due, 0, 0, Totals.Dropped.ZERO, 0, 0)))
+        .probes(BOTH)
+        .costs(List.of(cost))
+        .build();
   }
 
   private static CostResult cost(String name, double value) {

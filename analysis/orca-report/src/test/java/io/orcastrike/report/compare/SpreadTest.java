@@ -3,7 +3,6 @@ package io.orcastrike.report.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -28,13 +27,12 @@ class SpreadTest {
 
   @Test
   void isUnknownWithTwoRunsAgainstOne() {
-    assertThat(Spread.of(List.of(), new double[] {1, 2}, new double[] {3})).isEmpty();
+    assertThat(Spread.of(new double[] {1, 2}, new double[] {3})).isEmpty();
   }
 
   @Test
   void predictsOneFurtherRun() {
-    Spread spread =
-        Spread.of(List.of(), new double[] {8, 9, 10, 11, 12}, new double[] {20}).orElseThrow();
+    Spread spread = Spread.of(new double[] {8, 9, 10, 11, 12}, new double[] {20}).orElseThrow();
 
     assertThat(spread.difference()).isEqualTo(10);
     assertThat(spread.margin(1)).isCloseTo(3.747 * Math.sqrt(2.5 * (1 + 1 / 5.0)), within(0.002));
@@ -43,8 +41,7 @@ class SpreadTest {
   /** The variances of the means are 1/3 and 100/3, for 2.04 degrees of freedom. */
   @Test
   void doesNotPoolUnequalVariances() {
-    Spread spread =
-        Spread.of(List.of(), new double[] {9, 10, 11}, new double[] {20, 30, 40}).orElseThrow();
+    Spread spread = Spread.of(new double[] {9, 10, 11}, new double[] {20, 30, 40}).orElseThrow();
 
     assertThat(spread.margin(1)).isCloseTo(6.965 * Math.sqrt(101 / 3.0), within(0.005));
   }
@@ -57,7 +54,6 @@ class SpreadTest {
     for (int trial = 0; trial < 20_000; trial++) {
       Spread spread =
           Spread.of(
-                  List.of(),
                   DoubleStream.generate(random::nextGaussian).limit(before).toArray(),
                   DoubleStream.generate(random::nextGaussian).limit(after).toArray())
               .orElseThrow();

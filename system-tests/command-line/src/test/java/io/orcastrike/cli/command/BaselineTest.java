@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.SimulatedRun;
@@ -14,6 +15,7 @@ import io.orcastrike.result.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,9 +26,9 @@ class BaselineTest {
   @TempDir Path folder;
 
   private final OutputOptions output = new OutputOptions();
+  private final BaselineOptions options = new BaselineOptions();
   private TestConsole console;
   private int day;
-  private boolean readOnly;
 
   @BeforeEach
   void makeConsole() {
@@ -52,37 +54,66 @@ class BaselineTest {
 
   @Test
   void exitsWith99AndDiscardsRegression() throws Exception {
-    check(run(1));
-    assertThat(check(run(2).slower(1.3))).isEqualTo(99);
+    learn(run -> run);
+    assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out())
-        .contains("WORSE  shop  run 002-")
-        .contains(
-            "run not saved to kept; to accept it as the new baseline, rm kept/shop--*.json and run"
-                + " again");
-    assertThat(kept()).hasSize(1);
+        .contains("WORSE  shop  run 004-")
+        .contains("run not saved to kept; to accept the change, run again with --baseline-accept");
+    assertThat(kept()).hasSize(3);
+  }
+
+  @Test
+  void doesNotFailOnTimesWhileSpreadIsUnknown() {
+    check(run(1));
+
+    assertThat(check(run(2).slower(1.3))).isZero();
+    assertThat(console.out()).contains("; could not judge times");
+  }
+
+  @Test
+  void namesNewStepAndSaysHowToAcceptIt() {
+    learn(run -> run.steps(1));
+
+    assertThat(check(run(4).steps(2).slower(3))).isEqualTo(99);
+    assertThat(folder.resolve("files/summary.md"))
+        .content(UTF_8)
+        .containsSubsequence("The test has changed: step", "step 1 is new", "`--baseline-accept`");
+  }
+
+  @Test
+  void acceptsRemovedStepButNoFailedRun() {
+    learn(run -> run.steps(1));
+
+    options.accept = true;
+    assertThat(check(run(4).verdict(Verdict.INVALID))).isEqualTo(98);
+    assertThat(check(run(5))).isZero();
+    options.accept = false;
+
+    assertThat(console.out()).containsOnlyOnce("saved to kept as the new level");
+    assertThat(check(run(6))).isZero();
   }
 
   @Test
   void comparesPullRequestWithoutStoringIt() throws Exception {
-    check(run(1));
-    readOnly = true;
+    learn(run -> run);
+    options.readOnly = true;
     console.with("GITHUB_STEP_SUMMARY", folder.resolve("job.md").toString());
 
-    assertThat(check(run(2).slower(0.5))).isZero();
+    assertThat(check(run(4).slower(0.3))).isZero();
 
-    assertThat(kept()).hasSize(1);
+    assertThat(kept()).hasSize(3);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: shop: BETTER than 1 earlier run");
+        .startsWith("## ✅ Orca: shop: BETTER than 3 earlier runs");
     assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER than");
     assertThat(folder.resolve("files/report.html"))
         .content(UTF_8)
-        .contains("Compared with run 001-");
+        .contains("Compared with 3 earlier runs");
   }
 
   @Test
   void warnsIfReadOnlyBaselineIsEmpty() {
-    readOnly = true;
+    options.readOnly = true;
 
     assertThat(check(run(1))).isZero();
 
@@ -94,9 +125,9 @@ class BaselineTest {
   @Test
   void annotatesRegressionOnGitHub() throws Exception {
     console.with("GITHUB_ACTIONS", "true");
-    check(run(1));
+    learn(run -> run);
     assertThat(console.err()).isEmpty();
-    check(run(2).slower(1.3));
+    check(run(4).slower(3));
     assertThat(console.err())
         .startsWith("::error title=Orca%3A shop%3A WORSE than its baseline::")
         .contains("p95");
@@ -118,20 +149,20 @@ class BaselineTest {
   void doesNotKeepRunThatNoLongerReachesStep() throws Exception {
     check(run(1).steps(1));
     assertThat(check(run(2))).isEqualTo(98);
-    assertThat(console.out()).contains("is no longer reached").contains("rm kept/shop--*.json");
+    assertThat(console.out()).contains("is no longer reached").contains("--baseline-accept");
     assertThat(kept()).hasSize(1);
   }
 
   @Test
   void comparesShortRuns() throws Exception {
-    check(run(1).lasting(15, 1));
-    assertThat(check(run(2).lasting(15, 1))).isZero();
-    assertThat(check(run(3).lasting(15, 1).slower(2))).isEqualTo(99);
+    learn(run -> run.lasting(15, 1));
+    assertThat(check(run(4).lasting(15, 1))).isZero();
+    assertThat(check(run(5).lasting(15, 1).slower(5))).isEqualTo(99);
   }
 
   @Test
   void comparesOnlyRunsWithSamePlanAndLoad() throws Exception {
-    check(run(1).slower(0.5));
+    learn(run -> run.slower(0.3));
     for (SimulatedRun other :
         List.of(run(2).plan("other"), run(3).parameter("rate", "9"), run(4).lasting(130, 10))) {
       assertThat(check(other)).isZero();
@@ -150,7 +181,7 @@ class BaselineTest {
   }
 
   @Test
-  void usesMedianRunAsBaseline() throws Exception {
+  void setsNoLevelFromOneLowRun() throws Exception {
     for (double level : new double[] {1, 1, 1, 0.8, 1}) {
       assertThat(check(run(++day).slower(level))).isZero();
     }
@@ -160,7 +191,7 @@ class BaselineTest {
   @Test
   void detectsSlowDrift() throws Exception {
     int worse = 0;
-    for (int i = 0; i < 14 && worse == 0; i++) {
+    for (int i = 0; i < 20 && worse == 0; i++) {
       worse = check(run(++day).rate(200).slower(Math.pow(1.02, i)));
     }
     assertThat(worse).as("no run is worse than the one before by what matters").isEqualTo(99);
@@ -202,8 +233,8 @@ class BaselineTest {
   @Test
   void printsSingleJsonDocument() throws Exception {
     output.json = true;
-    check(run(1));
-    assertThat(check(run(2).slower(1.3))).isEqualTo(99);
+    learn(run -> run);
+    assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out()).isEmpty();
     assertThat(console.err()).contains("WORSE  shop").contains("baseline: run not saved");
   }
@@ -211,12 +242,13 @@ class BaselineTest {
   @Test
   void printsOnlyOutcomeWhenQuiet() throws Exception {
     output.quiet = true;
-    check(run(1));
-    check(run(2).slower(1.3));
+    learn(run -> run);
+    check(run(4).slower(3));
     assertThat(console.out().lines())
-        .singleElement()
+        .hasSize(3)
+        .last()
         .asString()
-        .startsWith("WORSE  shop  run 002-");
+        .startsWith("WORSE  shop  run 004-");
   }
 
   @Test
@@ -233,6 +265,13 @@ class BaselineTest {
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
   }
 
+  /** Stores as many runs as it takes to know their spread. */
+  private void learn(UnaryOperator<SimulatedRun> like) {
+    for (int i = 1; i <= 3; i++) {
+      check(like.apply(run(i)));
+    }
+  }
+
   private static SimulatedRun run(int day) {
     return new SimulatedRun(day).day(day);
   }
@@ -240,7 +279,7 @@ class BaselineTest {
   private int check(SimulatedRun run) {
     RunReport report = run.report();
     return new BaselineCheck(
-            console.console(), output, Path.of("kept"), readOnly, CompareSettings.DEFAULT)
+            console.console(), output, Path.of("kept"), options, CompareSettings.DEFAULT)
         .exitCode(report, folder.resolve("files"));
   }
 

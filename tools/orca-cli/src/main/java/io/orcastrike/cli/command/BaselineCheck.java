@@ -1,20 +1,18 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** Checks a run against its {@link Baseline} and prints the outcome. */
 final class BaselineCheck {
@@ -30,13 +28,14 @@ final class BaselineCheck {
       Console console,
       OutputOptions output,
       Path shown,
-      boolean readOnly,
+      BaselineOptions options,
       CompareSettings settings) {
     this.console = console;
     this.output = output;
     this.shown = shown;
     Baseline stored = Baseline.in(console.directory().resolve(shown), settings);
-    this.baseline = readOnly ? stored.readOnly() : stored;
+    stored = options.accept ? stored.accepting() : stored;
+    this.baseline = options.readOnly ? stored.readOnly() : stored;
   }
 
   /**
@@ -49,7 +48,8 @@ final class BaselineCheck {
     Baseline.Result result = baseline.check(report);
     result.warnings().forEach(this::warn);
     if (result.reference().isPresent() && result.comparison().isPresent()) {
-      printComparison(result.reference().get(), report, result.comparison().get());
+      printComparison(
+          result.reference().get(), report, result.comparison().get(), result.accepted());
     }
     try {
       result.writeTo(files, report);
@@ -57,7 +57,7 @@ final class BaselineCheck {
       warn("cannot write the comparison: " + e);
     }
     RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
-    printStorage(report, result.storage(), result.comparison().map(Comparison::outcome));
+    printStorage(result);
     if (console.outCapabilities().terminal() && !output.json && !output.quiet) {
       console.printSummary(
           System.lineSeparator() + console.styled(decisive(report, result)).brief());
@@ -73,7 +73,8 @@ final class BaselineCheck {
             result.reference().orElseThrow(), report, result.comparison().orElseThrow());
   }
 
-  private void printComparison(RunReport before, RunReport report, Comparison comparison) {
+  private void printComparison(
+      RunReport before, RunReport report, Comparison comparison, boolean isAccepted) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
     TextSummary summary =
@@ -81,41 +82,39 @@ final class BaselineCheck {
             .repeatOutcome(false);
     String text = output.quiet ? summary.brief() : System.lineSeparator() + summary.text();
     print(GitHubAnnotations.inert(text).stripTrailing());
-    if (GitHubAnnotations.runs(console.environment())) {
+    if (!isAccepted && GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
     }
   }
 
-  private void printStorage(RunReport report, Baseline.Storage storage, Optional<Outcome> outcome) {
-    if (storage == Baseline.Storage.READ_ONLY) {
-      if (outcome.isEmpty()) {
-        warn("nothing was compared: %s has no baseline for this plan and load".formatted(shown));
+  private void printStorage(Baseline.Result result) {
+    boolean isFirst = result.comparison().isEmpty();
+    switch (result.storage()) {
+      case READ_ONLY -> {
+        if (isFirst) {
+          warn("nothing was compared: %s has no baseline for this plan and load".formatted(shown));
+        } else if (result.accepted()) {
+          note("accepted, but not saved to %s, which is read-only".formatted(shown));
+        }
       }
-      return;
-    }
-    if (storage == Baseline.Storage.INELIGIBLE) {
-      note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
-      return;
-    }
-    Path prefix = shown.resolve(Baseline.filePrefix(report.info()));
-    String again = "rm " + ShellQuoting.quote(prefix.toString()) + "*.json";
-    if (storage == Baseline.Storage.REJECTED) {
-      note(
-          "run not saved to %s; to accept it as the new baseline, %s and run again"
-              .formatted(shown, again));
-      return;
-    }
-    if (storage == Baseline.Storage.WRITE_FAILED) {
-      return;
-    }
-    if (outcome.isEmpty()) {
-      note("no baseline for this plan and load in %s yet; this run is the first".formatted(shown));
-    } else if (outcome.get() == Outcome.BETTER) {
-      note(
-          "saved to %s; to make its times the baseline now, %s and run again"
-              .formatted(shown, again));
-    } else {
-      note("saved to %s".formatted(shown));
+      case INELIGIBLE ->
+          note(
+              "run not saved to %s: only passed, unsteered runs can be a baseline"
+                  .formatted(shown));
+      case REJECTED ->
+          note(
+              "run not saved to %s; to accept the change, run again with --baseline-accept"
+                  .formatted(shown));
+      case STORED -> {
+        if (isFirst) {
+          note(
+              "no baseline for this plan and load in %s yet; this run is the first"
+                  .formatted(shown));
+        } else {
+          note("saved to %s%s".formatted(shown, result.accepted() ? " as the new level" : ""));
+        }
+      }
+      case WRITE_FAILED -> {} // the warnings have said why
     }
   }
 

@@ -47,9 +47,12 @@ final class Runner {
     if (options.readOnly && options.folder == null) {
       throw LoadOptions.slip("--baseline-read-only requires --baseline", "orca run --help");
     }
+    if (options.accept && options.folder == null) {
+      throw LoadOptions.slip("--baseline-accept requires --baseline", "orca run --help");
+    }
     this.baseline =
         Optional.ofNullable(options.folder)
-            .map(folder -> new BaselineCheck(console, output, folder, options.readOnly, settings));
+            .map(folder -> new BaselineCheck(console, output, folder, options, settings));
   }
 
   /**

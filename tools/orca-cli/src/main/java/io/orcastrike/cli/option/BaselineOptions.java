@@ -21,6 +21,11 @@ public final class BaselineOptions {
       description = "Compare with --baseline, but do not store this run, as for a pull request.")
   public boolean readOnly;
 
+  @Option(
+      names = "--baseline-accept",
+      description = "Accept this run as the new level of --baseline, even if it is worse.")
+  public boolean accept;
+
   @Mixin public CompareOptions compare = new CompareOptions();
 
   /** Returns these options as flags. */

@@ -3,6 +3,7 @@ package io.orcastrike.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.compare.CompareSettings;
@@ -60,7 +61,11 @@ class BaselineCheckTest {
         new Console(plain.out(), plain.screen(), plain.environment(), folder, terminal, terminal);
     int exitCode =
         new BaselineCheck(
-                console, new OutputOptions(), Path.of("baseline"), false, CompareSettings.DEFAULT)
+                console,
+                new OutputOptions(),
+                Path.of("baseline"),
+                new BaselineOptions(),
+                CompareSettings.DEFAULT)
             .exitCode(report, folder);
     String[] paragraphs = streams.out().strip().split("\\R{2}", -1);
     return new Ending(exitCode, paragraphs[paragraphs.length - 1]);

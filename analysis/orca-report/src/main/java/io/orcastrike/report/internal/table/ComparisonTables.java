@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** The tables of a comparison of two runs. */
 public final class ComparisonTables {
+  private static final int MAX_UNJUDGED = 4;
+
   private ComparisonTables() {}
 
   /** Returns the latencies of each scenario that either run has, and of all its requests. */
@@ -78,6 +80,17 @@ public final class ComparisonTables {
             comparison.runsBefore() > 1
                 ? comparison.runsBefore() + " runs"
                 : before.info().runId());
+  }
+
+  /** Returns the end of a heading, as in {@code ; could not judge times}, or an empty string. */
+  public static String unjudged(Comparison comparison) {
+    List<String> all = comparison.unjudged();
+    if (all.isEmpty()) {
+      return "";
+    }
+    return "; could not judge "
+        + String.join(", ", all.subList(0, Math.min(MAX_UNJUDGED, all.size())))
+        + (all.size() > MAX_UNJUDGED ? " and more" : "");
   }
 
   public static String words(Comparison.Outcome outcome) {

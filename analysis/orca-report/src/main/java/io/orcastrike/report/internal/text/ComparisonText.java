@@ -21,11 +21,12 @@ public record ComparisonText(RunReport before, RunReport after, Comparison compa
     Outcome outcome = comparison.outcome();
     page.add(
         List.of(
-            "%s  %s  %s"
+            "%s  %s  %s%s"
                 .formatted(
                     paint(outcome).on(outcome.name().replace('_', ' '), page.capabilities()),
                     TerminalText.harmless(after.info().plan()),
-                    ComparisonTables.sides(before, after, comparison))));
+                    ComparisonTables.sides(before, after, comparison),
+                    TerminalText.harmless(ComparisonTables.unjudged(comparison)))));
   }
 
   @Override
