@@ -1,0 +1,63 @@
+package io.orcastrike.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.SimulatedTeam.Check;
+import io.orcastrike.report.SimulatedTeam.Count;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The judge of the rule for levels. {@code -Dbaseline.seed} gives it other teams. */
+class BaselineYearTest {
+  private static final long SEED = Long.getLong("baseline.seed", 0);
+
+  @Test
+  void servesOneTeamForHalfAYear() {
+    judge(1, 125);
+  }
+
+  @Test
+  @Tag("machine")
+  void servesManyTeamsForAYear() {
+    judge(20, 250);
+  }
+
+  @Test
+  @Tag("machine")
+  void judgesAlikeWithAndWithoutFiles(@TempDir Path folder) {
+    assertThat(new SimulatedTeam(SEED, Check.in(folder)).work(100).counts())
+        .isEqualTo(new SimulatedTeam(SEED, Check.inMemory()).work(100).counts());
+  }
+
+  private static void judge(int count, int builds) {
+    List<SimulatedTeam> teams =
+        LongStream.range(SEED, SEED + count)
+            .mapToObj(seed -> new SimulatedTeam(seed, Check.inMemory()).work(builds))
+            .toList();
+    for (Count what : Count.values()) {
+      System.out.println(what + ": " + sum(teams, what));
+    }
+    List<Integer> redInARow = teams.stream().map(SimulatedTeam::mostRedInARow).toList();
+    System.out.println("most false alarms in a row: " + redInARow);
+
+    assertThat(sum(teams, Count.FALSE_ALARMS))
+        .isLessThanOrEqualTo(share(0.02, teams, Count.UNCHANGED));
+    assertThat(redInARow).allMatch(red -> red <= 3);
+    assertThat(sum(teams, Count.CAUGHT))
+        .isGreaterThanOrEqualTo(share(0.95, teams, Count.REGRESSIONS));
+    assertThat(sum(teams, Count.STILL_RED))
+        .isGreaterThanOrEqualTo(share(0.95, teams, Count.BUILDS_AFTER_CATCH));
+  }
+
+  private static int share(double share, List<SimulatedTeam> teams, Count what) {
+    return (int) Math.round(share * sum(teams, what));
+  }
+
+  private static int sum(List<SimulatedTeam> teams, Count what) {
+    return teams.stream().mapToInt(team -> team.count(what)).sum();
+  }
+}

@@ -1,0 +1,305 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.CostResultData;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * A team that checks each build against a baseline, and knows what really changed. Its machine has
+ * noise, busy and quiet spells, and outliers in both directions.
+ */
+final class SimulatedTeam {
+  /** What is counted. */
+  enum Count {
+    UNCHANGED,
+    FALSE_ALARMS,
+    REGRESSIONS,
+    CAUGHT,
+    BUILDS_AFTER_CATCH,
+    STILL_RED,
+    LOST_GAINS,
+    LOST_GAINS_CAUGHT,
+    CREEPS,
+    CREEPS_CAUGHT
+  }
+
+  /** What a job does with the baseline. */
+  enum Job {
+    MAIN,
+    PULL_REQUEST,
+    ACCEPT
+  }
+
+  /** Compares a run with the earlier ones, if there are any. */
+  interface Check {
+    Optional<Comparison> of(RunReport run, Job job);
+
+    static Check in(Path folder) {
+      Baseline baseline = Baseline.in(folder);
+      Map<Job, Baseline> byJob =
+          Map.of(
+              Job.MAIN,
+              baseline,
+              Job.PULL_REQUEST,
+              baseline.readOnly(),
+              Job.ACCEPT,
+              baseline.accepting());
+      return (run, job) -> byJob.get(job).check(run).comparison();
+    }
+
+    /** Does the same without files, which take most of the time. */
+    static Check inMemory() {
+      List<RunReport> kept = new ArrayList<>();
+      Set<String> accepted = new HashSet<>();
+      return (run, job) -> {
+        Optional<Comparison> comparison =
+            kept.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RunComparer.history(kept, accepted, run, CompareSettings.DEFAULT));
+        if (job == Job.ACCEPT) {
+          accepted.add(run.info().runId());
+        }
+        if (job == Job.ACCEPT || (job == Job.MAIN && !isRed(comparison))) {
+          kept.add(run);
+          kept.subList(0, Math.max(0, kept.size() - BaselineFolder.MAX_RUNS)).clear();
+        }
+        return comparison;
+      };
+    }
+  }
+
+  private enum Figure {
+    TIME("", 50),
+    PROCESSOR("processorMillis", 2),
+    BYTES("allocatedBytes", 500e3),
+    SQL("sqlStatements", 8);
+
+    final String cost;
+    final double start;
+
+    Figure(String cost, double start) {
+      this.cost = cost;
+      this.start = start;
+    }
+  }
+
+  private static final double OUTLIERS = 0.02;
+
+  /** The correlation of the machine's speed in successive builds. */
+  private static final double MEMORY = 0.3;
+
+  private final Map<Count, Integer> counts = new EnumMap<>(Count.class);
+  private final Map<Figure, Double> truth = new EnumMap<>(Figure.class);
+  private final SplittableRandom random;
+  private final Check check;
+  private final double noiseOfTimes;
+  private final double noiseOfBytes;
+  private double machine;
+  private int builds;
+  private int runs;
+  private int steps = 1;
+  private int redInARow;
+  private int mostRedInARow;
+
+  SimulatedTeam(long seed, Check check) {
+    random = new SplittableRandom(seed);
+    this.check = check;
+    noiseOfTimes = List.of(0.03, 0.08, 0.15).get(random.nextInt(3));
+    noiseOfBytes = List.of(0.005, 0.014, 0.03).get(random.nextInt(3));
+    for (Figure figure : Figure.values()) {
+      truth.put(figure, figure.start);
+    }
+  }
+
+  int count(Count what) {
+    return counts.getOrDefault(what, 0);
+  }
+
+  Map<Count, Integer> counts() {
+    return counts;
+  }
+
+  int mostRedInARow() {
+    return mostRedInARow;
+  }
+
+  /** Makes at least so many builds: some unchanged ones, then an event, and so on. */
+  SimulatedTeam work(int total) {
+    while (builds < total) {
+      unchanged(random.nextInt(5, 15));
+      Figure figure = Figure.values()[random.nextInt(Figure.values().length)];
+      switch (random.nextInt(8)) {
+        case 0 -> gain(figure);
+        case 1 -> creep(figure);
+        case 2 -> editTest();
+        default -> regress(figure);
+      }
+    }
+    return this;
+  }
+
+  private void unchanged(int times) {
+    for (int i = 0; i < times; i++) {
+      boolean isRed = isRed(build(Job.MAIN));
+      add(Count.UNCHANGED, Count.FALSE_ALARMS, isRed);
+      redInARow = isRed ? redInARow + 1 : 0;
+      mostRedInARow = Math.max(mostRedInARow, redInARow);
+    }
+  }
+
+  private void regress(Figure figure) {
+    double factor = 1 + 2 * sensitivity(figure);
+    scale(figure, factor);
+    boolean isCaught = isRed(build(Job.MAIN));
+    add(Count.REGRESSIONS, Count.CAUGHT, isCaught);
+    for (int i = random.nextInt(4); isCaught && i > 0; i--) {
+      add(Count.BUILDS_AFTER_CATCH, Count.STILL_RED, isRed(build(Job.MAIN)));
+    }
+    if (random.nextBoolean()) {
+      scale(figure, 1 / factor);
+    } else {
+      build(Job.ACCEPT);
+    }
+  }
+
+  private void gain(Figure figure) {
+    double factor = 1 + 2 * sensitivity(figure);
+    scale(figure, 1 / factor);
+    unchanged(8);
+    if (random.nextBoolean()) {
+      scale(figure, factor);
+      add(Count.LOST_GAINS, Count.LOST_GAINS_CAUGHT, isRed(build(Job.MAIN)));
+      scale(figure, 1 / factor);
+    }
+  }
+
+  /** Adds a fifth of the sensitivity in each build, until one is red. The team accepts the sum. */
+  private void creep(Figure figure) {
+    double factor = Math.pow(1 + sensitivity(figure), 0.2);
+    boolean isCaught = false;
+    for (int i = 0; i < 15 && !isCaught; i++) {
+      scale(figure, factor);
+      isCaught = isRed(build(Job.MAIN));
+    }
+    add(Count.CREEPS, Count.CREEPS_CAUGHT, isCaught);
+    build(Job.ACCEPT);
+  }
+
+  /** Adds or removes a step, with its share of all times and costs. */
+  private void editTest() {
+    double factor = steps == 1 ? 1.5 : 1 / 1.5;
+    steps = 3 - steps;
+    truth.replaceAll((figure, value) -> value * factor);
+    build(Job.ACCEPT);
+  }
+
+  /** Returns the share that the comment on a pull request says would have been noticed. */
+  private double sensitivity(Figure figure) {
+    Comparison comparison = check.of(run(), Job.PULL_REQUEST).orElseThrow();
+    return figure == Figure.TIME
+        ? comparison.changes().stream()
+            .filter(change -> change.key().isIteration() && change.figure().equals("p95"))
+            .findFirst()
+            .orElseThrow()
+            .smallest()
+        : comparison.costs().stream()
+            .filter(cost -> cost.name().equals(figure.cost))
+            .mapToDouble(cost -> cost.smallest() / cost.before())
+            .sum();
+  }
+
+  private void scale(Figure figure, double factor) {
+    truth.merge(figure, factor, (value, by) -> value * by);
+  }
+
+  private void add(Count all, Count some, boolean isOne) {
+    counts.merge(all, 1, Integer::sum);
+    counts.merge(some, isOne ? 1 : 0, Integer::sum);
+  }
+
+  private Optional<Comparison> build(Job job) {
+    builds++;
+    return check.of(run(), job);
+  }
+
+  private static boolean isRed(Optional<Comparison> comparison) {
+    return comparison.filter(it -> it.outcome().exitCode() != 0).isPresent();
+  }
+
+  private RunReport run() {
+    machine = MEMORY * machine + Math.sqrt(1 - MEMORY * MEMORY) * random.nextGaussian();
+    double speed = Math.exp(noiseOfTimes * (machine + outlier()));
+    double millis = truth.get(Figure.TIME) * speed;
+    List<SeriesStats> series = new ArrayList<>();
+    for (int step = 0; step <= steps; step++) {
+      String name = step == 0 ? "" : "page " + step;
+      SeriesKey key = new SeriesKey("all", "visit", name, IterationOutcome.SUCCEEDED, false);
+      Distribution times = times(step == 0 ? millis : millis / steps);
+      series.add(new SeriesStatsData(key, times, times, 0));
+    }
+    return RunReportData.builder(
+            RunInfoData.builder(Integer.toString(10_000 + ++runs), "shop")
+                .startedAt(Instant.EPOCH.plus(Duration.ofDays(builds)))
+                .planned(Duration.ofSeconds(60))
+                .build(),
+            Verdict.PASSED)
+        .elapsed(Duration.ofSeconds(60))
+        .complete(true)
+        .workloads(Map.of("all", Totals.ZERO))
+        .rates(new RatesData(60, Map.of("all", 60.0), 5, 5, 5, 5))
+        .series(series)
+        .probes(List.of(new ProbeResult("JvmProbe", true)))
+        .costs(
+            List.of(
+                cost(Figure.PROCESSOR, speed * Math.exp(0.02 * random.nextGaussian())),
+                cost(Figure.BYTES, Math.exp(noiseOfBytes * (random.nextGaussian() + outlier()))),
+                cost(Figure.SQL, Math.exp(0.002 * random.nextGaussian()))))
+        .build();
+  }
+
+  /** Returns 0, or rarely 4 to 10 standard deviations; two in three outliers are low. */
+  private double outlier() {
+    return random.nextDouble() < OUTLIERS
+        ? random.nextDouble(4, 10) * (random.nextInt(3) == 0 ? 1 : -1)
+        : 0;
+  }
+
+  private Distribution times(double millis) {
+    DistributionBuilder times = new DistributionBuilder();
+    double own = Math.exp(0.01 * random.nextGaussian());
+    for (int i = 0; i < 300; i++) {
+      times.record(Math.round(1e3 * millis * own * (0.95 + 0.01 * (i % 10))));
+    }
+    return times.build();
+  }
+
+  private CostResult cost(Figure figure, double noise) {
+    return new CostResultData(figure.cost, truth.get(figure) * noise, 0, 1, List.of());
+  }
+}
