@@ -82,6 +82,7 @@ final class StartedRun implements Run {
     boolean isLocal = asked.swarm.isEmpty();
     LocalDrones local = isLocal ? LocalDrones.of(asked, test) : LocalDrones.none();
     JournalWriter log = JournalWriter.begin(folder.path());
+    RunSinks sinks = new RunSinks(asked.sinks, folder.path());
     Leader leader =
         new Leader(
             id,
@@ -90,7 +91,7 @@ final class StartedRun implements Run {
             asked.clock,
             log,
             asked.bundle,
-            new RunSinks(asked.sinks, folder.path()),
+            sinks,
             new RunProbes(
                 asked.probes,
                 asked.clock,
@@ -98,20 +99,20 @@ final class StartedRun implements Run {
                 test.plan().measuredFrom(),
                 test.mask()),
             isLocal ? asked.drones : asked.swarmSize);
-    StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log));
+    StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
     return run;
   }
 
   private static RunReport lead(
-      Leader leader, LocalDrones local, RunFolder folder, JournalWriter log)
+      Leader leader, LocalDrones local, RunFolder folder, JournalWriter log, RunSinks sinks)
       throws InterruptedException, IOException {
     try (folder;
         log;
         local) {
       local.start();
       RunReport report = leader.lead();
-      if (report.complete() && !log.hasFailed()) {
+      if (report.complete() && !log.hasFailed() && !sinks.isResultUnsaved()) {
         folder.removeJournal();
       }
       return report;

@@ -61,6 +61,11 @@ final class RequiredSink implements IntervalSink {
   }
 
   @Override
+  public boolean isResultUnsaved() {
+    return sink.isResultUnsaved();
+  }
+
+  @Override
   public Delivery delivery() {
     if (sink instanceof IntervalSink intervals) {
       return intervals.delivery();

@@ -40,6 +40,15 @@ public interface ResultSink extends AutoCloseable {
   /** Receives the final report. */
   void ended(RunReport report) throws Exception;
 
+  /**
+   * Tells whether this sink is there to save the run's result, and has not done so; false by
+   * default. The leader asks on its own thread, once {@link #ended} has returned, thrown or timed
+   * out. If so, the run is not completed, and its journal is kept.
+   */
+  default boolean isResultUnsaved() {
+    return false;
+  }
+
   /** Releases the sink's resources. Called even if other methods threw. */
   @Override
   default void close() throws Exception {}

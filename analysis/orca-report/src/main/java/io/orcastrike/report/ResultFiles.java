@@ -95,6 +95,12 @@ public final class ResultFiles implements ResultSink {
     }
   }
 
+  /** Tells whether {@code result.json} is missing. The other files can be made from it. */
+  @Override
+  public boolean isResultUnsaved() {
+    return written.stream().noneMatch(file -> file.endsWith(ResultJson.NAME));
+  }
+
   private interface Writer {
     void write() throws IOException;
   }

@@ -9,6 +9,8 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.Script;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
@@ -55,6 +57,19 @@ class EmbeddingTest {
 
     assertThat(files.written()).hasSize(3);
     assertThat(files.warnings()).singleElement().asString().contains("report.html");
+    assertThat(files.isResultUnsaved()).isFalse();
+  }
+
+  @Test
+  void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
+    Files.createDirectories(folder.resolve("result.json/occupied"));
+
+    RunReport report =
+        test(Duration.ofMillis(200)).folder(folder).sink(ResultFiles.in(folder)).start().await();
+
+    assertThat(report.verdict().exitCode()).isEqualTo(5);
+    assertThat(report.reasons().toString()).contains("the result could not be saved");
+    assertThat(PrivateFolder.in(folder).resolve(JournalFile.NAME)).isNotEmptyFile();
   }
 
   @Test

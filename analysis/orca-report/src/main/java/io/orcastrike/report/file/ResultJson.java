@@ -33,6 +33,7 @@ public final class ResultJson implements ResultSink {
   static final long MAX_BYTES = 256L << 20;
 
   private final Path folder;
+  private volatile boolean saved;
 
   /** Creates a sink that writes into a folder, creating the folder if needed. */
   public ResultJson(Path folder) {
@@ -127,6 +128,13 @@ public final class ResultJson implements ResultSink {
 
   @Override
   public void ended(RunReport report) throws IOException {
+    saved = false;
     write(folder.resolve(NAME), report);
+    saved = true;
+  }
+
+  @Override
+  public boolean isResultUnsaved() {
+    return !saved;
   }
 }

@@ -1,15 +1,17 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +23,19 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
   private final IntervalSink sink;
   private final Path folder;
   private final SinkRunner calls;
+  private final FutureTask<Optional<String>> check;
+  private long checkDeadline;
   private @Nullable JournalReader record;
 
   IntervalSinkRunner(IntervalSink sink, Path folder) {
     this.sink = sink;
     this.folder = folder;
+    this.check =
+        new FutureTask<>(
+            () -> {
+              sink.check();
+              return Optional.empty();
+            });
     this.calls = new SinkRunner(sink, this);
   }
 
@@ -40,11 +50,16 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
 
   /** Returns the delivery status. It is never complete if the sink missed anything. */
   Delivery delivery() {
+    boolean isWorking = calls.isWorking();
     Delivery reported;
     try {
       reported = sink.delivery();
     } catch (RuntimeException e) {
       return new Delivery(sink.name(), false, "failed to report delivery status: " + e);
+    }
+    if (isWorking) {
+      String text = reported.text() + "; delivery was still in progress";
+      return new Delivery(reported.sink(), false, text);
     }
     return reported.complete() && !calls.hasTakenAll()
         ? new Delivery(
@@ -52,21 +67,23 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
         : reported;
   }
 
+  /** Begins to check whether the sink can be reached. */
+  void beginCheck() {
+    checkDeadline = Clock.system().nanos() + MAX_CHECKING.toNanos();
+    Thread.ofPlatform().daemon().name("orca-check-" + sink.name()).start(check);
+  }
+
   /** Returns why the sink cannot be reached, if so; waits for a bounded time. */
-  Optional<String> check() throws InterruptedException {
+  Optional<String> awaitCheck() throws InterruptedException {
     try {
-      return TimeLimit.call(
-          Thread.ofPlatform().daemon().name("orca-check-" + sink.name()),
-          MAX_CHECKING,
-          () -> {
-            sink.check();
-            return Optional.empty();
-          });
+      return check.get(checkDeadline - Clock.system().nanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       return Optional.of("%s: %s".formatted(sink.name(), reason(e)));
     } catch (TimeoutException e) {
       return Optional.of(
           "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
+    } finally {
+      check.cancel(true);
     }
   }
 

@@ -15,10 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Drives all sinks of a run. Interval sinks finish first, so that the others can report their
- * delivery status.
+ * Drives all sinks of a run. Interval sinks get the report first, so that the others can show their
+ * delivery status. The others wait in full only for a required sink, which decides the verdict.
  */
 public final class RunSinks {
   /** Verdicts based on measurements. Any other verdict takes priority over a sink failure. */
@@ -30,7 +31,11 @@ public final class RunSinks {
   /** A run without load has little to deliver, and the sink is often why it failed. */
   private static final Duration MAX_WITHOUT_LOAD = Duration.ofSeconds(5);
 
+  /** How long the other sinks wait for the delivery status of an optional one. */
+  private static final Duration MAX_OPTIONAL = Duration.ofSeconds(5);
+
   private final Duration maxEnding;
+  private final Duration maxOptional;
   private final List<IntervalSinkRunner> records = new ArrayList<>();
   private final List<SinkRunner> all = new ArrayList<>();
   private final List<SinkRunner> others = new ArrayList<>();
@@ -42,7 +47,7 @@ public final class RunSinks {
    * @param folder holds the run's intervals, if a sink needs them
    */
   public RunSinks(List<ResultSink> sinks, Optional<Path> folder) {
-    this(sinks, folder, MAX_ENDING);
+    this(sinks, folder, MAX_ENDING, MAX_OPTIONAL);
   }
 
   /**
@@ -50,9 +55,12 @@ public final class RunSinks {
    *
    * @param folder holds the run's intervals, if a sink needs them
    * @param maxEnding how long a sink may take to finish
+   * @param maxOptional how long the other sinks wait for an optional interval sink
    */
-  RunSinks(List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding) {
+  RunSinks(
+      List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding, Duration maxOptional) {
     this.maxEnding = maxEnding;
+    this.maxOptional = maxOptional;
     for (ResultSink sink : sinks) {
       if (sink instanceof IntervalSink published) {
         IntervalSinkRunner feed = new IntervalSinkRunner(published, folder.orElseThrow());
@@ -77,9 +85,10 @@ public final class RunSinks {
    * @return why a required sink is unreachable, if one is
    */
   Optional<String> check() throws InterruptedException {
+    records.forEach(IntervalSinkRunner::beginCheck);
     List<String> refusals = new ArrayList<>();
     for (IntervalSinkRunner record : records) {
-      Optional<String> problem = record.check();
+      Optional<String> problem = record.awaitCheck();
       if (problem.isPresent()) {
         boolean required = record.isRequired();
         String text =
@@ -112,42 +121,65 @@ public final class RunSinks {
   /**
    * Hands all sinks the report and waits for them, for a bounded time.
    *
-   * @return the report with its delivery results
+   * @return the report with its final delivery results
    */
   RunReport end(RunReport report) throws InterruptedException {
-    RunReport ended = deliver(report);
-    others.forEach(feed -> feed.ended(ended));
-    List<Notice> warnings = new ArrayList<>(ended.warnings());
-    for (SinkRunner feed : others) {
-      addNew(warnings, feed.join(maxEnding));
-    }
-    return RunReportData.toBuilder(ended).warnings(warnings).build();
-  }
-
-  private RunReport deliver(RunReport report) throws InterruptedException {
-    records.forEach(feed -> feed.calls().ended(report));
-    List<Notice> warnings = new ArrayList<>(report.warnings());
-    List<Notice> reasons = new ArrayList<>(report.reasons());
-    List<Delivery> deliveries = new ArrayList<>();
-    boolean isShort = false;
     boolean hasStarted = !report.info().drones().isEmpty();
     Duration max = hasStarted ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
+    records.forEach(feed -> feed.calls().ended(report));
     for (IntervalSinkRunner feed : records) {
-      addNew(warnings, feed.calls().join(max));
+      if (feed.isRequired()) {
+        feed.calls().join(max);
+      } else {
+        feed.calls().await(shorter(max, maxOptional));
+      }
+    }
+    RunReport delivered = withDeliveries(report, List.of());
+    others.forEach(feed -> feed.ended(delivered));
+    for (IntervalSinkRunner feed : records) {
+      feed.calls().join(max);
+    }
+    for (SinkRunner feed : others) {
+      feed.join(maxEnding);
+    }
+    Notice unsaved = Notice.of(Notice.Kind.SINK, "the result could not be saved");
+    return withDeliveries(report, isResultUnsaved() ? List.of(unsaved) : List.of());
+  }
+
+  /** Tells whether a sink that should have saved the result has not. */
+  public boolean isResultUnsaved() {
+    return all.stream().anyMatch(SinkRunner::isResultUnsaved);
+  }
+
+  /**
+   * Adds the sinks' current status and warnings to a report.
+   *
+   * @param failures other reasons why the run is not completed
+   */
+  private RunReport withDeliveries(RunReport report, List<Notice> failures) {
+    List<Notice> warnings = new ArrayList<>(report.warnings());
+    all.forEach(feed -> addNew(warnings, feed.warnings()));
+    List<Notice> missing = new ArrayList<>(failures);
+    List<Delivery> deliveries = new ArrayList<>();
+    for (IntervalSinkRunner feed : records) {
       Delivery delivery = feed.delivery();
       deliveries.add(delivery);
       // Otherwise the gap is only listed under deliveries and does not affect the verdict.
-      if (!delivery.complete() && feed.isRequired() && JUDGED.contains(report.verdict())) {
-        isShort = true;
+      if (!delivery.complete() && feed.isRequired()) {
         String text = "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
-        reasons.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
+        missing.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
       }
     }
     RunReport delivered =
         RunReportData.toBuilder(report).deliveries(deliveries).warnings(warnings).build();
-    return isShort
-        ? RunReportData.toBuilder(delivered).verdict(Verdict.NOT_COMPLETED).reasons(reasons).build()
-        : delivered;
+    if (missing.isEmpty() || !JUDGED.contains(report.verdict())) {
+      return delivered;
+    }
+    List<Notice> reasons = Stream.concat(report.reasons().stream(), missing.stream()).toList();
+    return RunReportData.toBuilder(delivered)
+        .verdict(Verdict.NOT_COMPLETED)
+        .reasons(reasons)
+        .build();
   }
 
   private static Duration shorter(Duration one, Duration other) {

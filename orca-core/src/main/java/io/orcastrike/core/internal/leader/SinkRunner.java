@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.HashSet;
@@ -33,6 +34,7 @@ final class SinkRunner {
   private final Set<String> failedCalls = new HashSet<>();
   private final Thread thread;
   private boolean begun;
+  private long endingSince;
   private volatile boolean ended;
   private volatile boolean missed;
   private volatile boolean givenUp;
@@ -93,6 +95,7 @@ final class SinkRunner {
   }
 
   void ended(RunReport report) {
+    endingSince = Clock.system().nanos();
     calls.add(
         new Call(
             "end",
@@ -104,19 +107,37 @@ final class SinkRunner {
     calls.add(new Call("close", true, () -> {}));
   }
 
-  /** Waits for the sink to close and interrupts it on timeout. Returns all its warnings. */
-  List<String> join(Duration max) throws InterruptedException {
-    boolean isQuick = max.compareTo(QUIET) <= 0;
-    if (!isQuick && !thread.join(QUIET)) {
+  /**
+   * Waits for the sink to close, and tells whether it has. The time counts from {@link #ended}, so
+   * the waits for several sinks do not add up.
+   */
+  boolean await(Duration max) throws InterruptedException {
+    return thread.join(max.minusNanos(Clock.system().nanos() - endingSince));
+  }
+
+  /** Like {@link #await}, but interrupts the sink on timeout. */
+  void join(Duration max) throws InterruptedException {
+    if (givenUp) {
+      return;
+    }
+    if (max.compareTo(QUIET) > 0 && !await(QUIET)) {
       LOG.warn("still writing the results ({}); waiting up to {} s", sink.name(), max.toSeconds());
     }
-    if (!thread.join(isQuick ? max : max.minus(QUIET))) {
+    if (!await(max)) {
       givenUp = true;
       thread.interrupt();
       warnings.add("sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds()));
       thread.join(MAX_CLOSING);
     }
-    return warnings;
+  }
+
+  /** Tells whether the sink still has time to finish. */
+  boolean isWorking() {
+    return !givenUp && thread.isAlive();
+  }
+
+  boolean isResultUnsaved() {
+    return sink.isResultUnsaved();
   }
 
   /** Tells whether the sink received all intervals and the final report in time. */

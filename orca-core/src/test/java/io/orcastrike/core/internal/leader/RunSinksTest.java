@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RunSinksTest {
   private static final Duration PATIENT = Duration.ofSeconds(50);
-  private static final Duration HASTY = Duration.ofMillis(50);
+  private static final Duration HASTY = Duration.ofMillis(500);
 
   private final Codec codec = new Codec();
   private final List<NotedRecordSink> sinks = new ArrayList<>();
@@ -69,7 +70,7 @@ class RunSinksTest {
   }
 
   private RunSinks feeds(Duration maxEnding) {
-    return new RunSinks(List.copyOf(sinks), Optional.of(folder), maxEnding);
+    return new RunSinks(List.copyOf(sinks), Optional.of(folder), maxEnding, maxEnding);
   }
 
   private void record(int number) throws IOException {
@@ -276,11 +277,70 @@ class RunSinksTest {
     NotedRecordSink again = noted(new NotedRecordSink());
     again.required = true;
     again.complete = false;
-    RunReport ended = new RunSinks(List.of(again), Optional.of(folder), PATIENT).end(stopped);
+    RunReport ended =
+        new RunSinks(List.of(again), Optional.of(folder), PATIENT, PATIENT).end(stopped);
     assertThat(ended.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(ended.reasons()).map(Notice::toString).containsExactly("by hand");
     assertThat(ended.warnings()).as("told where deliveries are, and once").isEmpty();
     assertThat(ended.deliveries()).extracting(Delivery::complete).containsExactly(false);
+  }
+
+  @Test
+  void servesOtherSinksWhileOptionalSinkIsStuck() throws Exception {
+    CompletableFuture<RunReport> served = new CompletableFuture<>();
+    ResultSink files =
+        new ResultSink() {
+          @Override
+          public String name() {
+            return "files";
+          }
+
+          @Override
+          public void ended(RunReport report) {
+            served.complete(report);
+          }
+        };
+    NotedRecordSink stuck =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              protected void on(String call) {
+                if (call.equals("ended")) {
+                  served.join();
+                }
+              }
+            });
+
+    RunReport report =
+        new RunSinks(List.of(stuck, files), Optional.of(folder), PATIENT, Duration.ZERO)
+            .end(PASSED);
+
+    String text = "0 intervals have arrived; delivery was still in progress";
+    assertThat(served.get().deliveries()).containsExactly(new Delivery("elsewhere", false, text));
+    assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(true);
+    assertThat(report.warnings()).isEmpty();
+  }
+
+  @Test
+  void checksAllSinksAtOnce() throws Exception {
+    CountDownLatch checking = new CountDownLatch(2);
+    for (int i = 0; i < 2; i++) {
+      noted(
+          new NotedRecordSink() {
+            @Override
+            protected void on(String call) throws InterruptedException {
+              if (call.equals("check")) {
+                checking.countDown();
+                checking.await();
+              }
+            }
+          });
+    }
+    RunSinks feeds = feeds(PATIENT);
+
+    assertThat(feeds.check()).isEmpty();
+    assertThat(feeds.warnings()).isEmpty();
+    feeds.end(PASSED);
   }
 
   @Test

@@ -70,6 +70,11 @@ final class RunFiles implements ResultSink {
     }
   }
 
+  @Override
+  public boolean isResultUnsaved() {
+    return files.isResultUnsaved();
+  }
+
   /** Returns the written files, as paths to show the user. */
   List<Path> written(String runId) {
     return files.written().stream().map(file -> named(runId).resolve(file.getFileName())).toList();

@@ -121,15 +121,14 @@ final class Runner {
     }
   }
 
-  /** Suggests the next command: a replay if a sink missed results. */
+  /** Suggests the next command: a recovery or a replay, if results are missing somewhere. */
   private String next(RunReport report, RunFiles files, Function<RunReport, String> next) {
+    String folder = ShellQuoting.quote(files.named(report.info().runId()).toString());
+    if (files.isResultUnsaved()) {
+      return "orca report " + folder;
+    }
     boolean isShort = report.deliveries().stream().anyMatch(delivery -> !delivery.complete());
-    return isShort
-        ? "orca sink replay %s%s"
-            .formatted(
-                ShellQuoting.quote(files.named(report.info().runId()).toString()),
-                output.sinks.flags())
-        : next.apply(report);
+    return isShort ? "orca sink replay " + folder + output.sinks.flags() : next.apply(report);
   }
 
   /** Starts a run, or throws with the reason. */

@@ -2,12 +2,14 @@ package io.orcastrike.report.internal.file;
 
 import io.orcastrike.core.internal.bundle.Platform;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +21,10 @@ public final class AtomicFile {
 
   private AtomicFile() {}
 
-  /** Writes a file in UTF-8, creating its folder if needed. Readers never see a partial file. */
+  /**
+   * Writes a file in UTF-8, creating its folder if needed. Readers never see a partial file, even
+   * after a power failure.
+   */
   public static void write(Path file, String text) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
@@ -30,7 +35,11 @@ public final class AtomicFile {
     String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
     Path part = folder.resolve("." + file.getFileName() + "." + unique + ".part");
     try {
-      Files.write(part, text.getBytes(StandardCharsets.UTF_8)); // half a surrogate pair becomes ?
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8); // half a surrogate pair becomes ?
+      Files.write(part, bytes, StandardOpenOption.CREATE_NEW);
+      try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+        written.force(true);
+      }
       replace(part, file);
     } finally {
       Files.deleteIfExists(part);
