@@ -19,9 +19,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespace Name that separates swarms on one Redis server.
  * @param signWith Private key file with which messages to the drones are signed.
  * @param quorumWithin How long a run waits for its drones, and for Redis.
- * @param folder Folder for the result files, with a subfolder for each run. By default, no files
- *     are written.
+ * @param folder Folder for journals and result files, with a subfolder for each run. By default, no
+ *     files are written.
  * @param maxRuns How many runs may be active at once.
+ * @param keptRuns How many ended runs stay in memory. Each holds its report, often several
+ *     megabytes.
  * @param shutdownTimeout How long runs may take to end when the application shuts down, before they
  *     are aborted.
  * @param maven Where tests come from.
@@ -37,12 +39,16 @@ record OrcaProperties(
     @DefaultValue("60s") Duration quorumWithin,
     @Nullable Path folder,
     @DefaultValue("10") int maxRuns,
+    @DefaultValue("5") int keptRuns,
     @DefaultValue("15s") Duration shutdownTimeout,
     @DefaultValue Maven maven) {
 
   OrcaProperties {
     if (maxRuns < 1) {
       throw new IllegalArgumentException("orca.max-runs must be at least 1, was " + maxRuns);
+    }
+    if (keptRuns < 0) {
+      throw new IllegalArgumentException("orca.kept-runs must not be negative, was " + keptRuns);
     }
     if (redisUser != null && redisPassword == null) {
       throw new IllegalArgumentException("orca.redis-user needs orca.redis-password");

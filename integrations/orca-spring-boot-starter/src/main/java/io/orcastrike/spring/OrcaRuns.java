@@ -28,19 +28,21 @@ import org.slf4j.LoggerFactory;
  * which closes it. A singleton is shared, so it must be thread-safe, and no run closes it. The
  * application does not start if a singleton {@link ResultSink#keepsRunState}.
  *
+ * <p>If {@code orca.folder} is set, each run writes its journal and its result files to a subfolder
+ * of it. That replaces the builder's own {@linkplain Orca.Builder#folder(Path) folder}.
+ *
  * <p>Safe for use by many threads.
  */
 public final class OrcaRuns implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OrcaRuns.class);
   private static final String SHUTTING_DOWN = "the application is shutting down";
   private static final Duration AFTER_ABORT = Duration.ofSeconds(5);
-  private static final int MAX_ENDED = 100;
 
   private final TestLoader loader;
   private final Optional<Swarm> swarm;
   private final SinkBeans sinks;
   private final OrcaProperties properties;
-  private final RecentRuns runs = new RecentRuns(MAX_ENDED);
+  private final RecentRuns runs;
 
   // Guarded by this, which is never held while waiting.
   private int starting;
@@ -51,6 +53,7 @@ public final class OrcaRuns implements AutoCloseable {
     this.swarm = swarm;
     this.sinks = sinks;
     this.properties = properties;
+    this.runs = new RecentRuns(properties.keptRuns());
     if (swarm.isEmpty()) {
       LOG.info("orca.redis is not set, so this application generates the load of its runs itself");
     }
@@ -112,7 +115,8 @@ public final class OrcaRuns implements AutoCloseable {
   private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {
     Path folder = properties.folder();
     if (folder != null) {
-      builder.sink(ResultFiles.under(folder));
+      ResultFiles files = ResultFiles.under(folder);
+      builder.folder(files::folder).sink(files);
     }
     List<ResultSink> beans = sinks.forRun();
     beans.forEach(builder::sink);
@@ -157,7 +161,9 @@ public final class OrcaRuns implements AutoCloseable {
     return true;
   }
 
-  /** Returns the active runs and the latest 100 that have ended, oldest first. */
+  /**
+   * Returns the active runs and the latest {@code orca.kept-runs} that have ended, oldest first.
+   */
   public List<Run> all() {
     return runs.all();
   }

@@ -9,6 +9,8 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
@@ -54,6 +56,40 @@ class OrcaRunsTest {
             });
 
     assertThat(sink.calls).containsExactly("ended", "ended", "close");
+  }
+
+  @Test
+  void keepsAJournalUntilTheResultIsWritten(@TempDir Path folder) {
+    application
+        .withPropertyValues("orca.folder=" + folder)
+        .run(
+            context -> {
+              Path files;
+              try (Run run = context.getBean(OrcaRuns.class).start(endless())) {
+                loading.await();
+                files = folder.resolve(run.id());
+
+                assertThat(PrivateFolder.in(files).resolve(JournalFile.NAME)).isNotEmptyFile();
+              }
+
+              assertThat(files.resolve("result.json")).exists();
+              assertThat(PrivateFolder.in(files).resolve(JournalFile.NAME)).doesNotExist();
+            });
+  }
+
+  @Test
+  void keepsAsManyEndedRunsAsConfigured() {
+    application
+        .withPropertyValues("orca.kept-runs=1")
+        .run(
+            context -> {
+              OrcaRuns runs = context.getBean(OrcaRuns.class);
+              runs.start(once()).await();
+              Run second = runs.start(once());
+              second.await();
+
+              assertThat(runs.all()).containsExactly(second);
+            });
   }
 
   @Test
