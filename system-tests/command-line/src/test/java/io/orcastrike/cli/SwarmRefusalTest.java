@@ -51,7 +51,9 @@ class SwarmRefusalTest {
       Map<String, String> wrong = Map.of("ORCA_REDIS_PASSWORD", PASSWORD);
       List<SwarmProcess> all = new ArrayList<>();
       for (String on : List.of("redis://" + closed.hostAndPort(), "redis://127.0.0.1:" + nobody)) {
-        all.add(swarm.start(wrong, "lead", SwarmTarget.JAR, "--on", on, "--verbose"));
+        all.add(
+            swarm.start(
+                wrong, "lead", SwarmTarget.JAR, "--on", on, "--quorum-within", "3s", "--verbose"));
       }
       all.add(swarm.start(wrong, "drone", "--on", "redis://" + closed.hostAndPort(), "--verbose"));
       for (SwarmProcess process : all) {
@@ -62,7 +64,9 @@ class SwarmRefusalTest {
       for (SwarmProcess process : List.of(all.get(0), all.get(2))) {
         assertThat(process.err()).contains(closed.hostAndPort()).contains("password");
       }
-      assertThat(all.get(1).err()).contains("127.0.0.1:" + nobody).contains("refused");
+      assertThat(all.get(1).err())
+          .contains("waiting for redis://127.0.0.1:" + nobody)
+          .contains("refused");
     }
   }
 

@@ -131,7 +131,7 @@ public final class FindCommand implements Callable<Integer> {
 
   private int onSwarm() throws CliException, InterruptedException {
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
-    try (Transport transport = found.connectToLead(team.key)) {
+    try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
       SwarmTestArgument led = SwarmTestArgument.of(test, console, maven);
       team.announce(console, swarms);

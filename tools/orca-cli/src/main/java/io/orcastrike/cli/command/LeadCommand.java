@@ -128,7 +128,7 @@ public final class LeadCommand implements Callable<Integer> {
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
-    try (Transport transport = found.connectToLead(team.key)) {
+    try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
       if (!sources.isEmpty() && test != null && Coordinates.isCoordinates(test)) {
         return leadBuild(test, swarm);

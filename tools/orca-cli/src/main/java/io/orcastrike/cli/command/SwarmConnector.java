@@ -3,6 +3,7 @@ package io.orcastrike.cli.command;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.PluginOptions;
 import io.orcastrike.cli.option.SwarmOptions;
+import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.Swarm;
@@ -21,6 +22,8 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,17 +46,19 @@ final class SwarmConnector {
   }
 
   /**
-   * Connects as a leader, which signs its messages if it has a key. The caller closes the
-   * transport.
+   * Connects as a leader, which signs its messages if it has a key. It waits for the server as long
+   * as for its drones. The caller closes the transport.
    */
-  Transport connectToLead(@Nullable Path key) throws CliException, InterruptedException {
+  Transport connectToLead(TeamOptions team) throws CliException, InterruptedException {
+    Duration max = team.quorumWithin(options.timing());
+    Path key = team.key;
     if (key == null) {
       warnUnsigned("--sign-with");
-      return connect();
+      return connect(max, this::unreachable);
     }
     try {
       PrivateKey read = SigningKeys.readPrivate(console.directory().resolve(key));
-      return new SigningTransport(connect(), read);
+      return new SigningTransport(connect(max, this::unreachable), read);
     } catch (IOException e) {
       throw usageError("--sign-with: " + e.getMessage(), "orca keys leader");
     }
@@ -69,9 +74,15 @@ final class SwarmConnector {
   Transport connectToServe(
       List<Path> trusted, UnaryOperator<Transport> watched, @Nullable Duration max)
       throws CliException, InterruptedException {
+    Function<IOException, CliException> idle =
+        e -> {
+          String time = Formats.argument(Objects.requireNonNull(max));
+          String text = "cannot connect to %s within %s".formatted(endpoint, time);
+          return new CliException(Verdict.PASSED, text, e);
+        };
     if (trusted.isEmpty()) {
       warnUnsigned("--trust");
-      return watched.apply(connectWithRetry(max));
+      return watched.apply(connect(max, idle));
     }
     List<PublicKey> keys = new ArrayList<>();
     try {
@@ -81,7 +92,7 @@ final class SwarmConnector {
     } catch (IOException e) {
       throw usageError("--trust: " + e.getMessage(), "orca keys leader");
     }
-    return new VerifyingTransport(watched.apply(connectWithRetry(max)), keys);
+    return new VerifyingTransport(watched.apply(connect(max, idle)), keys);
   }
 
   /** Warns about unsigned messages, unless the server is local: a local attacker can do worse. */
@@ -96,8 +107,12 @@ final class SwarmConnector {
     }
   }
 
-  /** Retries until the server is up, since it may start together with the drone. */
-  private Transport connectWithRetry(@Nullable Duration max)
+  /**
+   * Retries until the server is up, since it may start together with this process.
+   *
+   * @param onTimeout makes the error from the last failure
+   */
+  private Transport connect(@Nullable Duration max, Function<IOException, CliException> onTimeout)
       throws CliException, InterruptedException {
     long begin = System.nanoTime();
     for (String lastPrinted = ""; ; Thread.sleep(BETWEEN_TRIES)) {
@@ -112,18 +127,9 @@ final class SwarmConnector {
           lastPrinted = reason;
         }
         if (max != null && System.nanoTime() - begin >= max.toNanos()) {
-          String text = "cannot connect to %s within %s".formatted(endpoint, Formats.argument(max));
-          throw new CliException(Verdict.PASSED, text, e);
+          throw onTimeout.apply(e);
         }
       }
-    }
-  }
-
-  private Transport connect() throws CliException, InterruptedException {
-    try {
-      return open();
-    } catch (IOException e) {
-      throw unreachable(e);
     }
   }
 

@@ -7,6 +7,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.RefusalPrinter;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class TeamOptions {
   @Option(
       names = "--quorum-within",
       paramLabel = "TIME",
-      description = "How long to wait for the quorum; 60s by default.")
+      description = "How long to wait for the server, and then for the quorum; 60s by default.")
   private @Nullable Duration quorumWithin;
 
   @Option(
@@ -68,14 +69,14 @@ public final class TeamOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    builder.swarmSize(swarmSize).onLoss(losses).on(withQuorumTimeout(swarm));
+    ProtocolTiming timing = swarm.timing().withQuorumWithin(quorumWithin(swarm.timing()));
+    builder.swarmSize(swarmSize).onLoss(losses).on(swarm.timing(timing));
     builder.sink(new RefusalPrinter(console.screen()));
   }
 
-  private Swarm withQuorumTimeout(Swarm swarm) {
-    return quorumWithin == null
-        ? swarm
-        : swarm.timing(swarm.timing().withQuorumWithin(quorumWithin));
+  /** Returns how long to wait for the quorum. */
+  public Duration quorumWithin(ProtocolTiming defaults) {
+    return quorumWithin == null ? defaults.quorumWithin() : quorumWithin;
   }
 
   /** Prints how many drones are awaited. */
