@@ -23,4 +23,6 @@ module io.orcastrike.report {
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.internal.capacity to
       com.fasterxml.jackson.databind;
+  opens io.orcastrike.report.internal.history to
+      com.fasterxml.jackson.databind;
 }

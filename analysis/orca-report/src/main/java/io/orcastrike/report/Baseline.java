@@ -5,8 +5,11 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.HistoryPage;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.history.HistoryFolder;
+import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -202,7 +205,23 @@ public final class Baseline {
       }
     }
     boolean accepted = accepts && BaselineFolder.isGood(report) && storage != Storage.WRITE_FAILED;
+    if (stores) {
+      HistoryFolder.of(folder, report, ignored)
+          .add(RunRecord.of(report, comparison, accepted), warnings::add);
+    }
     return new Result(report.verdict(), reference, comparison, storage, accepted, warnings);
+  }
+
+  /**
+   * Writes {@code history.html}, with charts of the latest 2,000 runs that were checked, whatever
+   * their result. Checks of a read-only baseline do not count.
+   *
+   * @param files the folder to write to, which is created if needed
+   * @param report a run of the plan and load to show
+   */
+  public void writeHistory(Path files, RunReport report) throws IOException {
+    Path records = HistoryFolder.of(folder, report, ignored).path();
+    HistoryPage.write(files.resolve(HistoryPage.NAME), report.info().plan(), records);
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */

@@ -17,7 +17,7 @@ final class EarlierFiles {
   /** Orca's own files. All others stay in place. */
   private static final Pattern OURS =
       Pattern.compile(
-          "private|(result|comparison|capacity)\\.json|report\\.html|junit\\.xml|summary\\.md"
+          "private|(result|comparison|capacity)\\.json|(report|history)\\.html|junit\\.xml|summary\\.md"
               + "|profile-(slow|fast)\\.collapsed|elasticsearch-refused\\.ndjson|unsent-.*|"
               + TRIAL);
 

@@ -91,10 +91,11 @@ public final class OrcaRunner {
    * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    return run(asked, expected, nextFolder());
+    return run(asked, expected, nextFolder(), report -> {});
   }
 
-  private RunReport run(Orca.Builder asked, Verdict expected, Path folder)
+  private RunReport run(
+      Orca.Builder asked, Verdict expected, Path folder, Consumer<RunReport> beforeAssertion)
       throws InterruptedException {
     configure(asked);
     if (settings.smoke()) {
@@ -110,6 +111,7 @@ public final class OrcaRunner {
     } finally {
       link = publish(folder, before);
     }
+    beforeAssertion.accept(report);
     assertVerdict(report, expected);
     System.out.println(summary(report) + link);
     return report;
@@ -122,15 +124,18 @@ public final class OrcaRunner {
    */
   public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
     Path folder = nextFolder();
-    RunReport report = run(asked, Verdict.PASSED, folder);
+    RunReport report =
+        run(
+            asked,
+            Verdict.PASSED,
+            folder,
+            ended -> {
+              if (!isSmoke() && ended.verdict() != Verdict.PASSED) {
+                check(baseline, ended, folder); // for the history
+              }
+            });
     if (!isSmoke()) {
-      Baseline.Result result = baseline.check(report);
-      result.warnings().forEach(OrcaRunner::warn);
-      try {
-        result.writeTo(folder, report);
-      } catch (IOException e) {
-        warn("cannot write the comparison: " + e);
-      }
+      Baseline.Result result = check(baseline, report, folder);
       String text =
           result
               .comparison()
@@ -145,6 +150,18 @@ public final class OrcaRunner {
       System.out.println(text);
     }
     return report;
+  }
+
+  private static Baseline.Result check(Baseline baseline, RunReport report, Path folder) {
+    Baseline.Result result = baseline.check(report);
+    result.warnings().forEach(OrcaRunner::warn);
+    try {
+      result.writeTo(folder, report);
+      baseline.writeHistory(folder, report);
+    } catch (IOException e) {
+      warn("cannot write the comparison: " + e);
+    }
+    return result;
   }
 
   /** Like {@link #findCapacity(Supplier, Consumer)}, with the default settings of a search. */

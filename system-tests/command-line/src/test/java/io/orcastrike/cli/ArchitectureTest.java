@@ -290,7 +290,7 @@ class ArchitectureTest {
           nativetls | BoringSsl
           spring | OrcaAutoConfiguration OrcaRuns
           otlp | OtlpSink Builder
-          report.html | ReportPage HtmlReportSink LivePage Steering Answer
+          report.html | ReportPage HistoryPage HtmlReportSink LivePage Steering Answer
           cli | Main
           """)
   void packageExposesOnly(String name, String types) {

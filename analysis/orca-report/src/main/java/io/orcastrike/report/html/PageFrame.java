@@ -24,11 +24,32 @@ final class PageFrame {
    */
   static PageFrame begin(HtmlWriter html, String title, boolean isLive, boolean hasFlames) {
     PageFrame frame = new PageFrame(html, PageFiles.script(isLive, hasFlames));
+    head(html, title, PageFiles.hash(frame.script), isLive);
+    frame.bar();
+    if (isLive) {
+      PageFrame.writeBar(html);
+    }
+    html.begin("main");
+    return frame;
+  }
+
+  /** Writes a page without scripts up to its first section. The caller ends three elements. */
+  static void beginPlain(HtmlWriter html, String title) {
+    head(html, title, "'none'", false);
+    html.begin("main");
+  }
+
+  /**
+   * Writes the head, and opens the body.
+   *
+   * @param scripts the sources of scripts that may run
+   */
+  private static void head(HtmlWriter html, String title, String scripts, boolean isLive) {
     String style = PageFiles.style();
     // Allow only inline content, by hash. This also works for a local file.
     String policy =
         "default-src 'none'; script-src %s; style-src %s; img-src data:; base-uri 'none';"
-                .formatted(PageFiles.hash(frame.script), PageFiles.hash(style))
+                .formatted(scripts, PageFiles.hash(style))
             + " form-action 'none'; connect-src %s".formatted(isLive ? "'self'" : "'none'");
     html.verbatim("<!doctype html>\n");
     html.begin("html", "lang", "en").begin("head").single("meta", "charset", "utf-8");
@@ -39,12 +60,6 @@ final class PageFrame {
     html.single("link", "rel", "icon", "href", "data:,");
     html.begin("style").verbatim(style).end();
     html.end().begin("body");
-    frame.bar();
-    if (isLive) {
-      PageFrame.writeBar(html);
-    }
-    html.begin("main");
-    return frame;
   }
 
   /** Writes the toolbar, which is hidden until the scripts show it. */

@@ -263,6 +263,7 @@ class BaselineTest {
     assertThat(console.run(command)).isZero();
     assertThat(console.out()).contains("NOISE  small").contains("saved to kept");
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
+    assertThat(folder.resolve("out/history.html")).content().contains("2 runs");
   }
 
   /** Stores as many runs as it takes to know their spread. */
@@ -285,7 +286,11 @@ class BaselineTest {
 
   private List<String> kept() throws Exception {
     try (Stream<Path> files = Files.list(folder.resolve("kept"))) {
-      return files.map(file -> file.getFileName().toString()).sorted().toList();
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> !name.equals("history"))
+          .sorted()
+          .toList();
     }
   }
 }

@@ -53,6 +53,7 @@ final class BaselineCheck {
     }
     try {
       result.writeTo(files, report);
+      baseline.writeHistory(files, report);
     } catch (IOException e) {
       warn("cannot write the comparison: " + e);
     }

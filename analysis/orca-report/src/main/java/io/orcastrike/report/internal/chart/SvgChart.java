@@ -151,6 +151,12 @@ public final class SvgChart {
     return this;
   }
 
+  /** Writes a short text above the plot. */
+  SvgChart above(double atX, String text) {
+    label(across(atX), TOP - 3, "middle", text);
+    return this;
+  }
+
   /** Shades a range of x, with a tooltip. */
   SvgChart band(ChartColor ink, double fromX, double toX, String text) {
     html.begin("g").element("title", text);

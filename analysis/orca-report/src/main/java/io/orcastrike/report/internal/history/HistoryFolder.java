@@ -1,0 +1,99 @@
+package io.orcastrike.report.internal.history;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The records of one plan and load. Each has its own file, so several jobs can share a folder. */
+public record HistoryFolder(Path path) {
+  static final int MAX_RECORDS = 2_000;
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .addModules(new Jdk8Module(), new JavaTimeModule())
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .build();
+
+  /**
+   * Returns the history to which a run belongs.
+   *
+   * @param baseline the baseline's folder
+   * @param ignored the parameters in which runs of one load may differ
+   */
+  public static HistoryFolder of(Path baseline, RunReport report, Set<String> ignored) {
+    RunInfo info = report.info();
+    Map<String, String> parameters = new TreeMap<>(info.parameters());
+    parameters.keySet().removeAll(ignored);
+    // Not the workloads, which a run without load lacks.
+    String load =
+        List.of(info.plan(), parameters, info.scale(), info.pauseScale(), info.planned())
+            .toString();
+    UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
+    String name = safe(info.plan()) + "--" + digest.toString().substring(0, 8);
+    return new HistoryFolder(baseline.resolve("history").resolve(name));
+  }
+
+  /** Adds a record, and removes the oldest if there are too many. */
+  public void add(RunRecord run, Consumer<String> warn) {
+    long millis = run.startedAt().toEpochMilli();
+    String name = String.format(Locale.ROOT, "%013d-%s.json", millis, safe(run.runId()));
+    try {
+      AtomicFile.write(path.resolve(name), JSON.writeValueAsString(run) + "\n");
+      List<Path> files = files();
+      for (Path old : files.subList(0, Math.max(0, files.size() - MAX_RECORDS))) {
+        Files.deleteIfExists(old);
+      }
+    } catch (IOException e) {
+      warn.accept("cannot add the run to the history in %s: %s".formatted(path, e));
+    }
+  }
+
+  /** Returns the records, the oldest first, and reports the files that hold none. */
+  public List<RunRecord> read(Consumer<Path> unreadable) throws IOException {
+    List<RunRecord> runs = new ArrayList<>();
+    for (Path file : files()) {
+      try (InputStream in = Files.newInputStream(file)) {
+        Optional.ofNullable(JSON.readValue(in, RunRecord.class))
+            .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
+      } catch (IOException e) {
+        unreadable.accept(file);
+      }
+    }
+    return runs;
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(path)) {
+      return files.filter(file -> file.toString().endsWith(".json")).sorted().toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  private static String safe(String text) {
+    return text.substring(0, Math.min(60, text.length())).replaceAll("[^A-Za-z0-9_-]", "_");
+  }
+}

@@ -1,0 +1,109 @@
+package io.orcastrike.report.internal.history;
+
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.CostChange;
+import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.CostResultData;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * A figure of a run.
+ *
+ * @param subject the name of a scenario's iterations, of its requests, or of a cost
+ * @param level what the figure was compared with; empty if it was not compared
+ */
+public record Measure(Kind kind, String subject, double value, OptionalDouble level) {
+  /** The limit for series, and for costs, which keeps a record small. */
+  private static final int MAX_SUBJECTS = 20;
+
+  /** What is measured, in the unit that a {@link Comparison} uses. */
+  public enum Kind {
+    P50,
+    P95,
+    ERRORS,
+    THROUGHPUT,
+    COST
+  }
+
+  /** Returns the figures of a run, without those that are unknown. */
+  static List<Measure> of(RunReport report, Optional<Comparison> comparison) {
+    List<Change> changes = comparison.map(Comparison::changes).orElse(List.of());
+    List<CostChange> costs = comparison.map(Comparison::costs).orElse(List.of());
+    Stream<Measure> ofSeries =
+        report.series().stream()
+            .map(SeriesStats::key)
+            .filter(key -> key.hasResponseTimes() && !key.warmUp())
+            .filter(key -> key.outcome() != IterationOutcome.INTERRUPTED)
+            .map(Measure::succeeded)
+            .distinct()
+            .limit(MAX_SUBJECTS)
+            .flatMap(key -> of(key, report, changes));
+    Stream<Measure> ofCosts =
+        report.costs().stream()
+            .filter(CostResultData::coversRun)
+            .limit(MAX_SUBJECTS)
+            .map(cost -> of(cost, costs));
+    return Stream.concat(ofSeries, ofCosts).filter(each -> Double.isFinite(each.value)).toList();
+  }
+
+  private static Stream<Measure> of(SeriesKey key, RunReport report, List<Change> changes) {
+    Distribution times = Distribution.EMPTY;
+    long failed = 0;
+    long duringLoad = 0;
+    for (SeriesStats series : report.series()) {
+      if (series.key().equals(key)) {
+        times = series.judged();
+      } else if (series.key().equals(key.with(IterationOutcome.FAILED, false))) {
+        failed = series.count();
+      }
+      if (series.key().with(series.key().outcome(), false).equals(key)) {
+        duringLoad += series.duringLoad();
+      }
+    }
+    String name = StepSummary.nameOf(key);
+    String subject = report.workloads().size() > 1 ? key.workload() + ": " + name : name;
+    double errors = (double) failed / (failed + times.count());
+    double rate = report.rates().perSecond(key.workload(), duringLoad);
+    List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
+    return Stream.of(
+        new Measure(Kind.P50, subject, millis(times, 50), level(its, Change.Kind.LATENCY, "p50")),
+        new Measure(Kind.P95, subject, millis(times, 95), level(its, Change.Kind.LATENCY, "p95")),
+        new Measure(Kind.ERRORS, subject, errors, level(its, Change.Kind.ERRORS, "")),
+        new Measure(Kind.THROUGHPUT, subject, rate, level(its, Change.Kind.THROUGHPUT, "")));
+  }
+
+  private static Measure of(CostResult cost, List<CostChange> changes) {
+    OptionalDouble level =
+        changes.stream()
+            .filter(change -> change.name().equals(cost.name()))
+            .mapToDouble(CostChange::before)
+            .findFirst();
+    return new Measure(Kind.COST, cost.name(), cost.perIteration(), level);
+  }
+
+  /** Returns the level of a figure, which may be left empty if the kind has only one. */
+  private static OptionalDouble level(List<Change> changes, Change.Kind kind, String figure) {
+    return changes.stream()
+        .filter(each -> each.kind() == kind && (figure.isEmpty() || each.figure().equals(figure)))
+        .mapToDouble(Change::before)
+        .findFirst();
+  }
+
+  private static SeriesKey succeeded(SeriesKey key) {
+    return key.with(IterationOutcome.SUCCEEDED, false);
+  }
+
+  private static double millis(Distribution micros, double percent) {
+    return micros.isEmpty() ? Double.NaN : micros.percentile(percent) / 1e3;
+  }
+}

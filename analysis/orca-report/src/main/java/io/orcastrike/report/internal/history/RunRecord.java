@@ -1,0 +1,89 @@
+package io.orcastrike.report.internal.history;
+
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What the history keeps of a run.
+ *
+ * @param reason the main reason for the result; may be empty
+ * @param labels versions and tags, by the names that the page shows
+ */
+public record RunRecord(
+    String runId,
+    Instant startedAt,
+    Result result,
+    String reason,
+    Map<String, String> labels,
+    List<Measure> measures) {
+
+  /** How a run fared, against its thresholds and the baseline. */
+  public enum Result {
+    PASSED,
+    BETTER,
+    WORSE,
+    FAILED,
+    /** It was accepted as the new level. */
+    ACCEPTED,
+    /** It says nothing about the target, or could not be compared. */
+    NOT_JUDGED;
+
+    public String words() {
+      return name().replace('_', ' ');
+    }
+  }
+
+  /** Returns the record of a run. */
+  public static RunRecord of(RunReport report, Optional<Comparison> comparison, boolean accepted) {
+    RunInfo info = report.info();
+    Map<String, String> labels = new LinkedHashMap<>();
+    new TreeMap<>(info.tags()).forEach((name, value) -> labels.put("tag " + name, value));
+    labels.put("test", info.test());
+    labels.put("Orca", info.orcaVersion());
+    labels.put("Java", info.javaVersion());
+    Result result;
+    String reason;
+    if (report.verdict() == Verdict.PASSED) {
+      result =
+          switch (comparison.map(Comparison::outcome).orElse(Outcome.NOISE)) {
+            case NOISE -> Result.PASSED;
+            case BETTER -> Result.BETTER;
+            case WORSE -> Result.WORSE;
+            case NOT_COMPARABLE -> Result.NOT_JUDGED;
+          };
+      reason = comparison.flatMap(changes -> changes.reasons().stream().findFirst()).orElse("");
+    } else {
+      result = report.verdict() == Verdict.FAILED ? Result.FAILED : Result.NOT_JUDGED;
+      String verdict = report.verdict().name().replace('_', ' ');
+      reason = report.reasons().stream().findFirst().map(Notice::text).orElse(verdict);
+    }
+    return new RunRecord(
+        info.runId(),
+        info.startedAt(),
+        accepted ? Result.ACCEPTED : result,
+        TextClipper.clip(reason, 200),
+        labels,
+        Measure.of(report, comparison));
+  }
+
+  public String label(String name) {
+    return labels.getOrDefault(name, "");
+  }
+
+  public Optional<Measure> measure(Measure.Kind kind, String subject) {
+    return measures.stream()
+        .filter(each -> each.kind() == kind && each.subject().equals(subject))
+        .findFirst();
+  }
+}
