@@ -6,6 +6,7 @@ import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,17 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a search: a folder named after its first run, with a subfolder per trial.
  *
- * <p>Used by one thread at a time, but any thread may get a trial's folder.
+ * <p>Used by one thread at a time, but any thread may get a trial's folder or write its result.
  */
 final class CapacityFiles {
   private final @Nullable Path parent;
   private final List<Path> written = new ArrayList<>();
-  private final List<String> troubles = new ArrayList<>();
+  private final List<String> troubles = new CopyOnWriteArrayList<>();
   private volatile @Nullable Path base;
   private volatile int trial;
 
@@ -93,17 +95,34 @@ final class CapacityFiles {
                 ReportPage.of(report).capacity(result.capacity())::writeTo));
   }
 
-  /** Writes the result of the current trial. */
-  void writeTrial(RunReport report) {
-    if (!isEnabled()) {
-      return;
+  /** Returns a sink that writes the result of the current trial. */
+  ResultSink trialSink() {
+    return new TrialSink();
+  }
+
+  private final class TrialSink implements ResultSink {
+    private volatile boolean saved;
+
+    @Override
+    public String name() {
+      return "files";
     }
-    Path folder = folder(report.info().runId());
-    try {
-      ResultJson.write(folder.resolve(ResultJson.NAME), report);
-      new CollapsedStacks(folder).ended(report);
-    } catch (IOException e) {
-      troubles.add("cannot write %s: %s".formatted(folder, e));
+
+    @Override
+    public void ended(RunReport report) {
+      Path folder = folder(report.info().runId());
+      try {
+        ResultJson.write(folder.resolve(ResultJson.NAME), report);
+        saved = true;
+        new CollapsedStacks(folder).ended(report);
+      } catch (IOException e) {
+        troubles.add("cannot write %s: %s".formatted(folder, e));
+      }
+    }
+
+    @Override
+    public boolean isResultUnsaved() {
+      return !saved;
     }
   }
 

@@ -72,10 +72,9 @@ final class TrialRunner {
         Rate.perSecond(rate), settings.settle(), settings.journey().length(), settings.hold());
     builder.thresholds(settings.thresholds());
     if (files.isEnabled()) {
-      builder.folder(files::folder);
+      builder.folder(files::folder).sink(files.trialSink());
     }
     listener.starting(builder);
-    RunReport report;
     try (Run run = builder.start()) {
       current = run;
       listener.started(run);
@@ -83,10 +82,8 @@ final class TrialRunner {
       if (asked != null) {
         run.stop(asked, "stopped before it started");
       }
-      report = run.await();
+      return run.await();
     }
-    files.writeTrial(report);
-    return report;
   }
 
   private void evaluate(double rate, RunReport report, CapacityFinder.Listener listener) {
