@@ -42,8 +42,8 @@ public interface ResultSink extends AutoCloseable {
 
   /**
    * Tells whether this sink is there to save the run's result, and has not done so; false by
-   * default. The leader asks on its own thread, once {@link #ended} has returned, thrown or timed
-   * out. If so, the run is not completed, and its journal is kept.
+   * default. The leader asks on its own thread, before and after {@link #ended}. Such a sink gets
+   * the report ahead of the others; if it fails, the run is not completed, and its journal is kept.
    */
   default boolean isResultUnsaved() {
     return false;

@@ -6,6 +6,7 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.SinkFailures;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ public final class ResultFiles implements ResultSink {
   }
 
   /**
-   * Writes the files. One that cannot be written does not prevent the others.
+   * Writes the files. One that cannot be written does not prevent the others. Without {@code
+   * result.json}, they show the run as not completed.
    *
    * @throws IOException if any could not be written
    */
@@ -82,9 +84,11 @@ public final class ResultFiles implements ResultSink {
     JUnitXml xml = new JUnitXml(folder);
     SummaryMarkdown markdown = new SummaryMarkdown(folder);
     write(folder.resolve(json.name()), () -> json.ended(report));
-    write(folder.resolve(html.name()), () -> html.ended(report));
-    write(folder.resolve(xml.name()), () -> xml.ended(report));
-    write(folder.resolve(markdown.name()), () -> markdown.ended(report));
+    RunReport shown =
+        isResultUnsaved() ? SinkFailures.apply(report, List.of(SinkFailures.UNSAVED)) : report;
+    write(folder.resolve(html.name()), () -> html.ended(shown));
+    write(folder.resolve(xml.name()), () -> xml.ended(shown));
+    write(folder.resolve(markdown.name()), () -> markdown.ended(shown));
     try {
       written.addAll(new CollapsedStacks(folder).write(report));
     } catch (IOException e) {

@@ -15,6 +15,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -63,13 +64,50 @@ class EmbeddingTest {
   @Test
   void failsAndKeepsJournalWhenResultCannotBeWritten() throws Exception {
     Files.createDirectories(folder.resolve("result.json/occupied"));
+    Path other = folder.resolve("other");
 
     RunReport report =
-        test(Duration.ofMillis(200)).folder(folder).sink(ResultFiles.in(folder)).start().await();
+        test(Duration.ofMillis(200))
+            .folder(folder)
+            .sink(new SummaryMarkdown(other))
+            .sink(ResultFiles.in(folder))
+            .start()
+            .await();
 
     assertThat(report.verdict().exitCode()).isEqualTo(5);
     assertThat(report.reasons().toString()).contains("the result could not be saved");
     assertThat(PrivateFolder.in(folder).resolve(JournalFile.NAME)).isNotEmptyFile();
+    assertThat(List.of("summary.md", "junit.xml", "other/summary.md"))
+        .allSatisfy(
+            name ->
+                assertThat(folder.resolve(name))
+                    .content()
+                    .contains("the result could not be saved"));
+  }
+
+  @Test
+  void endsSearchAndKeepsJournalWhenTrialCannotBeWritten() throws Exception {
+    Path trial = folder.resolve("trial-01");
+    CapacityFinder.Listener obstacle =
+        new CapacityFinder.Listener() {
+          @Override
+          public void starting(Orca.Builder run) {
+            assertThat(trial.resolve("result.json/occupied").toFile().mkdirs()).isTrue();
+          }
+        };
+
+    CapacityFinder.Result result =
+        CapacityFinder.of(() -> test(Duration.ofHours(1)))
+            .thresholds(List.of(Metric.errorRate().below(0.5)))
+            .settle(Duration.ofMillis(100))
+            .hold(Duration.ofSeconds(1))
+            .folder(folder)
+            .build()
+            .find(obstacle);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(result.warnings()).singleElement().asString().contains("trial-01");
+    assertThat(PrivateFolder.in(trial).resolve(JournalFile.NAME)).isNotEmptyFile();
   }
 
   @Test

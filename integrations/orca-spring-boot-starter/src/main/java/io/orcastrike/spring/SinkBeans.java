@@ -55,7 +55,7 @@ final class SinkBeans implements SmartInitializingSingleton {
     }
   }
 
-  /** Passes on everything but {@code close}. */
+  /** Passes on the events of a run, but not {@code close}. */
   private record Shared(ResultSink sink) implements ResultSink {
     @Override
     public String name() {

@@ -5,8 +5,8 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SinkFailures;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Path;
@@ -14,18 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
- * Drives all sinks of a run. Interval sinks get the report first, so that the others can show their
- * delivery status. The others wait in full only for a required sink, which decides the verdict.
+ * Drives all sinks of a run. The report goes to interval sinks, then to those that save the result,
+ * then to the rest, so that each can show what happened before. A sink is waited for in full only
+ * if its failure changes the verdict.
  */
 public final class RunSinks {
-  /** Verdicts based on measurements. Any other verdict takes priority over a sink failure. */
-  private static final Set<Verdict> JUDGED =
-      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
-
   private static final Duration MAX_ENDING = Duration.ofSeconds(60);
 
   /** A run without load has little to deliver, and the sink is often why it failed. */
@@ -134,32 +129,36 @@ public final class RunSinks {
         feed.calls().await(shorter(max, maxOptional));
       }
     }
-    RunReport delivered = withDeliveries(report, List.of());
-    others.forEach(feed -> feed.ended(delivered));
+    List<SinkRunner> savers = others.stream().filter(SinkRunner::isResultUnsaved).toList();
+    RunReport delivered = withDeliveries(report, false);
+    savers.forEach(feed -> feed.ended(delivered));
+    for (SinkRunner feed : savers) {
+      feed.join(maxEnding);
+    }
+    RunReport saved = withDeliveries(report, isResultUnsaved());
+    others.stream().filter(feed -> !savers.contains(feed)).forEach(feed -> feed.ended(saved));
     for (IntervalSinkRunner feed : records) {
       feed.calls().join(max);
     }
     for (SinkRunner feed : others) {
       feed.join(maxEnding);
     }
-    Notice unsaved = Notice.of(Notice.Kind.SINK, "the result could not be saved");
-    return withDeliveries(report, isResultUnsaved() ? List.of(unsaved) : List.of());
+    return withDeliveries(report, isResultUnsaved());
   }
 
-  /** Tells whether a sink that should have saved the result has not. */
+  /** Tells whether a sink that should have saved the result has ended without doing so. */
   public boolean isResultUnsaved() {
-    return all.stream().anyMatch(SinkRunner::isResultUnsaved);
+    return all.stream().anyMatch(feed -> !feed.isWorking() && feed.isResultUnsaved());
   }
 
-  /**
-   * Adds the sinks' current status and warnings to a report.
-   *
-   * @param failures other reasons why the run is not completed
-   */
-  private RunReport withDeliveries(RunReport report, List<Notice> failures) {
+  /** Adds the sinks' current status and warnings to a report. */
+  private RunReport withDeliveries(RunReport report, boolean isUnsaved) {
     List<Notice> warnings = new ArrayList<>(report.warnings());
     all.forEach(feed -> addNew(warnings, feed.warnings()));
-    List<Notice> missing = new ArrayList<>(failures);
+    List<Notice> missing = new ArrayList<>();
+    if (isUnsaved) {
+      missing.add(SinkFailures.UNSAVED);
+    }
     List<Delivery> deliveries = new ArrayList<>();
     for (IntervalSinkRunner feed : records) {
       Delivery delivery = feed.delivery();
@@ -172,14 +171,7 @@ public final class RunSinks {
     }
     RunReport delivered =
         RunReportData.toBuilder(report).deliveries(deliveries).warnings(warnings).build();
-    if (missing.isEmpty() || !JUDGED.contains(report.verdict())) {
-      return delivered;
-    }
-    List<Notice> reasons = Stream.concat(report.reasons().stream(), missing.stream()).toList();
-    return RunReportData.toBuilder(delivered)
-        .verdict(Verdict.NOT_COMPLETED)
-        .reasons(reasons)
-        .build();
+    return SinkFailures.apply(delivered, missing);
   }
 
   private static Duration shorter(Duration one, Duration other) {

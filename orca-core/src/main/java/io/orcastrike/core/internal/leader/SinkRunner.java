@@ -137,7 +137,12 @@ final class SinkRunner {
   }
 
   boolean isResultUnsaved() {
-    return sink.isResultUnsaved();
+    try {
+      return sink.isResultUnsaved();
+    } catch (RuntimeException e) {
+      LOG.warn("sink {} cannot tell whether it saved the result", sink.name(), e);
+      return true;
+    }
   }
 
   /** Tells whether the sink received all intervals and the final report in time. */

@@ -167,7 +167,7 @@ public final class LeadCommand implements Callable<Integer> {
     led.lock().ifPresent(builder::lock);
     team.applyTo(builder, swarm, console);
     team.announce(console, swarms);
-    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out), true);
+    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     int exitCode =
         new Runner(console.whole(common.verbose), output, baseline)

@@ -86,11 +86,12 @@ public final class ReportCommand implements Callable<Integer> {
 
   /** Builds the result from the leader's journal and the drones' unsent batches. */
   private void finish(Path folder) throws CliException, InterruptedException {
-    RunFiles files = new RunFiles(console, Optional.of(folder), true);
+    RunFiles files = new RunFiles(console, Optional.of(folder));
     try {
       Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
           .secrets(new TestEnvironment(console.environment()))
           .sink(files)
+          .sink(files.jobSummary())
           .report();
     } catch (IOException e) {
       throw unreadable(folder, e);

@@ -20,16 +20,13 @@ import java.util.function.Supplier;
 final class RunFiles implements ResultSink {
   private final Console console;
   private final Optional<Path> given;
-  private final boolean appendsJobSummary;
   private final ResultFiles files;
   private final List<String> troubles = new CopyOnWriteArrayList<>();
 
   /**
    * @param given the folder, where one was asked for
-   * @param appendsJobSummary false if a comparison will be appended instead
    */
-  RunFiles(Console console, Optional<Path> given, boolean appendsJobSummary) {
-    this.appendsJobSummary = appendsJobSummary;
+  RunFiles(Console console, Optional<Path> given) {
     this.console = console;
     this.given = given;
     this.files =
@@ -65,9 +62,21 @@ final class RunFiles implements ResultSink {
     } catch (IOException e) {
       troubles.addAll(files.warnings()); // shown in the summary instead of the log
     }
-    if (appendsJobSummary) {
-      appendToJobSummary(console, () -> SummaryMarkdown.text(report), troubles::add);
-    }
+  }
+
+  /** Returns the sink for the job summary. It is separate so that it learns if this one fails. */
+  ResultSink jobSummary() {
+    return new ResultSink() {
+      @Override
+      public String name() {
+        return "job summary";
+      }
+
+      @Override
+      public void ended(RunReport report) {
+        appendToJobSummary(console, () -> SummaryMarkdown.text(report), troubles::add);
+      }
+    };
   }
 
   @Override

@@ -81,8 +81,11 @@ final class Runner {
       Function<RunReport, String> next,
       Function<RunReport, String> lesson)
       throws CliException, InterruptedException {
-    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out), baseline.isEmpty());
+    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     builder.secrets(new TestEnvironment(console.environment())).folder(files::begin).sink(files);
+    if (baseline.isEmpty()) { // otherwise the comparison is the summary
+      builder.sink(files.jobSummary());
+    }
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.sink(console, output.sinks).ifPresent(builder::sink);
     Optional<LiveTerminal> live = Optional.empty();
