@@ -157,9 +157,13 @@ public final class OrcaRunner {
     result.warnings().forEach(OrcaRunner::warn);
     try {
       result.writeTo(folder, report);
-      baseline.writeHistory(folder, report);
     } catch (IOException e) {
       warn("cannot write the comparison: " + e);
+    }
+    try {
+      baseline.writeHistory(folder, report);
+    } catch (IOException e) {
+      warn("cannot write history.html: " + e);
     }
     return result;
   }

@@ -53,9 +53,13 @@ final class BaselineCheck {
     }
     try {
       result.writeTo(files, report);
-      baseline.writeHistory(files, report);
     } catch (IOException e) {
       warn("cannot write the comparison: " + e);
+    }
+    try {
+      baseline.writeHistory(files, report);
+    } catch (IOException e) {
+      warn("cannot write history.html: " + e);
     }
     RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
     printStorage(result);
