@@ -222,8 +222,8 @@ final class Examples {
     @Test
     void losesStep(OrcaRunner orca, @TempDir Path folder) throws Exception {
       Baseline baseline = Baseline.in(folder).ignoring("renamed");
-      orca.run(Orca.test(Slow::new).parameter("renamed", false), baseline);
-      orca.run(Orca.test(Slow::new).parameter("renamed", true), baseline);
+      orca.run(Orca.test(Slow::new).parameter("renamed", "false"), baseline);
+      orca.run(Orca.test(Slow::new).parameter("renamed", "true"), baseline);
     }
   }
 
