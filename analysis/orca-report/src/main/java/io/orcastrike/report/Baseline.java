@@ -151,7 +151,7 @@ public final class Baseline {
       if (accepted) {
         return storage == Storage.STORED
             ? "**Accepted:** this run is the new level."
-            : "**Accepted,** but not stored. Accept the first run after the merge too.";
+            : "**Accepted,** but not stored. The first run after the merge must be accepted too.";
       }
       return passed() || !BaselineFolder.isGood(report)
           ? ""

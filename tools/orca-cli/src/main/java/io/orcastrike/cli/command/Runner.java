@@ -44,11 +44,9 @@ final class Runner {
     this.console = console;
     this.output = output;
     CompareSettings settings = options.compare.settings();
-    if (options.readOnly && options.folder == null) {
-      throw LoadOptions.slip("--baseline-read-only requires --baseline", "orca run --help");
-    }
-    if (options.accept && options.folder == null) {
-      throw LoadOptions.slip("--baseline-accept requires --baseline", "orca run --help");
+    if ((options.readOnly || options.accept) && options.folder == null) {
+      String flag = options.accept ? "--baseline-accept" : "--baseline-read-only";
+      throw LoadOptions.slip(flag + " requires --baseline", "orca run --help");
     }
     this.baseline =
         Optional.ofNullable(options.folder)
