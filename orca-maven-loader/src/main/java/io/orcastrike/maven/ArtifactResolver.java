@@ -41,7 +41,7 @@ import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
  */
 final class ArtifactResolver {
   private static final List<Exclusion> OF_THE_HOST =
-      HostLibrary.shared().stream()
+      HostLibrary.provided().stream()
           .map(each -> new Exclusion(each.group(), each.artifact(), "*", "*"))
           .toList();
 
@@ -71,7 +71,7 @@ final class ArtifactResolver {
   }
 
   static boolean isProvidedByHost(Coordinates library) {
-    return HostLibrary.shared().stream()
+    return HostLibrary.provided().stream()
         .anyMatch(
             each ->
                 each.group().equals(library.group()) && each.artifact().equals(library.artifact()));

@@ -98,6 +98,7 @@ class MavenLoaderTest {
                 .needing("org.lib:testing:1", "<scope>test</scope>")
                 .needing("org.lib:optional:1", "<optional>true</optional>")
                 .needing("io.orcastrike:orca-api:9.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-grpc:9.9-SNAPSHOT")
                 .needing("io.orcastrike:orca-http:9.9-SNAPSHOT")
                 .needing("io.orcastrike:orca-http2:9.9-SNAPSHOT")
                 .needing("io.orcastrike:orca-native-tls:9.9-SNAPSHOT")

@@ -161,9 +161,8 @@ class GrpcRunTest {
     return test.parameter("target", server.target()).parameter("words", words).start();
   }
 
-  /** Deploys the test, with this module and gRPC's jars as its dependencies. */
+  /** Deploys the test and gRPC's jars. The test also needs this module, which the host has. */
   private static RepositoryFolder deploy(RepositoryFolder repository) throws IOException {
-    repository.deploy(Artifact.of("io.orcastrike:orca-grpc:1"), jar(Path.of("target/classes")));
     Artifact test = Artifact.of("com.acme:echo:1").needing("io.orcastrike:orca-grpc:1");
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       String name = new File(entry).getName();

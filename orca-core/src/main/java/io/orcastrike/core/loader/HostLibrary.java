@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A library that the host, the program that loads a test, provides to that test.
  *
- * <p>A <em>shared</em> library belongs to the host, so it is neither downloaded nor sent to drones
- * with a test. A <em>copied</em> library is defined anew in the class loader of each test that does
- * not bring its own version.
+ * <p>The classes of a <em>shared</em> library are those of the host. A <em>copied</em> library is
+ * defined anew in the class loader of each test that does not bring its own version.
  *
  * <p>Immutable.
  */
@@ -132,6 +131,14 @@ public final class HostLibrary {
   /** Returns the copied libraries, which follow a test's own on its class path. */
   public static List<HostLibrary> copied() {
     return ALL.stream().filter(each -> !each.mode.isShared()).toList();
+  }
+
+  /**
+   * Returns the libraries that are neither downloaded nor sent to drones with a test: the shared
+   * ones, and Orca's own modules, whose version must be that of the host.
+   */
+  public static List<HostLibrary> provided() {
+    return ALL.stream().filter(each -> each.mode.isShared() || each.group.equals(ORCA)).toList();
   }
 
   /** Returns how the host provides a class, or null if it does not. */

@@ -47,7 +47,7 @@ public abstract class TestProject {
     List<Path> libraries = new ArrayList<>();
     try {
       for (Path entry : classPath()) {
-        if (HostLibrary.shared().stream().anyMatch(library -> isOf(library, entry))) {
+        if (HostLibrary.provided().stream().anyMatch(library -> isOf(library, entry))) {
           continue;
         }
         if (Files.isDirectory(entry)) {

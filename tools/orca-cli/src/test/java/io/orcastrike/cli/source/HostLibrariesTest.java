@@ -39,7 +39,7 @@ class HostLibrariesTest {
   }
 
   @Test
-  void leavesSharedLibrariesOutOfAProject() throws Exception {
+  void leavesProvidedLibrariesOutOfAProject() throws Exception {
     List<String> sent =
         sent(
             file("load/target/classes/Shop.class").getParent(),
@@ -55,7 +55,6 @@ class HostLibrariesTest {
     assertThat(sent)
         .satisfiesExactlyInAnyOrder(
             name -> assertThat(name).isEqualTo("Shop.class"),
-            name -> assertThat(name).endsWith("orca-grpc-1.0.jar"),
             name -> assertThat(name).endsWith("orca-http-tools-1.0.jar"));
   }
 
