@@ -1,6 +1,7 @@
 package io.orcastrike.otlp;
 
 import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporter;
+import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporterBuilder;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
@@ -59,7 +60,9 @@ final class Collector {
   }
 
   private OtlpHttpMetricExporter exporter(ExecutorService executor, StatusRecorder recorder) {
-    return OtlpHttpMetricExporter.builder()
+    OtlpHttpMetricExporterBuilder builder = OtlpHttpMetricExporter.builder();
+    recorder.attachTo(builder);
+    return builder
         .setEndpoint(url.toString())
         .setHeaders(() -> headers)
         .setCompression(gzip ? "gzip" : "none")
@@ -72,7 +75,6 @@ final class Collector {
                 .build())
         .setMemoryMode(MemoryMode.IMMUTABLE_DATA)
         .setExecutorService(executor)
-        .setComponentLoader(recorder)
         .build();
   }
 
@@ -87,7 +89,7 @@ final class Collector {
       }
     }
     return switch (status) {
-      case StatusRecorder.NO_RESPONSE -> "the request failed";
+      case StatusRecorder.UNKNOWN -> "the request failed; see the log of io.opentelemetry.exporter";
       case 401, 403 -> "HTTP " + status + "; check OTEL_EXPORTER_OTLP_HEADERS";
       default -> "HTTP " + status;
     };

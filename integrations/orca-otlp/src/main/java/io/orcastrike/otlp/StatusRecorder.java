@@ -1,6 +1,7 @@
 package io.orcastrike.otlp;
 
 import io.opentelemetry.common.ComponentLoader;
+import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporterBuilder;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.common.export.HttpSender;
@@ -11,45 +12,70 @@ import java.util.function.Consumer;
 
 /**
  * Wraps an exporter's sender to record the status of the response, which the exporter itself
- * reports only in an internal exception.
+ * reports only in an internal exception. Senders are public since OpenTelemetry 1.59. With an older
+ * version, such as that of Spring Boot 3.5, nothing is recorded.
  *
  * <p>Safe for use by many threads.
  */
-final class StatusRecorder implements ComponentLoader {
-  static final int NO_RESPONSE = 0;
+final class StatusRecorder {
+  static final int UNKNOWN = 0;
 
-  private final ComponentLoader components =
-      ComponentLoader.forClassLoader(StatusRecorder.class.getClassLoader());
-  private volatile int status = NO_RESPONSE;
+  private volatile int status = UNKNOWN;
 
-  /** Returns the status of the response after all retries, or {@link #NO_RESPONSE}. */
+  /** Records the responses of the exporter that is being built. */
+  void attachTo(OtlpHttpMetricExporterBuilder exporter) {
+    if (hasPublicSenders()) {
+      new RecordingLoader().attachTo(exporter);
+    }
+  }
+
+  /** Returns the status of the response after all retries, or {@link #UNKNOWN}. */
   int status() {
     return status;
   }
 
-  @Override
-  public <T> Iterable<T> load(Class<T> type) {
-    List<T> found = ComponentLoader.loadList(components, type);
-    if (!found.isEmpty() && found.getFirst() instanceof HttpSenderProvider provider) {
-      HttpSenderProvider recording = config -> recording(provider.createSender(config));
-      return List.of(type.cast(recording));
+  private static boolean hasPublicSenders() {
+    try {
+      Class.forName("io.opentelemetry.sdk.common.export.HttpSenderProvider");
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
     }
-    return found;
   }
 
-  private HttpSender recording(HttpSender sender) {
-    return new HttpSender() {
-      @Override
-      public void send(
-          MessageWriter body, Consumer<HttpResponse> onResponse, Consumer<Throwable> onError) {
-        Consumer<HttpResponse> recorder = response -> status = response.getStatusCode();
-        sender.send(body, recorder.andThen(onResponse), onError);
-      }
+  /** Holds all uses of the newer types, so that they are loaded only if they exist. */
+  private final class RecordingLoader implements ComponentLoader {
+    private final ComponentLoader components =
+        ComponentLoader.forClassLoader(StatusRecorder.class.getClassLoader());
 
-      @Override
-      public CompletableResultCode shutdown() {
-        return sender.shutdown();
+    void attachTo(OtlpHttpMetricExporterBuilder exporter) {
+      exporter.setComponentLoader(this);
+    }
+
+    @Override
+    public <T> Iterable<T> load(Class<T> type) {
+      List<T> found = ComponentLoader.loadList(components, type);
+      if (!found.isEmpty() && found.getFirst() instanceof HttpSenderProvider provider) {
+        HttpSenderProvider recording = config -> recording(provider.createSender(config));
+        return List.of(type.cast(recording));
       }
-    };
+      return found;
+    }
+
+    private HttpSender recording(HttpSender sender) {
+      return new HttpSender() {
+        @Override
+        public void send(
+            MessageWriter body, Consumer<HttpResponse> onResponse, Consumer<Throwable> onError) {
+          Consumer<HttpResponse> recorder = response -> status = response.getStatusCode();
+          sender.send(body, recorder.andThen(onResponse), onError);
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+          return sender.shutdown();
+        }
+      };
+    }
   }
 }
