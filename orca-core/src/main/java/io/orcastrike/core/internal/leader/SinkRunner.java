@@ -6,6 +6,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -201,7 +202,10 @@ final class SinkRunner {
       String warning = "sink %s failed on %s: %s".formatted(sink.name(), call.what, e.getMessage());
       // A sink that is down for a night fails every second, with a new message each time.
       boolean isFirst = failedCalls.add(call.what);
-      LOG.atLevel(isFirst ? Level.WARN : Level.DEBUG).setCause(e).log(warning);
+      // A stack trace helps with a bug in the sink, but not with a server that is down.
+      LOG.atLevel(isFirst ? Level.WARN : Level.DEBUG)
+          .setCause(e instanceof IOException && !LOG.isDebugEnabled() ? null : e)
+          .log(warning);
       if (isFirst) {
         warnings.add(warning);
       }

@@ -3,6 +3,7 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
 final class RunFiles implements ResultSink {
@@ -22,6 +24,7 @@ final class RunFiles implements ResultSink {
   private final Optional<Path> given;
   private final ResultFiles files;
   private final List<String> troubles = new CopyOnWriteArrayList<>();
+  private volatile @Nullable List<Notice> writtenWarnings;
 
   /**
    * @param given the folder, where one was asked for
@@ -59,6 +62,7 @@ final class RunFiles implements ResultSink {
   public void ended(RunReport report) {
     try {
       files.ended(report);
+      writtenWarnings = report.warnings();
     } catch (IOException e) {
       troubles.addAll(files.warnings()); // shown in the summary instead of the log
     }
@@ -82,6 +86,21 @@ final class RunFiles implements ResultSink {
   @Override
   public boolean isResultUnsaved() {
     return files.isResultUnsaved();
+  }
+
+  /**
+   * Writes the files again if the final report has more warnings. The files do not wait for the
+   * other sinks, so they lack the failures of those, such as a refused export.
+   */
+  void amend(RunReport report) {
+    if (writtenWarnings == null || writtenWarnings.equals(report.warnings())) {
+      return;
+    }
+    try {
+      ResultFiles.in(folder(report.info().runId())).ended(report);
+    } catch (IOException e) {
+      troubles.add("the result files lack the last warnings: " + e.getMessage());
+    }
   }
 
   /** Returns the written files, as paths to show the user. */

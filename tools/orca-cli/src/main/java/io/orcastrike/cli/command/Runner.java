@@ -109,6 +109,7 @@ final class Runner {
       live.ifPresent(terminal -> terminal.steers(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
+        files.amend(report);
         String explanation =
             testArguments
                 .map(given -> RepeatHint.text(report, given, files.named(report.info().runId())))

@@ -3,12 +3,9 @@ package io.orcastrike.cli.option;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.otlp.OtlpSink;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -36,7 +33,7 @@ public final class OtlpOptions {
           url == null
               ? OtlpSink.fromEnvironment(variables)
               : Optional.of(OtlpSink.to(url).environment(variables));
-      return builder.map(sink -> new WarningSink(build(sink, target), console));
+      return builder.map(sink -> build(sink, target));
     } catch (IllegalArgumentException e) {
       if (url != null) {
         throw LoadOptions.slip("--otlp: " + e.getMessage(), "correct the variable, or unset it");
@@ -69,27 +66,6 @@ public final class OtlpOptions {
         return text;
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
-    }
-  }
-
-  /** Reports a failed export in one line, instead of the stack traces of exporter and leader. */
-  private record WarningSink(OtlpSink sink, Console console) implements ResultSink {
-    /** Held here, since a logger without a reference forgets its settings. */
-    private static final Logger EXPORTER = Logger.getLogger("io.opentelemetry.exporter");
-
-    @Override
-    public String name() {
-      return sink.name();
-    }
-
-    @Override
-    public void ended(RunReport report) throws InterruptedException {
-      EXPORTER.setUseParentHandlers(false);
-      try {
-        sink.ended(report);
-      } catch (IOException e) {
-        console.screen().line("warning: " + e.getMessage());
       }
     }
   }

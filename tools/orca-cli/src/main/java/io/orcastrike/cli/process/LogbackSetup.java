@@ -20,6 +20,10 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
   private static final java.util.logging.Logger GRPC_FRAMES =
       java.util.logging.Logger.getLogger("io.grpc.internal.AbstractClientStream");
 
+  /** Logs a stack trace for a failed export, which the result already has as a warning. */
+  private static final java.util.logging.Logger OTLP_EXPORTER =
+      java.util.logging.Logger.getLogger("io.opentelemetry.exporter");
+
   /** Enables verbose logging, if nothing was logged yet. */
   public static void verbose(boolean verbose) {
     if (verbose) {
@@ -59,6 +63,7 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
         .getLogger("io.netty.util.concurrent.DefaultPromise.rejectedExecution")
         .setLevel(Level.OFF);
     GRPC_FRAMES.setLevel(java.util.logging.Level.WARNING);
+    OTLP_EXPORTER.setUseParentHandlers(false);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }

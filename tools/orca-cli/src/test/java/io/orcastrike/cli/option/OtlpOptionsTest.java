@@ -30,7 +30,7 @@ class OtlpOptionsTest {
       new TestConsole().with("OTEL_EXPORTER_OTLP_HEADERS", "key=hunter2");
 
   @Test
-  void warnsOnceWhenCollectorRefusesRun(@TempDir Path folder) throws Exception {
+  void resultHasWarningWhenCollectorRefusesRun(@TempDir Path folder) throws Exception {
     Files.writeString(folder.resolve("Once.java"), ONCE);
     List<String> requests = new CopyOnWriteArrayList<>();
     HttpServer collector = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -46,7 +46,10 @@ class OtlpOptionsTest {
     collector.start();
     try {
       String url = "http://127.0.0.1:" + collector.getAddress().getPort();
-      assertThat(console.in(folder).run("run", "Once.java", "--otlp", url, "--service", "till"))
+      assertThat(
+              console
+                  .in(folder)
+                  .run("run", "Once.java", "--out", "out", "--otlp", url, "--service", "till"))
           .as(console.err())
           .isIn(0, 98); // a busy machine can make the run invalid
     } finally {
@@ -61,6 +64,10 @@ class OtlpOptionsTest {
     assertThat(console.err() + console.out())
         .containsOnlyOnce("cannot export metrics")
         .contains("HTTP 403")
+        .doesNotContain("hunter2");
+    assertThat(folder.resolve("out/result.json"))
+        .content()
+        .contains("cannot export metrics", "HTTP 403")
         .doesNotContain("hunter2");
   }
 
