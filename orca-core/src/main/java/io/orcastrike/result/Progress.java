@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,15 @@ public interface Progress {
 
   /** Returns the errors up to now, most frequent first. */
   List<ErrorGroup> errors();
+
+  /** Returns the checks up to now, excluding warm-up. */
+  List<CheckResult> checks();
+
+  /** Returns the custom counters up to now, excluding warm-up. */
+  Map<String, Long> counters();
+
+  /** Returns the custom distributions up to now, excluding warm-up. */
+  Map<String, Distribution> distributions();
 
   /** Returns the current status of each drone. */
   List<DroneStatus> drones();

@@ -1,17 +1,14 @@
 package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
-import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetSeries;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -28,15 +25,23 @@ final class MeterUpdater {
 
   private MeterUpdater() {}
 
+  /**
+   * Publishes the run's id and tags. They have meters of their own, so that the time series of the
+   * others continue from run to run.
+   */
+  static void of(Meters meters, RunInfo info) {
+    meters.gauge("run.info", Tags.of("run.id", info.runId()), 1);
+    info.tags()
+        .forEach((name, value) -> meters.gauge("tag", Tags.of("name", name, "value", value), 1));
+  }
+
   /** Updates the meters from a run's progress. */
   static void of(Meters meters, Progress progress) {
     run(meters, true, progress.elapsed());
     meters.gauge("load.factor", NONE, progress.rateFactor());
     double valid = progress.hasCurrentData() ? 1 : Double.NaN;
     meters.gauge("valid", NONE, progress.invalid().isEmpty() ? valid : 0);
-    totals(meters, progress.totals());
-    series(meters, progress.series());
-    thresholds(meters, progress.thresholds());
+    CommonMetrics.write(progress, new MeterWriter(meters));
     List<Progress.DroneStatus> drones = progress.drones();
     meters.gauge(
         "iterations.active", NONE, drones.stream().mapToLong(Progress.DroneStatus::inFlight).sum());
@@ -50,14 +55,7 @@ final class MeterUpdater {
   /** Updates the meters from the final report. */
   static void of(Meters meters, RunReport report) {
     run(meters, false, report.elapsed());
-    meters.gauge("verdict", Tags.of("verdict", word(report.verdict())), 1);
-    meters.gauge("complete", NONE, report.complete() ? 1 : 0);
-    totals(meters, report.totals());
-    meters.count("iterations.not.reached", NONE, report.totals().notReached());
-    meters.count("iterations.undelivered", NONE, report.totals().undelivered());
-    series(meters, report.series().stream().filter(series -> !series.key().warmUp()).toList());
-    report.connections().forEach(result -> connections(meters, result));
-    thresholds(meters, report.thresholds());
+    CommonMetrics.write(report, new MeterWriter(meters));
     meters.gauge("iterations.active", NONE, 0);
     meters.seconds("iterations.oldest", NONE, 0);
   }
@@ -65,38 +63,6 @@ final class MeterUpdater {
   private static void run(Meters meters, boolean isRunning, Duration elapsed) {
     meters.gauge("running", NONE, isRunning ? 1 : 0);
     meters.seconds("elapsed", NONE, elapsed.toNanos() / 1e3);
-  }
-
-  private static void totals(Meters meters, Totals totals) {
-    meters.count("iterations.planned", NONE, totals.planned());
-    meters.count("iterations.started", NONE, totals.started());
-    Totals.Dropped dropped = totals.dropped();
-    meters.count("iterations.dropped", Tags.of("cause", "limit"), dropped.limit());
-    meters.count("iterations.dropped", Tags.of("cause", "generator"), dropped.generator());
-    meters.count("iterations.dropped", Tags.of("cause", "late"), dropped.late());
-  }
-
-  private static void series(Meters meters, List<SeriesStats> series) {
-    series.forEach(one -> SeriesMeterUpdater.of(meters, one));
-  }
-
-  private static void connections(Meters meters, ConnectionResult result) {
-    Tags tags = Tags.of("scenario", result.scenario(), "protocol", result.protocol());
-    meters.count("connections.opened", tags, result.opened());
-    meters.count("connections.ended", tags, result.ended());
-    meters.count("connections.lost", tags, result.lost());
-  }
-
-  private static void thresholds(Meters meters, List<ThresholdResult> thresholds) {
-    for (ThresholdResult threshold : thresholds) {
-      Tags tags = Tags.of("threshold", threshold.expression());
-      meters.gauge("threshold.bound", tags, threshold.bound());
-      meters.gauge("threshold.observed", tags, threshold.observed().orElse(Double.NaN));
-      for (ThresholdResult.State state : ThresholdResult.State.values()) {
-        Tags with = tags.and("state", word(state));
-        meters.gauge("threshold.state", with, threshold.state() == state ? 1 : 0);
-      }
-    }
   }
 
   private static void target(Meters meters, TargetSeries series, long now) {
@@ -125,9 +91,5 @@ final class MeterUpdater {
   private static double worst(
       List<Progress.DroneStatus> drones, ToDoubleFunction<Progress.DroneStatus> figure) {
     return drones.stream().mapToDouble(figure).max().orElse(0);
-  }
-
-  static String word(Enum<?> state) {
-    return state.name().toLowerCase(Locale.ROOT);
   }
 }

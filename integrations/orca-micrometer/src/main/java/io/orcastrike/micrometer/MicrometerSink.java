@@ -80,6 +80,7 @@ public final class MicrometerSink implements ResultSink {
   private Meters begin(RunInfo info) {
     Meters begun = Meters.in(registry, tags.and("plan", info.plan()));
     meters = begun;
+    MeterUpdater.of(begun, info);
     return begun;
   }
 

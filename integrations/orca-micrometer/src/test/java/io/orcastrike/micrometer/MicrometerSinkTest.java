@@ -6,7 +6,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -23,7 +26,9 @@ import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +56,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   protected void assertReported(RunReport report) {
     Tags sink = Tags.of("sink", "0", "plan", report.info().plan());
     assertThat(gauge("orca.running", sink)).isZero();
-    assertThat(gauge("orca.verdict", sink.and("verdict", MeterUpdater.word(report.verdict()))))
+    assertThat(gauge("orca.verdict", sink.and("verdict", CommonMetrics.word(report.verdict()))))
         .isEqualTo(1);
     assertThat(count("orca.iterations.started", sink)).isEqualTo(report.totals().started());
     assertThat(count("orca.iterations.dropped", sink.and("cause", "limit")))
@@ -59,7 +64,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     for (ThresholdResult threshold : report.thresholds()) {
       Tags its =
           sink.and("threshold", threshold.expression())
-              .and("state", MeterUpdater.word(threshold.state()));
+              .and("state", CommonMetrics.word(threshold.state()));
       assertThat(gauge("orca.threshold.state", its)).isEqualTo(1);
     }
     report.series().forEach(series -> assertReported(series, sink));
@@ -71,7 +76,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     Tags its = key.hasResponseTimes() ? scenario : scenario.and("step", key.step());
     String whole = key.isIteration() ? "orca.iterations" : "orca.requests";
     String what = key.hasResponseTimes() ? whole : "orca.steps";
-    assertThat(count(what, its.and("outcome", MeterUpdater.word(series.key().outcome()))))
+    assertThat(count(what, its.and("outcome", CommonMetrics.word(series.key().outcome()))))
         .isEqualTo(series.count());
     if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
       Distribution judged = series.judged();
@@ -124,6 +129,37 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
+  void publishesChecksAndCustomMetricsDuringAndAfterRun() {
+    DistributionBuilder sizes = new DistributionBuilder();
+    LongStream.of(1, 2, 9).forEach(sizes::record);
+    RunReport report =
+        RunReportData.toBuilder(SampleReports.failed())
+            .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
+            .counters(Map.of("balance", 12L))
+            .distributions(Map.of("cart size", sizes.build()))
+            .build();
+    Tags failed = Tags.of("scenario", "buy", "check", "has total", "outcome", "failed");
+    Tags size = Tags.of("name", "cart size");
+    MicrometerSink sink = MicrometerSink.to(registry);
+    sink.started(report.info());
+
+    sink.progressed(SampleReports.progress(report, 2));
+    assertThat(count("orca.checks", failed)).isEqualTo(2);
+    assertThat(gauge("orca.custom.counter", Tags.of("name", "balance"))).isEqualTo(12);
+    assertThat(count("orca.custom.distribution.values", size)).isEqualTo(3);
+    assertThat(gauge("orca.custom.distribution.mean", size)).isEqualTo(4);
+    assertThat(gauge("orca.custom.distribution", size.and("quantile", "0.5"))).isEqualTo(2);
+
+    sink.ended(
+        RunReportData.toBuilder(report)
+            .checks(List.of(new CheckResult("buy", "has total", 7, 3)))
+            .counters(Map.of("balance", -5L))
+            .build());
+    assertThat(count("orca.checks", failed)).isEqualTo(3);
+    assertThat(gauge("orca.custom.counter", Tags.of("name", "balance"))).isEqualTo(-5);
+  }
+
+  @Test
   void countersNeverDecrease() {
     RunReport report = SampleReports.failed();
     MicrometerSink sink = MicrometerSink.to(registry);
@@ -172,7 +208,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     assertThat(registry.getMeters()).hasSizeGreaterThan(meters);
     MicrometerSink again = MicrometerSink.to(registry);
     again.started(other.info());
-    assertThat(registry.getMeters()).hasSize(meters);
+    assertThat(registry.getMeters()).hasSize(meters + 1 + other.info().tags().size());
   }
 
   @Test

@@ -7,9 +7,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micrometer.registry.otlp.OtlpConfig;
 import io.micrometer.registry.otlp.OtlpMeterRegistry;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RegistriesTest {
   private static final Pattern SAMPLE =
       Pattern.compile(
-          "orca_[a-z_]+\\{([a-z]+=\"(?:[^\"\\\\\\n]|\\\\[\"\\\\n])*\",?)+\\} [0-9.E+-]+|.* NaN");
+          "orca_[a-z_]+\\{([a-z_]+=\"(?:[^\"\\\\\\n]|\\\\[\"\\\\n])*\",?)+\\} [0-9.E+-]+|.* NaN");
 
   @Test
   void prometheusReadsEverySample() {
@@ -45,6 +48,23 @@ class RegistriesTest {
             "# TYPE orca_requests_response_within_total counter",
             "# TYPE orca_running gauge")
         .doesNotHaveDuplicates();
+    registry.close();
+  }
+
+  @Test
+  void prometheusShowsIdAndTagsOfLatestRun() {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    RunReport report = SampleReports.passed();
+    for (String id : List.of("first", "second")) {
+      RunInfo info =
+          RunInfoData.toBuilder(report.info()).runId(id).tags(Map.of("git commit", id)).build();
+      MicrometerSink.to(registry).started(info);
+    }
+
+    assertThat(registry.scrape().lines().filter(line -> !line.startsWith("#")))
+        .containsExactlyInAnyOrder(
+            "orca_run_info{plan=\"shop\",run_id=\"second\"} 1",
+            "orca_tag{name=\"git commit\",plan=\"shop\",value=\"second\"} 1.0");
     registry.close();
   }
 

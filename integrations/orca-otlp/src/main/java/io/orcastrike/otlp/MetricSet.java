@@ -1,6 +1,7 @@
 package io.orcastrike.otlp;
 
 import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
 import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.Data;
@@ -13,8 +14,10 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.SumData;
 import io.opentelemetry.sdk.resources.Resource;
+import io.orcastrike.core.internal.export.MetricWriter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,12 +27,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Collects points that cover a whole run, by metric. Of equal attributes, the last point wins. */
-final class MetricSet {
+final class MetricSet implements MetricWriter {
+  private static final double MICROS_PER_SECOND = 1e6;
+
   private final Map<Name, Map<Attributes, LongPointData>> sums = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, DoublePointData>> gauges = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, ExponentialHistogramPointData>> histograms =
       new LinkedHashMap<>();
   private final InstrumentationScopeInfo scope;
+  private final String plan;
   private final long start;
   private final long end;
 
@@ -38,29 +44,67 @@ final class MetricSet {
         InstrumentationScopeInfo.builder("io.orcastrike")
             .setVersion(report.info().orcaVersion())
             .build();
+    this.plan = report.info().plan();
     this.start = ChronoUnit.NANOS.between(Instant.EPOCH, report.info().startedAt());
     this.end = start + report.elapsed().toNanos();
   }
 
-  void count(String name, String unit, Attributes attributes, long count) {
-    points(sums, name, unit).put(attributes, new Points.Count(start, end, attributes, count));
+  @Override
+  public void count(String name, String unit, Map<String, String> attributes, long count) {
+    Attributes its = withPlan(attributes);
+    points(sums, name, unit).put(its, new Points.Count(start, end, its, count));
+  }
+
+  @Override
+  public void sum(String name, Map<String, String> attributes, long sum) {
+    count(name, "", attributes, sum);
+  }
+
+  @Override
+  public void gauge(String name, Map<String, String> attributes, double value) {
+    gauge(name, "", attributes, value);
   }
 
   /** Sets a gauge, unless the value is infinite or NaN. */
-  void gauge(String name, String unit, Attributes attributes, double value) {
+  void gauge(String name, String unit, Map<String, String> attributes, double value) {
     if (Double.isFinite(value)) {
-      points(gauges, name, unit).put(attributes, new Points.Value(start, end, attributes, value));
+      Attributes its = withPlan(attributes);
+      points(gauges, name, unit).put(its, new Points.Value(start, end, its, value));
     }
   }
 
+  @Override
+  public void times(String name, Map<String, String> attributes, SeriesStats series) {
+    Attributes its = withPlan(attributes);
+    histogram(name + ".response.duration", "s", its, series.response(), MICROS_PER_SECOND);
+    histogram(name + ".service.duration", "s", its, series.service(), MICROS_PER_SECOND);
+  }
+
+  @Override
+  public void distribution(String name, Map<String, String> attributes, Distribution values) {
+    histogram(name, "", withPlan(attributes), values, 1);
+  }
+
   /** Sets a histogram of the values divided by {@code perUnit}, unless there are none. */
-  void histogram(
+  private void histogram(
       String name, String unit, Attributes attributes, Distribution values, double perUnit) {
     if (!values.isEmpty()) {
       Points.Buckets buckets = Points.Buckets.of(values, perUnit);
       points(histograms, name, unit)
           .put(attributes, new Points.Histogram(start, end, attributes, buckets, values, perUnit));
     }
+  }
+
+  /** Adds the plan, and leaves out empty attributes, such as the parent of most steps. */
+  private Attributes withPlan(Map<String, String> attributes) {
+    AttributesBuilder all = Attributes.builder().put("plan", plan);
+    attributes.forEach(
+        (name, value) -> {
+          if (!value.isEmpty()) {
+            all.put(name, value);
+          }
+        });
+    return all.build();
   }
 
   private static <P> Map<Attributes, P> points(

@@ -119,6 +119,9 @@ public final class SampleReports {
         .oldestRunning(Duration.ofMillis(7))
         .thresholds(report.thresholds())
         .errors(report.errors())
+        .checks(report.checks())
+        .counters(report.counters())
+        .distributions(report.distributions())
         .drones(report.drones().stream().map(SampleReports::status).toList())
         .losses(report.losses())
         .build();

@@ -1,5 +1,7 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
@@ -12,6 +14,7 @@ import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The implementation of {@link Progress}. */
@@ -32,6 +35,9 @@ public record ProgressData(
     Duration oldestRunning,
     List<ThresholdResult> thresholds,
     List<ErrorGroup> errors,
+    List<CheckResult> checks,
+    Map<String, Long> counters,
+    Map<String, Distribution> distributions,
     List<DroneStatus> drones,
     List<DroneLoss> losses,
     List<String> invalid)
@@ -43,6 +49,9 @@ public record ProgressData(
     targetSeries = List.copyOf(targetSeries);
     thresholds = List.copyOf(thresholds);
     errors = List.copyOf(errors);
+    checks = List.copyOf(checks);
+    counters = Map.copyOf(counters);
+    distributions = Map.copyOf(distributions);
     drones = List.copyOf(drones);
     losses = List.copyOf(losses);
     invalid = List.copyOf(invalid);

@@ -241,13 +241,16 @@ class ArchitectureTest {
         "org.conscrypt");
     usesOnly(
         Module.OTLP.classes(),
-        "otlp api.internal result spi core.internal.net",
+        "otlp api.internal result spi core.internal.export core.internal.net",
         "javax.net.ssl",
         "io.opentelemetry");
     usesOnly(in("grpc"), "grpc api", "io.grpc");
     usesOnly(
         in("grpc.json"), "grpc api http.JsonText http.JsonCodec", "io.grpc", "com.google.protobuf");
-    usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
+    usesOnly(
+        Module.MICROMETER.classes(),
+        "micrometer result spi core.internal.export",
+        "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
         "report api.internal api.client result spi core.internal.text",

@@ -1,0 +1,95 @@
+package io.orcastrike.micrometer;
+
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.orcastrike.core.internal.export.MetricWriter;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SeriesStats;
+import java.util.Map;
+
+/**
+ * Writes metrics to meters. Times become percentiles so far, and cumulative histogram buckets.
+ * Unlike percentiles, buckets can be aggregated over any time range and across runs.
+ */
+final class MeterWriter implements MetricWriter {
+  private static final double[] QUANTILES = {0.5, 0.9, 0.95, 0.99, 0.999, 1};
+
+  /** The bucket bounds in seconds, each at most 3 times the previous one. */
+  private static final double[] BOUNDS = {
+    0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60
+  };
+
+  private final Meters meters;
+
+  MeterWriter(Meters meters) {
+    this.meters = meters;
+  }
+
+  @Override
+  public void count(String name, String unit, Map<String, String> attributes, long count) {
+    meters.count(name, tags(attributes), count);
+  }
+
+  @Override
+  public void sum(String name, Map<String, String> attributes, long sum) {
+    meters.gauge(name, tags(attributes), sum); // a counter that decreases would seem to restart
+  }
+
+  @Override
+  public void gauge(String name, Map<String, String> attributes, double value) {
+    meters.gauge(name, tags(attributes), value);
+  }
+
+  @Override
+  public void times(String name, Map<String, String> attributes, SeriesStats series) {
+    if (series.key().outcome() != IterationOutcome.SUCCEEDED) {
+      return; // latencies cover successes only, as in thresholds
+    }
+    Tags its =
+        Tags.of(tags(attributes).stream().filter(tag -> !tag.getKey().equals("outcome")).toList());
+    quantiles(name + ".service", its, series.service());
+    if (series.key().hasResponseTimes()) {
+      quantiles(name + ".response", its, series.response());
+      within(name + ".response.within", its, series.response());
+    } else {
+      within(name + ".service.within", its, series.service());
+    }
+  }
+
+  @Override
+  public void distribution(String name, Map<String, String> attributes, Distribution values) {
+    Tags its = tags(attributes);
+    meters.count(name + ".values", its, values.count());
+    meters.gauge(name + ".mean", its, values.mean());
+    for (double quantile : QUANTILES) {
+      meters.gauge(name, its.and("quantile", text(quantile)), values.percentile(quantile * 100));
+    }
+  }
+
+  private void quantiles(String name, Tags tags, Distribution times) {
+    for (double quantile : QUANTILES) {
+      Tags its = tags.and("quantile", text(quantile));
+      meters.seconds(name, its, (double) times.percentile(quantile * 100));
+    }
+  }
+
+  private void within(String name, Tags tags, Distribution times) {
+    for (double bound : BOUNDS) {
+      double share = times.shareAtOrBelow(Math.round(bound * 1e6));
+      meters.count(name, tags.and("le", text(bound)), Math.round(share * times.count()));
+    }
+    meters.count(name, tags.and("le", "+Inf"), times.count());
+  }
+
+  private static Tags tags(Map<String, String> attributes) {
+    return Tags.of(
+        attributes.entrySet().stream()
+            .map(each -> Tag.of(each.getKey(), each.getValue()))
+            .toList());
+  }
+
+  private static String text(double number) {
+    return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
+  }
+}
