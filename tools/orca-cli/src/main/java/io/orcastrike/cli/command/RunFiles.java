@@ -3,7 +3,6 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -24,7 +23,7 @@ final class RunFiles implements ResultSink {
   private final Optional<Path> given;
   private final ResultFiles files;
   private final List<String> troubles = new CopyOnWriteArrayList<>();
-  private volatile @Nullable List<Notice> writtenWarnings;
+  private volatile @Nullable RunReport saved;
 
   /**
    * @param given the folder, where one was asked for
@@ -62,7 +61,7 @@ final class RunFiles implements ResultSink {
   public void ended(RunReport report) {
     try {
       files.ended(report);
-      writtenWarnings = report.warnings();
+      saved = report;
     } catch (IOException e) {
       troubles.addAll(files.warnings()); // shown in the summary instead of the log
     }
@@ -89,23 +88,26 @@ final class RunFiles implements ResultSink {
   }
 
   /**
-   * Writes the files again if the final report has more warnings. The files do not wait for the
-   * other sinks, so they lack the failures of those, such as a refused export.
+   * Writes the files again if the final report differs. The files do not wait for the other sinks,
+   * so they lack what those reported later, such as a refused export.
    */
   void amend(RunReport report) {
-    if (writtenWarnings == null || writtenWarnings.equals(report.warnings())) {
+    if (saved == null || saved.equals(report)) {
       return;
     }
     try {
-      ResultFiles.in(folder(report.info().runId())).ended(report);
+      files.ended(report);
     } catch (IOException e) {
-      troubles.add("the result files lack the last warnings: " + e.getMessage());
+      troubles.add("the result files lack the final status of the sinks: " + e.getMessage());
     }
   }
 
   /** Returns the written files, as paths to show the user. */
   List<Path> written(String runId) {
-    return files.written().stream().map(file -> named(runId).resolve(file.getFileName())).toList();
+    return files.written().stream()
+        .distinct()
+        .map(file -> named(runId).resolve(file.getFileName()))
+        .toList();
   }
 
   List<String> troubles() {
