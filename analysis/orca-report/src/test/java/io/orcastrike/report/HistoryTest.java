@@ -39,7 +39,8 @@ class HistoryTest {
 
     assertThat(records())
         .map(RunRecord::result)
-        .containsExactly(Result.PASSED, Result.FAILED, Result.NOT_JUDGED, Result.FAILED, Result.ACCEPTED);
+        .containsExactly(
+            Result.PASSED, Result.FAILED, Result.NOT_JUDGED, Result.FAILED, Result.ACCEPTED);
   }
 
   @Test

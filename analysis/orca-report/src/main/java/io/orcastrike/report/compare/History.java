@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
  * The runs of successive builds, which set a level for each cost, time and other figure.
  *
  * <p>The level is the best median of nine runs in a row. So a few low runs set none, a gain sets
- * one once it has lasted five runs, and it lags far behind a creep. The count starts again at a
- * run with more load, and at an accepted run that is worse than the level. The spread is learned
- * from all runs. {@code BaselineYearTest} is the judge of this rule and its constants.
+ * one once it has lasted five runs, and it lags far behind a creep. The count starts again at a run
+ * with more load, and at an accepted run that is worse than the level. The spread is learned from
+ * all runs. {@code BaselineYearTest} is the judge of this rule and its constants.
  */
 final class History {
   private static final int RUNS_PER_LEVEL = 9;
