@@ -389,7 +389,8 @@ class ArchitectureTest {
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
         // These find the optional modules, plug-ins, and the drivers on a test's own class path.
-        .that(named("TlsEngines|Http2Engine|Plugins|JdbcDrivers").negate())
+        // HttpProxy reads the environment only for the advice in an error.
+        .that(named("TlsEngines|Http2Engine|Plugins|JdbcDrivers|HttpProxy").negate())
         .should()
         .accessField(System.class, "out")
         .orShould()

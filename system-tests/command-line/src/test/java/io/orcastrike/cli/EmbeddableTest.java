@@ -59,8 +59,9 @@ class EmbeddableTest {
    * How long the code of the client was warmed up, and a lock: code is compiled for the whole JVM,
    * so this is no state of a run. Rows of files, which never change, for as long as a run holds
    * them: its leader and drones read them each by itself, and millions would not fit many times. A
-   * counter that keeps TLS sessions apart, also in a context that clients share. The others hold
-   * nothing: a way to set fields, a sink's nothing.
+   * counter that keeps TLS sessions apart, also in a context that clients share. The security
+   * providers of open tests, which the JVM registers globally. The others hold nothing: a way to
+   * set fields, a sink's nothing, a way to start threads.
    */
   private static final List<String> KNOWN =
       List.of(
@@ -70,6 +71,9 @@ class EmbeddableTest {
           "io.orcastrike.http.internal.warmup.HttpWarmUp.isHttp2Loaded",
           "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
+          "io.orcastrike.core.loader.SecurityProviders.DEFINED",
+          "io.orcastrike.core.loader.SecurityProviders.ROUTER",
+          "io.orcastrike.api.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
 
@@ -130,7 +134,17 @@ class EmbeddableTest {
     never("java\\.util\\.(Locale|TimeZone)", "setDefault");
     never("java\\.net\\.(Authenticator|ProxySelector|CookieHandler)", "setDefault");
     never("javax\\.net\\.ssl\\.(SSLContext|HttpsURLConnection)", "setDefault.*");
-    never("java\\.security\\.Security", "setProperty|addProvider|insertProviderAt");
+    never("java\\.security\\.Security", "setProperty");
+    noClasses()
+        // It acts only while a test with a provider of its own is open, and undoes what that test
+        // registered.
+        .that()
+        .doNotHaveSimpleName("SecurityProviders")
+        .should()
+        .callMethodWhere(
+            target(owner(nameMatching("java\\.security\\.Security")))
+                .and(named("addProvider|insertProviderAt")))
+        .check(classes);
     never("java\\.net\\.URL", "setURLStreamHandlerFactory");
   }
 
