@@ -63,13 +63,13 @@ record GeneratorLag(Second second, Duration maxLag) {
             .sum();
     return late == 0 || workload.profile() instanceof ArrivalRate
         ? 0
-        : Math.min(1, late / userSeconds.getAsDouble());
+        : late / userSeconds.getAsDouble();
   }
 
-  /** Returns the share of this second that a workload's users lost because pauses ended late. */
-  double lateShare(Schedule workload) {
-    return lateShare(
-        workload, second.pauses(), maxLag, () -> workload.targetAt(second.number() + 0.5));
+  /** Returns the seconds that each user of a workload lost by the pauses that ended in this one. */
+  double lateSeconds(Schedule workload) {
+    DoubleSupplier users = () -> Math.max(1, workload.targetAt(second.number() + 0.5));
+    return Math.min(second.end(), lateShare(workload, second.pauses(), maxLag, users));
   }
 
   /** Returns the connections that drones lost just after they were frozen for at least so long. */

@@ -103,7 +103,8 @@ public record Measurements(
   /** Returns the share of its users' time that a workload lost because pauses ended late. */
   double lateShare(Schedule workload, Duration maxLag) {
     var pauses = drones.stream().map(drone -> drone.last().pauses()).toList();
-    return GeneratorLag.lateShare(workload, pauses, maxLag, () -> userSeconds(workload));
+    return Math.min(
+        1, GeneratorLag.lateShare(workload, pauses, maxLag, () -> userSeconds(workload)));
   }
 
   /** Returns the number of users multiplied by the seconds of a workload's measured load. */

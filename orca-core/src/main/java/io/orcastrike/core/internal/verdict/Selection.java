@@ -84,9 +84,12 @@ final class Selection {
 
   /** Matches the names of the workloads that have a selected scenario. */
   static Predicate<String> workloadNames(RunPlan plan, Selector of) {
-    return workloads(plan, of).stream()
-            .map(each -> each.workload().name())
-            .collect(Collectors.toSet())
+    return names(workloads(plan, of));
+  }
+
+  /** Matches the names of some workloads. */
+  static Predicate<String> names(List<Schedule> workloads) {
+    return workloads.stream().map(each -> each.workload().name()).collect(Collectors.toSet())
         ::contains;
   }
 

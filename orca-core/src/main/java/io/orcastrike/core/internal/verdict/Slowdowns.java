@@ -165,7 +165,9 @@ final class Slowdowns {
     return withStep.isEmpty() ? selected : withStep;
   }
 
-  /** Returns the throughput per second, as {@link Metric#throughput()} defines it. */
+  /**
+   * Returns the throughput per second, as {@link io.orcastrike.api.Metric#throughput()} defines it.
+   */
   double throughput(Measurements run, Selector of) {
     Predicate<SeriesKey> didNotFail =
         Selection.series(of, IterationOutcome.SUCCEEDED)

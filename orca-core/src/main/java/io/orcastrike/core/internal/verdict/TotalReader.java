@@ -42,20 +42,21 @@ final class TotalReader implements MetricReader {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
     long count = isCounter() ? counts.counters().getOrDefault(counter(), 0L) : successes(counts);
+    List<Schedule> candidates = candidates(plan, second);
     List<Schedule> workloads =
-        candidates(plan, second).stream()
+        candidates.stream()
             .filter(each -> each.starts() && each.start() / 1e9 < second.end())
             .toList();
     boolean isMeasured =
         workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
     Sample sample = Sample.of(count, isMeasured ? 1 : 0);
-    sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
+    sample.load(counts.totals(Selection.names(candidates), false), of, lag);
     // What ends after the load is not in the rate of steps, so later stalls excuse nothing.
     if (workloads.stream()
         .anyMatch(
             each ->
                 of.scope() == Selector.Scope.ITERATIONS || second.number() < each.end() / 1e9)) {
-      sample.stalledMicros = Math.max(lag.stalled(), Math.round(lateShare(workloads, lag) * 1e6));
+      sample.stalledMicros = Math.max(lag.stalled(), Math.round(lateSeconds(workloads, lag) * 1e6));
       sample.delayMicros = lag.stalledDuring(of);
     }
     watchLoad(workloads, second, sample);
@@ -68,7 +69,7 @@ final class TotalReader implements MetricReader {
    */
   private List<Schedule> candidates(RunPlan plan, Second second) {
     List<Schedule> selected = Selection.workloads(plan, of);
-    if (of.step().isEmpty() || selected.stream().noneMatch(each -> each.workload().startsLater())) {
+    if (of.step().isEmpty()) {
       return selected;
     }
     List<Schedule> withStep = Selection.occurredIn(selected, of, second.whole());
@@ -79,21 +80,21 @@ final class TotalReader implements MetricReader {
         : withStep;
   }
 
-  /** Returns the share of the rate that is missing because users' pauses ended late. */
-  private double lateShare(List<Schedule> workloads, GeneratorLag lag) {
+  /** Returns the seconds that late pauses cost, weighted by each workload's part of the rate. */
+  private double lateSeconds(List<Schedule> workloads, GeneratorLag lag) {
     MetricsAggregator whole = lag.second().whole();
     Predicate<SeriesKey> selected = key -> Selection.matches(of, key);
-    double share = 0;
+    double seconds = 0;
     for (Schedule workload : workloads) {
-      double late = lag.lateShare(workload);
+      double late = lag.lateSeconds(workload);
       if (late > 0) {
         long all = whole.count(selected);
         long its =
             whole.count(selected.and(key -> key.workload().equals(workload.workload().name())));
-        share += all == 0 ? late : late * its / all;
+        seconds += all == 0 ? late : late * its / all;
       }
     }
-    return share;
+    return seconds;
   }
 
   private long successes(MetricsAggregator counts) {

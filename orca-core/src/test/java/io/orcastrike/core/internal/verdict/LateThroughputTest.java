@@ -92,6 +92,17 @@ class LateThroughputTest {
   }
 
   @Test
+  void doesNotJudgeAStepOfFinishedIterationsWhileAnotherWorkloadRuns() {
+    ScriptedRun filled =
+        startingWith(iterations(200), throughput().step("fill").above(perSecond(7)));
+    filled.seconds(
+        10, second -> second.load(20, 20, 0).succeeded(20, 5).requests("fill", 600, 0, 5));
+    filled.idle(12).seconds(8, late(10));
+
+    assertThat(filled.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
   void judgesWindowsBeforeTheLateStart() {
     run.seconds(6, first(10)).seconds(4, first(4)).idle(12).seconds(8, late(10));
 
