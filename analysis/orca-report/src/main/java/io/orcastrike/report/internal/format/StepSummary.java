@@ -140,9 +140,10 @@ public record StepSummary(
         .build();
   }
 
-  /** Returns the throughput of series over their measured load; NaN if they have none. */
+  /** Returns the throughput of series, as thresholds define it; NaN if they have none. */
   public static double perSecond(List<SeriesStats> all, Rates rates) {
     double perSecond = 0;
+    double requests = 0;
     boolean hasRate = false;
     // The rates of workloads that ran at different times do not add up.
     boolean isCombined = all.stream().map(each -> each.key().workload()).distinct().count() > 1;
@@ -153,11 +154,14 @@ public record StepSummary(
       double rate = rates.perSecond(key.workload(), count);
       if (rate > 0) {
         hasRate = true;
-        double share = isCombined ? count / rates.seconds() : rate;
-        perSecond += key.outcome() == IterationOutcome.SUCCEEDED ? share : 0;
+        if (isCombined && key.kind() == Kind.ALL_REQUESTS) {
+          requests = rates.requests();
+        } else if (key.outcome() == IterationOutcome.SUCCEEDED) {
+          perSecond += isCombined ? count / rates.seconds() : rate;
+        }
       }
     }
-    return hasRate ? perSecond : Double.NaN;
+    return hasRate ? perSecond + requests : Double.NaN;
   }
 
   public boolean isIteration() {

@@ -144,7 +144,7 @@ class StepSummaryTest {
     add("buy", ALL_REQUESTS, "", "", 100);
     add(new SeriesKey("late", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
     Rates rates =
-        new RatesData(40, Map.of("load", 10.0, "late", 30.0), Map.of("late", 15.0), 0, 0, 0, 0);
+        new RatesData(40, Map.of("load", 10.0, "late", 30.0), Map.of("late", 15.0), 0, 0, 0, 25);
 
     assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
     assertThat(StepSummary.perSecond(series.subList(1, 2), rates)).isEqualTo(30);
@@ -154,7 +154,7 @@ class StepSummaryTest {
   void doesNotAddTheRateOfAWorkloadThatEndedEarly() {
     add("buy", ALL_REQUESTS, "", "", 100);
     add(new SeriesKey("long", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
-    Rates rates = new RatesData(40, Map.of("load", 0.5, "long", 40.0), Map.of(), 0, 0, 0, 0);
+    Rates rates = new RatesData(40, Map.of("load", 0.5, "long", 40.0), Map.of(), 0, 0, 0, 25);
 
     assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
   }
