@@ -266,7 +266,7 @@ class PageTest {
 
   @Test
   void namesLinkBelowTheBaseUrlByItsPath() throws Exception {
-    try (Http api = Http.to(target.url() + "/api").sharedConnections(1).open();
+    try (Http api = Protocol.to(target.url() + "/api").sharedConnections(1).open();
         FakeIteration visit = new FakeIteration()) {
       api.user(visit).get(target.url() + "/api/items");
       api.user(visit).get(target.url() + "/apiary");
