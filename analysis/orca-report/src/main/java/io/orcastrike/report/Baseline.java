@@ -8,6 +8,7 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HistoryPage;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.result.RunInfo;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
@@ -115,6 +117,8 @@ public final class Baseline {
       Storage storage,
       boolean accepted,
       List<String> warnings) {
+    private static final int MAX_WARNINGS = 3;
+
     /** Copies the warnings. */
     public Result {
       warnings = List.copyOf(warnings);
@@ -138,16 +142,24 @@ public final class Baseline {
      * @param report the run that was checked
      */
     public String summary(RunReport report) {
-      String notice =
-          storage == Storage.READ_ONLY
-              ? "⚠️ **Nothing was compared:** the baseline has no run of this plan and load.\n\n"
-              : "";
-      return comparison
-          .map(changes -> SummaryMarkdown.text(report, changes, advice(report)))
-          .orElseGet(() -> notice + SummaryMarkdown.text(report));
+      String troubles =
+          warnings.stream()
+              .limit(MAX_WARNINGS)
+              .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
+              .collect(Collectors.joining());
+      if (comparison.isPresent()) {
+        return SummaryMarkdown.text(report, comparison.get(), (troubles + advice(report)).strip());
+      }
+      return "⚠️ **Nothing was compared:** the baseline has no readable run of this plan with the"
+          + " same parameters, duration and workloads.\n\n"
+          + troubles
+          + SummaryMarkdown.text(report);
     }
 
     private String advice(RunReport report) {
+      if (storage == Storage.WRITE_FAILED) {
+        return "";
+      }
       if (accepted) {
         return storage == Storage.STORED
             ? "**Accepted:** this run is the new level."

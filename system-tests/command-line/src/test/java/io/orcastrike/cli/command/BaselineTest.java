@@ -112,6 +112,19 @@ class BaselineTest {
   }
 
   @Test
+  void saysInTheCommentThatNoStoredRunCouldBeRead() throws Exception {
+    Files.createDirectories(folder.resolve("kept"));
+    Files.writeString(folder.resolve("kept/shop--1.json"), "{");
+
+    assertThat(check(run(2))).isZero();
+
+    assertThat(folder.resolve("files/summary.md"))
+        .content(UTF_8)
+        .startsWith("⚠️ **Nothing was compared")
+        .contains("skipping a baseline run");
+  }
+
+  @Test
   void warnsIfReadOnlyBaselineIsEmpty() {
     options.readOnly = true;
 
@@ -164,11 +177,11 @@ class BaselineTest {
   void comparesOnlyRunsWithSamePlanAndLoad() throws Exception {
     learn(run -> run.slower(0.3));
     for (SimulatedRun other :
-        List.of(run(2).plan("other"), run(3).parameter("rate", "9"), run(4).lasting(130, 10))) {
+        List.of(run(4).plan("other"), run(5).parameter("rate", "9"), run(6).lasting(130, 10))) {
       assertThat(check(other)).isZero();
     }
     assertThat(console.out()).doesNotContain("WORSE");
-    assertThat(check(run(5))).isEqualTo(99);
+    assertThat(check(run(7))).isEqualTo(99);
   }
 
   @Test
