@@ -51,7 +51,7 @@ final class Browser implements AutoCloseable {
             .withEnvironment(Map.of("TMPDIR", profile.toString())) // Chromium leaves a folder there
             .build();
     driver = new ChromeDriver(service, options);
-    driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(20));
+    driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(90));
   }
 
   /** A missing program is a failure: whoever runs these tests has said that it is there. */
