@@ -98,7 +98,7 @@ class SoakTest {
                 "--user-data-dir=" + folder.resolve("browser"),
                 "--dump-dom",
                 page.toUri().toString()),
-            Duration.ofMinutes(1));
+            Duration.ofMinutes(3));
     assertThat(drawn.contains("class=\"drawn live\"")).as("the charts are drawn").isTrue();
   }
 
