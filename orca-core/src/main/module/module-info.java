@@ -26,6 +26,8 @@ module io.orcastrike.core {
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.export to
       io.orcastrike.micrometer, io.orcastrike.otlp;
+  exports io.orcastrike.core.internal.load to
+      io.orcastrike.testkit;
   exports io.orcastrike.core.internal.profile to
       io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to
