@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
@@ -11,10 +12,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,8 +29,6 @@ final class BaselineFolder {
 
   /** How many files are looked at, the latest first. */
   private static final int MAX_FILES = 200;
-
-  private static final int MAX_NAME_LENGTH = 60;
 
   private static final String ACCEPTED = ".accepted.json";
 
@@ -74,7 +71,7 @@ final class BaselineFolder {
 
   /** Stores a run, and prunes the oldest runs with the same plan and load. */
   void keep(RunReport report, boolean isAccepted) throws IOException {
-    String name = prefix(report.info()) + safe(report.info().runId());
+    String name = prefix(report.info()) + HistoryFolder.safe(report.info().runId());
     ResultJson.write(folder.resolve(name + (isAccepted ? ACCEPTED : ".json")), report);
     Files.deleteIfExists(folder.resolve(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
     List<StoredRun> kept = kept(report);
@@ -128,27 +125,12 @@ final class BaselineFolder {
   }
 
   private boolean isSameLoad(RunReport one, RunReport other) {
-    return one.info().plan().equals(other.info().plan())
-        && parameters(one).equals(parameters(other))
-        && one.info().scale() == other.info().scale()
-        && one.info().pauseScale() == other.info().pauseScale()
-        && one.info().planned().equals(other.info().planned())
+    return HistoryFolder.of(folder, one, ignored).equals(HistoryFolder.of(folder, other, ignored))
         && one.workloads().keySet().equals(other.workloads().keySet());
   }
 
-  private Map<String, String> parameters(RunReport report) {
-    Map<String, String> parameters = new HashMap<>(report.info().parameters());
-    parameters.keySet().removeAll(ignored);
-    return parameters;
-  }
-
   private static String prefix(RunInfo info) {
-    return safe(info.plan()) + "--";
-  }
-
-  private static String safe(String text) {
-    String safe = text.replaceAll("[^A-Za-z0-9_-]", "_");
-    return safe.substring(0, Math.min(MAX_NAME_LENGTH, safe.length()));
+    return HistoryFolder.safe(info.plan()) + "--";
   }
 
   private static String name(Path file) {

@@ -93,7 +93,8 @@ public record HistoryFolder(Path path) {
     }
   }
 
-  private static String safe(String text) {
+  /** Returns a text as a part of a file's name. */
+  public static String safe(String text) {
     return text.substring(0, Math.min(60, text.length())).replaceAll("[^A-Za-z0-9_-]", "_");
   }
 }
