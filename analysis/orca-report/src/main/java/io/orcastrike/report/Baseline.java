@@ -171,23 +171,6 @@ public final class Baseline {
               + " `-Dorca.baselineAccept`, Java: `Baseline.accepting()`) where the baseline is"
               + " stored. With the GitHub job from Orca's docs, add the label `accept-baseline`.";
     }
-
-    /**
-     * Adds the result to a run's files. That replaces {@code summary.md}; with a comparison, it
-     * also writes {@code comparison.json} and replaces {@code report.html}.
-     *
-     * @param report the run that was checked
-     */
-    public void writeTo(Path folder, RunReport report) throws IOException {
-      AtomicFile.write(folder.resolve("summary.md"), summary(report));
-      if (reference.isPresent() && comparison.isPresent()) {
-        ComparisonJson.write(folder, reference.get(), report, comparison.get());
-
-        ReportPage.of(report)
-            .against(reference.get(), comparison.get())
-            .writeTo(folder.resolve(ReportPage.NAME));
-      }
-    }
   }
 
   /** Compares a run with the baseline, and stores it if it passed and is no worse or accepted. */
@@ -225,15 +208,35 @@ public final class Baseline {
   }
 
   /**
-   * Writes {@code history.html}, with charts of the latest 2,000 runs that were checked, whatever
-   * their result. Checks of a read-only baseline do not count.
+   * Like {@link #check(RunReport)}, and adds the result to the run's files. That replaces {@code
+   * summary.md}; with a comparison, it also writes {@code comparison.json} and replaces {@code
+   * report.html}. {@code history.html} charts the runs that were checked, whatever their result,
+   * except by a read-only baseline. A file that cannot be written becomes a warning.
    *
    * @param files the folder to write to, which is created if needed
-   * @param report a run of the plan and load to show
    */
-  public void writeHistory(Path files, RunReport report) throws IOException {
-    Path records = HistoryFolder.of(folder, report, ignored).path();
-    HistoryPage.write(files.resolve(HistoryPage.NAME), report.info().plan(), records);
+  public Result check(RunReport report, Path files) {
+    Result result = check(report);
+    List<String> warnings = new ArrayList<>(result.warnings);
+    try {
+      AtomicFile.write(files.resolve("summary.md"), result.summary(report));
+      if (result.reference.isPresent() && result.comparison.isPresent()) {
+        ComparisonJson.write(files, result.reference.get(), report, result.comparison.get());
+        ReportPage.of(report)
+            .against(result.reference.get(), result.comparison.get())
+            .writeTo(files.resolve(ReportPage.NAME));
+      }
+    } catch (IOException e) {
+      warnings.add("cannot write the comparison: " + e);
+    }
+    try {
+      Path records = HistoryFolder.of(folder, report, ignored).path();
+      HistoryPage.write(files.resolve(HistoryPage.NAME), report.info().plan(), records);
+    } catch (IOException e) {
+      warnings.add("cannot write history.html: " + e);
+    }
+    return new Result(
+        result.verdict, result.reference, result.comparison, result.storage, result.accepted, warnings);
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */

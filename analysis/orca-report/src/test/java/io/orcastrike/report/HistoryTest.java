@@ -120,6 +120,17 @@ class HistoryTest {
     assertThat(page()).contains("no run of this plan and load");
   }
 
+  @Test
+  void warnsIfThePageCannotBeWritten() throws IOException {
+    Files.createDirectories(folder.resolve("history.html/occupied"));
+
+    Baseline.Result result = baseline().check(run(1).report(), folder);
+
+    assertThat(result.passed()).isTrue();
+    assertThat(result.warnings()).singleElement().asString().contains("cannot write history.html");
+    assertThat(folder.resolve("summary.md")).exists();
+  }
+
   private static SimulatedRun run(int day) {
     return new SimulatedRun(day).day(day).lasting(20, 2);
   }
@@ -137,7 +148,7 @@ class HistoryTest {
   }
 
   private String page() throws IOException {
-    baseline().writeHistory(folder, run(1).report());
+    baseline().readOnly().check(run(1).report(), folder);
     return Files.readString(folder.resolve("history.html"));
   }
 }

@@ -17,7 +17,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.testkit.OrcaAssertions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,18 +152,8 @@ public final class OrcaRunner {
   }
 
   private static Baseline.Result check(Baseline baseline, RunReport report, Path folder) {
-    Baseline.Result result = baseline.check(report);
+    Baseline.Result result = baseline.check(report, folder);
     result.warnings().forEach(OrcaRunner::warn);
-    try {
-      result.writeTo(folder, report);
-    } catch (IOException e) {
-      warn("cannot write the comparison: " + e);
-    }
-    try {
-      baseline.writeHistory(folder, report);
-    } catch (IOException e) {
-      warn("cannot write history.html: " + e);
-    }
     return result;
   }
 

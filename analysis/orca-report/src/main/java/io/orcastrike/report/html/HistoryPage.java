@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * A page that shows latency, errors, throughput and costs over the runs of a baseline. It is one
- * file, without scripts. {@link io.orcastrike.report.Baseline#writeHistory} writes it.
+ * file, without scripts. {@link io.orcastrike.report.Baseline} writes it.
  *
  * <p>Safe for use by many threads.
  */

@@ -140,8 +140,8 @@ final class Benchmark {
     Map<Judgement, Integer> counts = new EnumMap<>(Judgement.class);
     for (Trial trial : trials) {
       RunReport report = runs.get(trial).get();
-      Baseline.Result result = baseline.check(report);
-      result.writeTo(out.resolve(trial.name()), report);
+      Baseline.Result result = baseline.check(report, out.resolve(trial.name()));
+      result.warnings().forEach(System.err::println);
       Judgement judgement = Judgement.of(trial.change(), result.comparison().orElseThrow());
       counts.merge(judgement, 1, Integer::sum);
       print(trial.name(), judgement.name(), report, result);

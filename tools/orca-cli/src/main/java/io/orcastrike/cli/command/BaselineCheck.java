@@ -11,7 +11,6 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
-import java.io.IOException;
 import java.nio.file.Path;
 
 /** Checks a run against its {@link Baseline} and prints the outcome. */
@@ -45,21 +44,11 @@ final class BaselineCheck {
    * @return the exit code: that of the run, unless it passed and is worse or not comparable
    */
   int exitCode(RunReport report, Path files) {
-    Baseline.Result result = baseline.check(report);
+    Baseline.Result result = baseline.check(report, files);
     result.warnings().forEach(this::warn);
     if (result.reference().isPresent() && result.comparison().isPresent()) {
       printComparison(
           result.reference().get(), report, result.comparison().get(), result.accepted());
-    }
-    try {
-      result.writeTo(files, report);
-    } catch (IOException e) {
-      warn("cannot write the comparison: " + e);
-    }
-    try {
-      baseline.writeHistory(files, report);
-    } catch (IOException e) {
-      warn("cannot write history.html: " + e);
     }
     RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
     printStorage(result);
