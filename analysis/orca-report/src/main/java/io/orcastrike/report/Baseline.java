@@ -230,8 +230,7 @@ public final class Baseline {
       warnings.add("cannot write the comparison: " + e);
     }
     try {
-      Path records = HistoryFolder.of(folder, report, ignored).path();
-      HistoryPage.write(files.resolve(HistoryPage.NAME), report.info().plan(), records);
+      HistoryPage.write(files.resolve(HistoryPage.NAME), folder, report, ignored);
     } catch (IOException e) {
       warnings.add("cannot write history.html: " + e);
     }

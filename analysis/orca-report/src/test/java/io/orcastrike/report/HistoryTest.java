@@ -78,7 +78,7 @@ class HistoryTest {
   }
 
   @Test
-  void removesTheOldestRecords() throws IOException {
+  void removesTheOldestRecordsOfAnyLoad() throws IOException {
     Path records = Files.createDirectories(history().path());
     for (int i = 0; i < 2_000; i++) {
       Files.createFile(records.resolve(String.format(Locale.ROOT, "%013d-old.json", i)));
@@ -87,6 +87,14 @@ class HistoryTest {
     history().add(RunRecord.of(run(1).report(), Optional.empty(), false), warning -> {});
 
     assertThat(records.toFile().list()).hasSize(2_000).doesNotContain("0000000000000-old.json");
+  }
+
+  @Test
+  void createsNoFolderForEachValueOfAParameter() {
+    baseline().check(run(1).parameter("port", "1").report());
+    baseline().check(run(2).parameter("port", "2").report());
+
+    assertThat(folder.resolve("kept/history").toFile().list()).containsExactly("shop");
   }
 
   @Test
@@ -109,10 +117,10 @@ class HistoryTest {
   @Test
   void namesRecordsThatCannotBeRead() throws IOException {
     baseline().check(run(1).report());
-    Files.writeString(history().path().resolve("cut.json"), "{\"runId\":");
-    Files.writeString(history().path().resolve("bare.json"), "{}");
+    Files.writeString(history().path().resolve("cut" + history().suffix()), "{\"runId\":");
+    Files.writeString(history().path().resolve("bare" + history().suffix()), "{}");
 
-    assertThat(page()).contains("1 run ", "cannot be read", "cut.json", "bare.json");
+    assertThat(page()).contains("1 run ", "cannot be read", "cut--", "bare--");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.Measure.Kind;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -52,13 +54,17 @@ public final class HistoryPage {
   /**
    * Writes the page atomically. It names the records that cannot be read.
    *
-   * @param records a subfolder of {@code history} in a baseline's folder
-   * @throws IOException if that cannot be listed, or the page cannot be written
+   * @param baseline the baseline's folder
+   * @param report a run of the plan and load to show
+   * @param ignored the parameters in which runs of one load may differ
+   * @throws IOException if the records cannot be listed, or the page cannot be written
    */
-  public static void write(Path file, String title, Path records) throws IOException {
+  public static void write(Path file, Path baseline, RunReport report, Set<String> ignored)
+      throws IOException {
     List<Path> unreadable = new ArrayList<>();
-    List<RunRecord> runs = new HistoryFolder(records).read(unreadable::add);
-    AtomicFile.write(file, new HistoryPage(runs).page("History of " + title, unreadable));
+    List<RunRecord> runs = HistoryFolder.of(baseline, report, ignored).read(unreadable::add);
+    String title = "History of " + report.info().plan();
+    AtomicFile.write(file, new HistoryPage(runs).page(title, unreadable));
   }
 
   private String page(String title, List<Path> unreadable) {

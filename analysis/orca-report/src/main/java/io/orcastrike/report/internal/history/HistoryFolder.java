@@ -25,8 +25,14 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The records of one plan and load. Each has its own file, so several jobs can share a folder. */
-public record HistoryFolder(Path path) {
+/**
+ * The records of one plan and load. Each has its own file, so several jobs can share a folder.
+ *
+ * @param path the folder, which all loads of the plan share
+ * @param suffix ends the names of this load's files
+ */
+public record HistoryFolder(Path path, String suffix) {
+  /** For all loads together, since a parameter may change in every run. */
   static final int MAX_RECORDS = 2_000;
 
   private static final JsonMapper JSON =
@@ -52,17 +58,18 @@ public record HistoryFolder(Path path) {
         List.of(info.plan(), parameters, info.scale(), info.pauseScale(), info.planned())
             .toString();
     UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
-    String name = safe(info.plan()) + "--" + digest.toString().substring(0, 8);
-    return new HistoryFolder(baseline.resolve("history").resolve(name));
+    return new HistoryFolder(
+        baseline.resolve("history").resolve(safe(info.plan())),
+        "--" + digest.toString().substring(0, 8) + ".json");
   }
 
   /** Adds a record, and removes the oldest if there are too many. */
   public void add(RunRecord run, Consumer<String> warn) {
     long millis = run.startedAt().toEpochMilli();
-    String name = String.format(Locale.ROOT, "%013d-%s.json", millis, safe(run.runId()));
+    String name = String.format(Locale.ROOT, "%013d-%s%s", millis, safe(run.runId()), suffix);
     try {
       AtomicFile.write(path.resolve(name), JSON.writeValueAsString(run) + "\n");
-      List<Path> files = files();
+      List<Path> files = files(".json");
       for (Path old : files.subList(0, Math.max(0, files.size() - MAX_RECORDS))) {
         Files.deleteIfExists(old);
       }
@@ -74,7 +81,7 @@ public record HistoryFolder(Path path) {
   /** Returns the records, the oldest first, and reports the files that hold none. */
   public List<RunRecord> read(Consumer<Path> unreadable) throws IOException {
     List<RunRecord> runs = new ArrayList<>();
-    for (Path file : files()) {
+    for (Path file : files(suffix)) {
       try (InputStream in = Files.newInputStream(file)) {
         Optional.ofNullable(JSON.readValue(in, RunRecord.class))
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
@@ -85,9 +92,9 @@ public record HistoryFolder(Path path) {
     return runs;
   }
 
-  private List<Path> files() throws IOException {
+  private List<Path> files(String ending) throws IOException {
     try (Stream<Path> files = Files.list(path)) {
-      return files.filter(file -> file.toString().endsWith(".json")).sorted().toList();
+      return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
     } catch (NoSuchFileException e) {
       return List.of();
     }
