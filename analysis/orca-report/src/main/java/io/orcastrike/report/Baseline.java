@@ -148,7 +148,7 @@ public final class Baseline {
               .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
               .collect(Collectors.joining());
       if (comparison.isPresent()) {
-        return SummaryMarkdown.text(report, comparison.get(), (troubles + advice(report)).strip());
+        return SummaryMarkdown.text(report, comparison.get(), accepted, (troubles + advice(report)).strip());
       }
       return "⚠️ **Nothing was compared:** the baseline has no readable run of this plan with the"
           + " same parameters, duration and workloads.\n\n"

@@ -65,16 +65,17 @@ public final class SummaryMarkdown implements ResultSink {
    * the run is worse.
    */
   public static String text(RunReport report, Comparison comparison) {
-    return text(report, comparison, "");
+    return text(report, comparison, false, "");
   }
 
   /**
    * Like {@link #text(RunReport, Comparison)}, with advice below the changes.
    *
+   * @param accepted whether the run passes even if it is worse
    * @param advice a paragraph in Markdown; may be empty
    */
-  public static String text(RunReport report, Comparison comparison, String advice) {
-    String changes = changes(report, comparison) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
+  public static String text(RunReport report, Comparison comparison, boolean accepted, String advice) {
+    String changes = changes(report, comparison, accepted) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
     if (report.verdict() == Verdict.PASSED) {
       return "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
           .formatted(changes, text(report));
@@ -84,7 +85,7 @@ public final class SummaryMarkdown implements ResultSink {
         : text(report) + "\n" + changes;
   }
 
-  private static String changes(RunReport report, Comparison comparison) {
+  private static String changes(RunReport report, Comparison comparison, boolean accepted) {
     boolean isJudged = comparison.unjudged().isEmpty();
     String heading =
         switch (comparison.outcome()) {
@@ -93,7 +94,7 @@ public final class SummaryMarkdown implements ResultSink {
               isJudged
                   ? "✅ Orca: %s: no change against %s"
                   : "⚠️ Orca: %s: partly compared with %s";
-          case WORSE -> "❌ Orca: %s: WORSE than %s";
+          case WORSE -> accepted ? "✅ Orca: %s: accepted, though worse than %s" : "❌ Orca: %s: WORSE than %s";
           case NOT_COMPARABLE -> "⚠️ Orca: %s: NOT COMPARABLE with %s";
         };
     StringBuilder document = new StringBuilder("## ");

@@ -81,6 +81,17 @@ class BaselineTest {
   }
 
   @Test
+  void doesNotHeadAnAcceptedRunAsAFailure() {
+    learn(run -> run);
+    options.accept = true;
+
+    assertThat(check(run(4).slower(3))).isZero();
+    assertThat(folder.resolve("files/summary.md"))
+        .content(UTF_8)
+        .startsWith("## ✅ Orca: shop: accepted, though worse than 3 earlier runs");
+  }
+
+  @Test
   void acceptsRemovedStepButNoFailedRun() {
     learn(run -> run.steps(1));
 
