@@ -27,7 +27,7 @@ public interface Comparison {
   List<CostChange> costs();
 
   /**
-   * Returns what could not be judged, such as {@code times} or {@code SQL statements}: figures that
+   * Returns what could not be judged, such as {@code p95 of browse} or {@code SQL statements}: figures that
    * were left out, or that rose far but no further than chance explains. They do not affect the
    * outcome.
    */

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
@@ -207,9 +208,11 @@ public final class RunComparer {
       outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
     }
     List<String> unjudged = new ArrayList<>(costs.unjudged());
-    if (changes.stream().anyMatch(change -> isUnjudgedTime(change, settings))) {
-      unjudged.addFirst("times");
-    }
+    changes.stream()
+        .filter(change -> isUnjudgedTime(change, settings))
+        .map(change -> change.figure() + " of " + StepSummary.nameOf(change.key()))
+        .distinct()
+        .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
     SetupDifferences.ofTest(before, after).ifPresent(notes::add);
     notes.addAll(CostSummary.unnoticed(costs.changes(), changes));

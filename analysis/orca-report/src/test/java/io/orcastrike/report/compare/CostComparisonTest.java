@@ -99,7 +99,7 @@ class CostComparisonTest {
             .toList();
     RunReport slower = new SimulatedRun(9).slower(1.4).report();
 
-    assertThat(judged(history.subList(2, 3), slower).unjudged()).containsExactly("times");
+    assertThat(judged(history.subList(2, 3), slower).unjudged()).containsExactly("p95 of browse");
     assertThat(judged(history, slower).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(judged(history, new SimulatedRun(9).slower(6).report()).outcome())
         .isEqualTo(Outcome.WORSE);

@@ -67,7 +67,7 @@ class BaselineTest {
     check(run(1));
 
     assertThat(check(run(2).slower(1.3))).isZero();
-    assertThat(console.out()).contains("; could not judge times");
+    assertThat(console.out()).contains("; could not judge p95 of browse");
   }
 
   @Test

@@ -82,7 +82,7 @@ public final class ComparisonTables {
                 : before.info().runId());
   }
 
-  /** Returns the end of a heading, as in {@code ; could not judge times}, or an empty string. */
+  /** Returns the end of a heading, as in {@code ; could not judge costs}, or an empty string. */
   public static String unjudged(Comparison comparison) {
     List<String> all = comparison.unjudged();
     if (all.isEmpty()) {
