@@ -11,7 +11,9 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 
 /**
@@ -26,7 +28,7 @@ import java.util.function.Function;
  */
 public final class ResultFiles implements ResultSink {
   private final Function<String, Path> folders;
-  private final List<Path> written = new CopyOnWriteArrayList<>();
+  private final Set<Path> written = new CopyOnWriteArraySet<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
 
   private ResultFiles(Function<String, Path> folders) {
@@ -73,6 +75,9 @@ public final class ResultFiles implements ResultSink {
   /**
    * Writes the files. One that cannot be written does not prevent the others. Without {@code
    * result.json}, they show the run as not completed.
+   *
+   * <p>The files do not wait for other sinks. To add what those report later, such as a refused
+   * export, call this again with the report that the run returns.
    *
    * @throws IOException if any could not be written
    */

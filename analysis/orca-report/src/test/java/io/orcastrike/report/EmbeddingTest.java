@@ -50,6 +50,18 @@ class EmbeddingTest {
   }
 
   @Test
+  void addsFailuresOfLaterSinksWhenGivenTheFinalReport() throws Exception {
+    ResultFiles files = ResultFiles.in(folder);
+    Path blocked = Files.createFile(folder.resolve("blocked"));
+
+    files.ended(
+        test(Duration.ofMillis(200)).sink(files).sink(new SummaryMarkdown(blocked)).start().await());
+
+    assertThat(folder.resolve("result.json")).content().contains("sink summary.md failed on end");
+    assertThat(files.written()).hasSize(4);
+  }
+
+  @Test
   void writesOtherFilesWhenOneFails() throws Exception {
     Files.createDirectories(folder.resolve("report.html/occupied"));
     ResultFiles files = ResultFiles.in(folder);

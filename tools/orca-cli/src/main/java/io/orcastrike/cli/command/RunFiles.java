@@ -87,10 +87,7 @@ final class RunFiles implements ResultSink {
     return files.isResultUnsaved();
   }
 
-  /**
-   * Writes the files again if the final report differs. The files do not wait for the other sinks,
-   * so they lack what those reported later, such as a refused export.
-   */
+  /** Writes the files again if the final report differs. */
   void amend(RunReport report) {
     if (saved == null || saved.equals(report)) {
       return;
@@ -105,7 +102,6 @@ final class RunFiles implements ResultSink {
   /** Returns the written files, as paths to show the user. */
   List<Path> written(String runId) {
     return files.written().stream()
-        .distinct()
         .map(file -> named(runId).resolve(file.getFileName()))
         .toList();
   }
