@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.search.Search;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class Meters {
   private final MeterRegistry registry;
   private final Tags tags;
   private final Map<Key, Value> values = new HashMap<>();
+  private boolean hasLeftOut;
+  private boolean hasWarned;
 
   private record Key(String name, Tags tags) {}
 
@@ -93,6 +96,7 @@ final class Meters {
 
   private @Nullable Value made(String name, @Nullable String unit, Tags its, Meter.Type type) {
     if (values.size() >= MAX_METERS) {
+      hasLeftOut = true;
       return null;
     }
     Tags all = tags.and(its);
@@ -109,6 +113,18 @@ final class Meters {
     }
     values.put(new Key(name, its), value);
     return value;
+  }
+
+  /** Throws once if meters were left out, which the run turns into a warning. */
+  void checkLimit() {
+    if (hasLeftOut && !hasWarned) {
+      hasWarned = true;
+      throw new IllegalStateException(
+          String.format(
+              Locale.ROOT,
+              "more than %,d meters, so the rest are left out; use fewer names for steps and metrics",
+              MAX_METERS));
+    }
   }
 
   /** Removes these meters from the registry. */

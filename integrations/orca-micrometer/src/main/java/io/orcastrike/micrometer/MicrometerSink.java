@@ -69,12 +69,15 @@ public final class MicrometerSink implements ResultSink {
   public void progressed(Progress progress) {
     if (meters != null) {
       MeterUpdater.of(meters, progress);
+      meters.checkLimit();
     }
   }
 
   @Override
   public void ended(RunReport report) {
-    MeterUpdater.of(meters == null ? begin(report.info()) : meters, report);
+    Meters last = meters == null ? begin(report.info()) : meters;
+    MeterUpdater.of(last, report);
+    last.checkLimit();
   }
 
   private Meters begin(RunInfo info) {

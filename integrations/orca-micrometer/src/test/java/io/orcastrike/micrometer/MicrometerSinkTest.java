@@ -1,6 +1,7 @@
 package io.orcastrike.micrometer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -68,6 +69,21 @@ class MicrometerSinkTest extends ResultSinkContract {
       assertThat(gauge("orca.threshold.state", its)).isEqualTo(1);
     }
     report.series().forEach(series -> assertReported(series, sink));
+  }
+
+  @Test
+  void saysOnceThatMetersWereLeftOut() {
+    Meters meters = Meters.in(registry, Tags.empty());
+    LongStream.range(0, 20_000).forEach(i -> meters.gauge("g" + i, Tags.empty(), i));
+    meters.checkLimit();
+
+    meters.gauge("another", Tags.empty(), 1);
+
+    assertThatIllegalStateException()
+        .isThrownBy(meters::checkLimit)
+        .withMessageStartingWith("more than 20,000 meters");
+    meters.checkLimit();
+    assertThat(registry.getMeters()).hasSize(20_000);
   }
 
   private void assertReported(SeriesStats series, Tags sink) {
