@@ -48,6 +48,14 @@ class ReportPageTest {
   }
 
   @Test
+  void marksTheStartOfALateWorkload() throws Exception {
+    RatesData rates = new RatesData(60, Map.of(), Map.of("rush", 20.1), 1, 1, 1, 1);
+
+    assertThat(body(RunReportData.toBuilder(REPORT).rates(rates).build()).getDocumentElement().getTextContent())
+        .contains("00:20 workload rush started");
+  }
+
+  @Test
   void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
     RunReport withoutLoss = RunReportData.toBuilder(REPORT).losses(List.of()).build();
     NodeList sections = body(withoutLoss).getElementsByTagName("section");

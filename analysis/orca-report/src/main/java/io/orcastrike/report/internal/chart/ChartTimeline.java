@@ -13,6 +13,7 @@ import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -40,6 +41,10 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   public static ChartTimeline of(RunReport report) {
     List<Mark> marks = marks(report.losses(), report.thresholds());
+    for (Map.Entry<String, Double> late : report.rates().workloadStarts().entrySet()) {
+      String text = "workload %s started".formatted(late.getKey());
+      marks.add(new Mark(Math.round(late.getValue()), ChartColor.GREY, text, text));
+    }
     for (SteeringEvent steering : report.steering()) {
       String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
       String label = steering.accepted() ? came : "refused: " + came;
