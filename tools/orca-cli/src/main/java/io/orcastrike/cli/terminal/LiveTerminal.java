@@ -181,10 +181,7 @@ public final class LiveTerminal implements ResultSink {
             () -> {
               try {
                 while (!isEnding()) {
-                  int key = canvas.key(BETWEEN_DRAWINGS_MILLIS);
-                  if (key >= 0) {
-                    pressed.press((char) key, rateFactor());
-                  }
+                  pressed.press(canvas.key(BETWEEN_DRAWINGS_MILLIS), rateFactor());
                 }
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -18,6 +18,7 @@ final class SteeringKeys {
 
   private static final String BY = "terminal";
   private static final double STEP = 0.1;
+  private static final int ESCAPE = 27;
 
   private final Run run;
   private final Screen screen;
@@ -27,14 +28,24 @@ final class SteeringKeys {
 
   private double shown = 1;
   private boolean sure;
+  private int previous;
 
   SteeringKeys(Run run, Screen screen) {
     this.run = run;
     this.screen = screen;
   }
 
-  /** Handles a key. Any key but "a" cancels a pending abort. */
-  void press(char key, double rateFactor) throws InterruptedException {
+  /**
+   * Handles a key. Any key but "a" cancels a pending abort.
+   *
+   * @param key negative if none was pressed for a while
+   */
+  void press(int key, double rateFactor) throws InterruptedException {
+    boolean isWithAlt = previous == ESCAPE;
+    previous = key;
+    if (key < 0 || isWithAlt) {
+      return;
+    }
     boolean again = sure;
     sure = false;
     follow(rateFactor);

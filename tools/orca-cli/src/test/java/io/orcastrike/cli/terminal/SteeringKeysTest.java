@@ -49,6 +49,15 @@ class SteeringKeysTest {
   }
 
   @Test
+  void ignoresKeysWithAltButNotALaterKeyAfterEscape() throws Exception {
+    press("\033s\033+\033");
+    assertThat(run.asked()).isEmpty();
+    keys.press(-2, 1);
+    press("s");
+    assertThat(run.asked()).containsExactly("stop by terminal");
+  }
+
+  @Test
   void changesRateInTenPercentSteps() throws Exception {
     press("++-");
     assertThat(run.asked())
