@@ -88,6 +88,11 @@ public record SeriesKey(
     return new SeriesKey(workload, scenario, otherKind, otherParent, otherStep, outcome, warmUp);
   }
 
+  /** Returns the key by which thresholds and comparisons know a step, whatever its group. */
+  public SeriesKey byName() {
+    return isRequestOrGroup() ? withStep(Kind.REQUEST, "", step) : this;
+  }
+
   /** Tells whether this is a series of whole iterations. */
   public boolean isIteration() {
     return kind == Kind.ITERATION;

@@ -69,9 +69,7 @@ public interface SeriesStats {
   static List<SeriesStats> byName(List<SeriesStats> all) {
     Map<SeriesKey, SeriesStats> merged = new LinkedHashMap<>();
     for (SeriesStats series : all) {
-      SeriesKey key = series.key();
-      SeriesKey name =
-          key.isRequestOrGroup() ? key.withStep(SeriesKey.Kind.REQUEST, "", key.step()) : key;
+      SeriesKey name = series.key().byName();
       merged.merge(name, series.withKey(name), SeriesStats::plus);
     }
     return List.copyOf(merged.values());

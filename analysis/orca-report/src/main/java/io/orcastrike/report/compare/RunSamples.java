@@ -44,17 +44,9 @@ final class RunSamples {
     this.delay = GeneratorDelay.of(report.drones());
     SeriesStats.byName(report.series()).forEach(each -> series.put(each.key(), each));
     for (TimeSeries each : report.timeSeries()) {
-      points.computeIfAbsent(byName(each.key()), key -> new ArrayList<>()).addAll(each.points());
+      points.computeIfAbsent(each.key().byName(), key -> new ArrayList<>()).addAll(each.points());
     }
     points.values().forEach(its -> its.sort(Comparator.comparingInt(TimeSeries.Point::fromSecond)));
-  }
-
-  /**
-   * Returns the key under which a series is compared. A step is known by its name alone, as in
-   * thresholds, so that it is still compared after a group was put around it.
-   */
-  static SeriesKey byName(SeriesKey key) {
-    return key.isRequestOrGroup() ? key.withStep(Kind.REQUEST, "", key.step()) : key;
   }
 
   /**

@@ -146,7 +146,7 @@ final class Shortfalls {
             new EventShare(earlier, was.total(per)),
             new EventShare(now, is.total(per, SUCCEEDED)),
             isCutOff ? REQUESTS : ITERATIONS,
-            burst(key -> RunSamples.byName(key).equals(step)));
+            burst(key -> key.byName().equals(step)));
     if (isRarer) {
       withRarerSteps.add(scenario);
     }

@@ -63,10 +63,8 @@ public record StepSummary(
 
     /** Returns its name below its parent. */
     public String label() {
-      String request = SeriesKey.nameOfPhase(parent, "");
-      return kind == Kind.PHASE && step.startsWith(request)
-          ? step.substring(request.length())
-          : name();
+      return new SeriesKey(workload, scenario, kind, parent, name(), IterationOutcome.SUCCEEDED, false)
+          .label();
     }
   }
 
