@@ -148,7 +148,8 @@ public final class Baseline {
               .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
               .collect(Collectors.joining());
       if (comparison.isPresent()) {
-        return SummaryMarkdown.text(report, comparison.get(), accepted, (troubles + advice(report)).strip());
+        return SummaryMarkdown.text(
+            report, comparison.get(), accepted, (troubles + advice(report)).strip());
       }
       return "⚠️ **Nothing was compared:** the baseline has no readable run of this plan with the"
           + " same parameters, duration and workloads.\n\n"
@@ -235,7 +236,12 @@ public final class Baseline {
       warnings.add("cannot write history.html: " + e);
     }
     return new Result(
-        result.verdict, result.reference, result.comparison, result.storage, result.accepted, warnings);
+        result.verdict,
+        result.reference,
+        result.comparison,
+        result.storage,
+        result.accepted,
+        warnings);
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */

@@ -55,7 +55,11 @@ class EmbeddingTest {
     Path blocked = Files.createFile(folder.resolve("blocked"));
 
     files.ended(
-        test(Duration.ofMillis(200)).sink(files).sink(new SummaryMarkdown(blocked)).start().await());
+        test(Duration.ofMillis(200))
+            .sink(files)
+            .sink(new SummaryMarkdown(blocked))
+            .start()
+            .await());
 
     assertThat(folder.resolve("result.json")).content().contains("sink summary.md failed on end");
     assertThat(files.written()).hasSize(4);

@@ -122,7 +122,8 @@ final class Meters {
       throw new IllegalStateException(
           String.format(
               Locale.ROOT,
-              "more than %,d meters, so the rest are left out; use fewer names for steps and metrics",
+              "more than %,d meters, so the rest are left out; use fewer names for steps and"
+                  + " metrics",
               MAX_METERS));
     }
   }

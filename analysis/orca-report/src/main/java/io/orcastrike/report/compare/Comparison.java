@@ -27,9 +27,9 @@ public interface Comparison {
   List<CostChange> costs();
 
   /**
-   * Returns what could not be judged, such as {@code p95 of browse} or {@code SQL statements}: figures that
-   * were left out, or that rose far but no further than chance explains. They do not affect the
-   * outcome.
+   * Returns what could not be judged, such as {@code p95 of browse} or {@code SQL statements}:
+   * figures that were left out, or that rose far but no further than chance explains. They do not
+   * affect the outcome.
    */
   List<String> unjudged();
 

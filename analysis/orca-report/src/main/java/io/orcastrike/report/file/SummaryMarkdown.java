@@ -74,8 +74,10 @@ public final class SummaryMarkdown implements ResultSink {
    * @param accepted whether the run passes even if it is worse
    * @param advice a paragraph in Markdown; may be empty
    */
-  public static String text(RunReport report, Comparison comparison, boolean accepted, String advice) {
-    String changes = changes(report, comparison, accepted) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
+  public static String text(
+      RunReport report, Comparison comparison, boolean accepted, String advice) {
+    String changes =
+        changes(report, comparison, accepted) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
     if (report.verdict() == Verdict.PASSED) {
       return "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
           .formatted(changes, text(report));
@@ -94,7 +96,8 @@ public final class SummaryMarkdown implements ResultSink {
               isJudged
                   ? "✅ Orca: %s: no change against %s"
                   : "⚠️ Orca: %s: partly compared with %s";
-          case WORSE -> accepted ? "✅ Orca: %s: accepted, though worse than %s" : "❌ Orca: %s: WORSE than %s";
+          case WORSE ->
+              accepted ? "✅ Orca: %s: accepted, though worse than %s" : "❌ Orca: %s: WORSE than %s";
           case NOT_COMPARABLE -> "⚠️ Orca: %s: NOT COMPARABLE with %s";
         };
     StringBuilder document = new StringBuilder("## ");

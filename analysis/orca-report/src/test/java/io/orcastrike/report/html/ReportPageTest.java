@@ -51,7 +51,10 @@ class ReportPageTest {
   void marksTheStartOfALateWorkload() throws Exception {
     RatesData rates = new RatesData(60, Map.of(), Map.of("rush", 20.1), 1, 1, 1, 1);
 
-    assertThat(body(RunReportData.toBuilder(REPORT).rates(rates).build()).getDocumentElement().getTextContent())
+    assertThat(
+            body(RunReportData.toBuilder(REPORT).rates(rates).build())
+                .getDocumentElement()
+                .getTextContent())
         .contains("00:20 workload rush started");
   }
 

@@ -102,7 +102,8 @@ public final class RunRecovery implements AutoCloseable {
       load.ifPresent(RunningLoad::end);
       intervals.sync();
     }
-    String reason = "recovered from the journal: the leader died, or could not save the whole result";
+    String reason =
+        "recovered from the journal: the leader died, or could not save the whole result";
     reports.ending(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
     if (load.isPresent()) {
       reports.verified(load.get().verify(started.run(), clock, true, () -> true, left -> {}));

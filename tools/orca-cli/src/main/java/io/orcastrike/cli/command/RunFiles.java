@@ -101,9 +101,7 @@ final class RunFiles implements ResultSink {
 
   /** Returns the written files, as paths to show the user. */
   List<Path> written(String runId) {
-    return files.written().stream()
-        .map(file -> named(runId).resolve(file.getFileName()))
-        .toList();
+    return files.written().stream().map(file -> named(runId).resolve(file.getFileName())).toList();
   }
 
   List<String> troubles() {

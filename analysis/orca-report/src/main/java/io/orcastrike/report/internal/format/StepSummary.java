@@ -63,7 +63,8 @@ public record StepSummary(
 
     /** Returns its name below its parent. */
     public String label() {
-      return new SeriesKey(workload, scenario, kind, parent, name(), IterationOutcome.SUCCEEDED, false)
+      return new SeriesKey(
+              workload, scenario, kind, parent, name(), IterationOutcome.SUCCEEDED, false)
           .label();
     }
   }
