@@ -110,7 +110,7 @@ public final class DroneLoad {
     long warmUp =
         plan.schedules().stream()
             .filter(schedule -> !schedule.waits())
-            .mapToLong(each -> each.start() + each.profile().bounds().warmUp().toNanos())
+            .mapToLong(Schedule::warmUpEnd)
             .min()
             .orElseThrow();
     this.measuredFrom = t0 + warmUp;

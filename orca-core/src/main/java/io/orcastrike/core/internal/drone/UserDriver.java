@@ -134,7 +134,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
    * If the leader's announcement came too late, the users' wait counts as a pause that ended late.
    */
   private void recordLateStart(long now) {
-    long from = run.start() + run.schedule().profile().bounds().warmUp().toNanos();
+    long from = run.t0() + run.schedule().warmUpEnd();
     long missed = Math.min(now, run.end()) - from;
     if (missed > 0 && run.schedule().workload().after().isPresent()) {
       int active = curve.active(from + missed / 2 - run.start());

@@ -64,10 +64,7 @@ public final class WorkloadRun {
     this.lease = lease;
     this.t0 = t0;
     this.measured =
-        new MeasuredPeriod(
-            t0 + schedule.start() + schedule.profile().bounds().warmUp().toNanos(),
-            t0 + schedule.end(),
-            schedule.endsJourneys());
+        new MeasuredPeriod(t0 + schedule.warmUpEnd(), t0 + schedule.end(), schedule.endsJourneys());
     this.recorder = recorder;
     this.counts = recorder.workload(schedule.workload().name());
     this.scenarios =

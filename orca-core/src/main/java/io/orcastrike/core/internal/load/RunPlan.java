@@ -153,7 +153,7 @@ public final class RunPlan {
     long warmUp =
         schedules.stream()
             .filter(schedule -> schedule.start() == first)
-            .mapToLong(schedule -> first + schedule.profile().bounds().warmUp().toNanos())
+            .mapToLong(Schedule::warmUpEnd)
             .max()
             .orElse(0);
     return Math.toIntExact(Math.ceilDiv(warmUp, 1_000_000_000L));

@@ -37,7 +37,6 @@ public final class Schedule {
   private final Grace grace;
   private final long seed;
   private final double scale;
-  private final double pauseScale;
   private final ScenarioMix mix;
   private final Feeders feeders;
   private final @Nullable PlannedArrivals planned;
@@ -87,7 +86,6 @@ public final class Schedule {
     this.grace = grace(left);
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
-    this.pauseScale = overrides.pauseScale();
     this.mix =
         earlier == null
             ? new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"))
@@ -147,6 +145,11 @@ public final class Schedule {
   /** Returns when the load starts, in nanoseconds from T0; an estimate while it {@link #waits}. */
   public long start() {
     return timing.start;
+  }
+
+  /** Returns when the warm-up ends, in nanoseconds from T0; an estimate while it {@link #waits}. */
+  public long warmUpEnd() {
+    return timing.start + profile.bounds().warmUp().toNanos();
   }
 
   /** Tells whether the workload before it has yet to finish. */
@@ -263,7 +266,8 @@ public final class Schedule {
 
   /** Returns how long a pause that the test asks for lasts in this run. */
   public Duration pause(Duration asked) {
-    return pauseScale == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * pauseScale));
+    double factor = overrides.pauseScale();
+    return factor == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * factor));
   }
 
   /** Tells whether iterations have a due time that they can be late for. */

@@ -107,9 +107,7 @@ final class Selection {
 
   /** Returns the end of a workload's warm-up, in seconds of the run; infinite unless it starts. */
   static double warmUpEnd(Schedule workload) {
-    return workload.starts()
-        ? (workload.start() + workload.profile().bounds().warmUp().toNanos()) / 1e9
-        : Double.POSITIVE_INFINITY;
+    return workload.starts() ? workload.warmUpEnd() / 1e9 : Double.POSITIVE_INFINITY;
   }
 
   /** Returns the selector of a scenario's iterations, or of one of its steps. */
