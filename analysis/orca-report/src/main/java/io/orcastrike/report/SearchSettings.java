@@ -71,22 +71,11 @@ record SearchSettings(
 
   private static CapacitySearch search(
       CapacityFinder.Builder asked, List<Threshold> thresholds, Plan plan) {
-    double planned = SteadyLoad.highest(plan);
-    if (planned == 0) {
-      throw new InvalidSearchException(
-          Subject.PLAN,
-          ("plan \"%s\" has no workload with an arrival rate; a fixed number of users has no rate"
-                  + " to search for")
-              .formatted(plan.name()));
-    }
-    for (Workload workload : plan.workloads()) {
-      if (workload.startsLater()) {
-        throw new InvalidSearchException(
-            Subject.PLAN,
-            ("workload \"%s\" has startAfter(...), but a trial runs all workloads at once; leave it"
-                    + " out with a parameter, and create test data in setUp")
-                .formatted(workload.name()));
-      }
+    double planned;
+    try {
+      planned = SteadyLoad.highest(plan);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidSearchException(Subject.PLAN, String.valueOf(e.getMessage()));
     }
     double preferred = new TrialLength(asked.hold, thresholds, Journey.BRIEF).minRate(plan);
     double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, preferred)));

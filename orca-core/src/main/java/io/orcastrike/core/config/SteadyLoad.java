@@ -53,12 +53,35 @@ public record SteadyLoad(double perSecond, Duration settle, Duration journey, Du
     return settle.plus(journey).plus(hold);
   }
 
-  /** Returns the sum of the workloads' peak rates; 0 if none has an arrival rate. */
+  /**
+   * Returns the sum of the workloads' peak rates.
+   *
+   * @throws IllegalArgumentException if the plan cannot have a steady load: no workload has an
+   *     arrival rate, or one starts later than the run
+   */
   public static double highest(Plan plan) {
-    return plan.workloads().stream().mapToDouble(SteadyLoad::highest).sum();
+    for (Workload workload : plan.workloads()) {
+      if (workload.startsLater()) {
+        throw new IllegalArgumentException(
+            ("cannot hold a steady rate: workload \"%s\" has startAfter(...); leave it out with a"
+                    + " parameter, and create test data in setUp")
+                .formatted(workload.name()));
+      }
+    }
+    double sum = plan.workloads().stream().mapToDouble(SteadyLoad::highest).sum();
+    if (sum == 0) {
+      throw new IllegalArgumentException(
+          "cannot hold a steady rate: plan \"%s\" has no workload with an arrival rate"
+              .formatted(plan.name()));
+    }
+    return sum;
   }
 
-  /** Returns a workload's share of the plan's arrivals, 0 to 1. */
+  /**
+   * Returns a workload's share of the plan's arrivals, 0 to 1.
+   *
+   * @throws IllegalArgumentException as {@link #highest(Plan)} does
+   */
   public static double share(Workload workload, Plan plan) {
     return highest(workload) / highest(plan);
   }
@@ -74,22 +97,13 @@ public record SteadyLoad(double perSecond, Duration settle, Duration journey, Du
   /**
    * Returns a workload's profile under this steady load.
    *
-   * @throws IllegalArgumentException if no workload has an arrival rate, or this one starts later
+   * @throws IllegalArgumentException as {@link #highest(Plan)} does
    */
   public LoadProfile of(Workload workload, Plan plan) {
-    if (workload.startsLater()) {
-      throw new IllegalArgumentException(
-          "cannot hold a steady rate: workload \"%s\" starts later than the run"
-              .formatted(workload.name()));
-    }
-    if (highest(plan) == 0) {
-      throw new IllegalArgumentException(
-          "cannot hold a steady rate: plan \"%s\" has no workload with an arrival rate"
-              .formatted(plan.name()));
-    }
+    double share = share(workload, plan); // checks the plan, whatever the profile
     LoadProfile steady =
         switch (workload.profile()) {
-          case ArrivalRate rate -> arrivals(rate, perSecond * share(workload, plan));
+          case ArrivalRate rate -> arrivals(rate, perSecond * share);
           case Users users ->
               LoadProfile.users(users.maxUsers()).pacing(users.pacing()).hold(duration());
           case Iterations iterations -> iterations.maxDuration(duration());

@@ -132,10 +132,21 @@ class SteadyLoadTest {
   }
 
   @Test
+  void rejectsLateWorkload() {
+    Plan late =
+        Plan.named("late")
+            .load("l", arrivalRate(perSecond(5)).hold(ofSeconds(9)))
+            .startAfter(ofSeconds(1))
+            .scenario("s", it -> {})
+            .build();
+    assertThatThrownBy(() -> shaped(late, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
+        .hasMessageStartingWith("cannot hold a steady rate: workload \"l\" has startAfter(...)");
+  }
+
+  @Test
   void rejectsPlanWithoutArrivals() {
     Plan closed =
         Plan.named("closed").load("l", users(5).hold(ofSeconds(9))).scenario("s", it -> {}).build();
-    assertThat(SteadyLoad.highest(closed)).isZero();
     assertThatThrownBy(() -> shaped(closed, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
         .hasMessage(
             "cannot hold a steady rate: plan \"closed\" has no workload with an arrival rate");
