@@ -44,31 +44,36 @@ public record Measurements(
 
   /** Returns how long the measured load of several workloads lasted, without gaps, in seconds. */
   double seconds(List<Schedule> workloads) {
-    double seconds = 0;
-    double covered = 0;
-    for (Schedule workload :
-        workloads.stream().sorted(Comparator.comparingDouble(Selection::warmUpEnd)).toList()) {
-      seconds += between(Math.max(covered, start(workload)), stoppedAt(workload));
-      covered = Math.max(covered, stoppedAt(workload));
-    }
-    return between(0, seconds);
+    return measured(inOrder(workloads), 0, Double.POSITIVE_INFINITY);
   }
 
   /**
-   * Returns the combined rate of several workloads. If all start with the run, one with a longer
-   * warm-up than the others is assumed to have had its measured rate in the meantime.
+   * Returns the combined rate of several workloads. One that warms up while others are measured is
+   * assumed to have had its measured rate in the meantime.
    */
   double perSecond(List<Schedule> workloads, ToDoubleFunction<String> count) {
-    boolean together = workloads.stream().noneMatch(each -> each.workload().startsLater());
+    List<Schedule> inOrder = inOrder(workloads);
+    double all = seconds(workloads);
     double sum = 0;
     for (Schedule workload : workloads) {
       if (seconds(workload) > 0) {
         double rate = count.applyAsDouble(workload.workload().name()) / seconds(workload);
-        double start = together ? start(workloads) : start(workload);
-        sum += rate * Math.min(1, between(start, stoppedAt(workload)) / seconds(workloads));
+        sum += rate * (measured(inOrder, workload.start() / 1e9, stoppedAt(workload)) / all);
       }
     }
     return sum;
+  }
+
+  /** Returns for how many seconds between two times any of the workloads was measured. */
+  private double measured(List<Schedule> inOrder, double from, double to) {
+    double seconds = 0;
+    double covered = from;
+    for (Schedule workload : inOrder) {
+      double end = Math.min(to, stoppedAt(workload));
+      seconds += between(Math.max(covered, start(workload)), end);
+      covered = Math.max(covered, end);
+    }
+    return between(0, seconds);
   }
 
   /**
@@ -154,8 +159,8 @@ public record Measurements(
     return Math.max(0, Math.round((end - start) * 1e9) / 1e9);
   }
 
-  private static double start(List<Schedule> workloads) {
-    return workloads.stream().mapToDouble(Measurements::start).min().orElse(0);
+  private static List<Schedule> inOrder(List<Schedule> workloads) {
+    return workloads.stream().sorted(Comparator.comparingDouble(Measurements::start)).toList();
   }
 
   private static double start(Schedule workload) {

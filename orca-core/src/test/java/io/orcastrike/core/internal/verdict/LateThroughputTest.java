@@ -6,6 +6,7 @@ import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
@@ -67,6 +68,16 @@ class LateThroughputTest {
     assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
     assertThat(rates.throughput()).isEqualTo(10);
     assertThat(run.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void assumesTheMeasuredRateForALateWarmUpWhileAnotherWorkloadIsMeasured() {
+    ScriptedRun both = startingWith(arrivalRate(perSecond(10)).hold(ofSeconds(30)));
+
+    both.seconds(22, first(10)).seconds(8, second -> late(10).apply(first(10).apply(second)));
+
+    // 10/s for 30 s, and another 10/s for 10 s
+    assertThat(both.report().rates().throughput()).isCloseTo(400 / 30.0, within(1e-9));
   }
 
   @Test
