@@ -72,6 +72,13 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
     }
   }
 
+  /** Tells whether the threshold covers a scenario, and has failed. */
+  boolean failsFor(Scenario scenario, Measurements run) {
+    return of.covers(scenario.name())
+        && results(run, 0, Verified.NOTHING).stream()
+            .anyMatch(each -> each.state() == State.FAILED);
+  }
+
   @Override
   public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
     Count count = Count.of(run, of);

@@ -158,7 +158,7 @@ public final class RunEvaluator {
     List<Notice> warnings = new ArrayList<>();
     stalls.warnings(run).forEach(text -> warnings.add(Notice.of(Notice.Kind.TARGET, text)));
     if (end.isRegular() && invalid.isEmpty()) {
-      warnings.addAll(Warnings.interrupted(run, results));
+      warnings.addAll(Warnings.interrupted(run, evaluators));
     }
     if (end.isRegular() && end.complete()) {
       warnings.addAll(Warnings.withoutSteps(run));

@@ -15,18 +15,14 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds what a reader of the result should know, whatever the verdict. */
 final class Warnings {
@@ -145,21 +141,18 @@ final class Warnings {
    * Returns a warning for each scenario whose arrivals were cut off, unless a threshold on that has
    * failed, and for each of which no iteration reached its end.
    */
-  static List<Notice> interrupted(Measurements run, List<ThresholdResult> thresholds) {
-    Set<String> failed =
-        thresholds.stream()
-            .filter(each -> each.state() == ThresholdResult.State.FAILED)
-            .map(ThresholdResult::metric)
-            .collect(Collectors.toSet());
+  static List<Notice> interrupted(Measurements run, List<ThresholdEvaluator> thresholds) {
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         Selector of = Metric.interrupted(scenario.name()).of();
         InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
         boolean isReported =
-            Stream.of(Metric.interrupted(), Metric.interrupted(scenario.name()))
-                .map(Metric::toString)
-                .anyMatch(failed::contains);
+            thresholds.stream()
+                .anyMatch(
+                    each ->
+                        each instanceof InterruptedEvaluator limit
+                            && limit.failsFor(scenario, run));
         if (arrivals.interrupted() > 0 && !isReported) {
           warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
         }
