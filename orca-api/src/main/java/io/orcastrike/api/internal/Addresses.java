@@ -28,14 +28,20 @@ public final class Addresses {
 
   private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
 
-  /** The login of a URL, even if its password has a slash or a blank. */
+  /**
+   * The login of a URL, even if its password has a slash or a blank, or Oracle's {@code
+   * user/password}.
+   */
   private static final Pattern LOGIN =
-      Pattern.compile("(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)");
+      Pattern.compile(
+          "(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)"
+              + "|(?i)(?<=jdbc:oracle:\\w{3,4}:)[^@].*(?=@)");
 
   /** A password in a query, or among options that semicolons separate and braces may quote. */
   private static final Pattern PASSWORD_OPTION =
       Pattern.compile(
-          "(?i)(?<=[?&])([\\w.]*password=)[^&]+|(?<=;)([\\w.]*password=)(?:\\{.*}|[^;]+)");
+          "(?i)(?<=[?&])([\\w.]*(?:password|pwd)=)[^&]+"
+              + "|(?<=;)([\\w.]*(?:password|pwd)=)(?:\\{.*}|[^;]+)");
 
   private static final Pattern SERVER =
       Pattern.compile(

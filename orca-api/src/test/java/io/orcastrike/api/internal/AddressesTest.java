@@ -63,6 +63,10 @@ class AddressesTest {
           jdbc:sqlserver://db;password=p@s&s;a=1 | jdbc:sqlserver://db;password=***;a=1
           jdbc:sqlserver://db;password={p;s};a=1 | jdbc:sqlserver://db;password=***;a=1
           jdbc:mysql://db:1?password=p@s;s&a=1   | jdbc:mysql://db:1?password=***&a=1
+          jdbc:hive2://db/x;UID=ann;PWD=s;a=1    | jdbc:hive2://db/x;UID=ann;PWD=***;a=1
+          jdbc:snowflake://db?pwd=s&a=1          | jdbc:snowflake://db?pwd=***&a=1
+          jdbc:oracle:thin:ann/secret@db:1521:x  | jdbc:oracle:thin:***@db:1521:x
+          jdbc:oracle:oci:ann/"p@s"@tcps://db/x  | jdbc:oracle:oci:***@tcps://db/x
           """)
   void masksPasswordsInAParameter(String value, String masked) {
     assertThat(Addresses.maskPasswords(value)).isEqualTo(masked);
@@ -70,7 +74,13 @@ class AddressesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ann@shop", "http://shop:80/@ann?to=a@b", "http://[::1]/@ann"})
+  @ValueSource(
+      strings = {
+        "ann@shop",
+        "http://shop:80/@ann?to=a@b",
+        "http://[::1]/@ann",
+        "jdbc:oracle:thin:@//db/x"
+      })
   void keepsAParameterWithoutPassword(String value) {
     assertThat(Addresses.maskPasswords(value)).isEqualTo(value);
   }
