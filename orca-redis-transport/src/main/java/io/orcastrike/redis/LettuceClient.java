@@ -41,6 +41,12 @@ final class LettuceClient implements AutoCloseable {
   LettuceClient(RedisAddress address, RedisTimeouts timing) {
     this.address = address;
     this.timing = timing;
+    try {
+      Transports.eventLoopGroupClass(); // would otherwise fail when connecting, on any thread
+    } catch (NoClassDefFoundError e) {
+      throw new IllegalStateException(
+          "Lettuce does not fit this Netty: use Lettuce 6, or Lettuce 7 with Netty 4.2", e);
+    }
     ClientResources.Builder builder =
         ClientResources.builder()
             .ioThreadPoolSize(2)
