@@ -33,7 +33,8 @@ final class WarmUpClient implements HttpWarmUp.Client {
             standard.addresses(),
             true,
             null,
-            standard.maxHeadBytes());
+            standard.maxHeadBytes(),
+            null);
     this.http =
         new Http(
             HttpSettingsBuilder.builder(settings)

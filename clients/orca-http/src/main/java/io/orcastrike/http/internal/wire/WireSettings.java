@@ -36,17 +36,6 @@ public record WireSettings(
     }
   }
 
-  /** Creates settings for connections with an unlimited lifetime. */
-  public WireSettings(
-      Timeouts timeouts,
-      TlsSettings tls,
-      AddressSettings addresses,
-      boolean keepAlive,
-      @Nullable HttpProxy proxy,
-      int maxHeadBytes) {
-    this(timeouts, tls, addresses, keepAlive, proxy, maxHeadBytes, null);
-  }
-
   /** Returns the proxy for an origin, or null if it is reached directly. */
   @Nullable HttpProxy proxyFor(Origin origin) {
     return proxy == null || proxy.bypass().includes(origin) ? null : proxy;
@@ -60,6 +49,7 @@ public record WireSettings(
         AddressSettings.STANDARD,
         true,
         null,
-        HEAD_BYTES);
+        HEAD_BYTES,
+        null);
   }
 }

@@ -103,6 +103,6 @@ class CallTimeoutTest {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, LONG, LONG);
     return new WireClient(
         new WireSettings(
-            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536));
+            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536, null));
   }
 }

@@ -161,7 +161,8 @@ class JdkServerTest {
             AddressSettings.STANDARD,
             true,
             null,
-            65_536));
+            65_536,
+            null));
   }
 
   private static String send(

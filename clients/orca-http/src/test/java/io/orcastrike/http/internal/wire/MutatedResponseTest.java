@@ -38,7 +38,13 @@ class MutatedResponseTest {
         WireClient wire =
             new WireClient(
                 new WireSettings(
-                    timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 4_096))) {
+                    timeouts,
+                    TlsSettings.STANDARD,
+                    AddressSettings.STANDARD,
+                    true,
+                    null,
+                    4_096,
+                    null))) {
       for (int i = 0; i < RESPONSES; i++) {
         String method = random.nextInt(10) == 0 ? "HEAD" : "POST"; // is not sent again
         try (Connections connections = wire.connections(1);

@@ -57,7 +57,8 @@ class NginxTest {
                 AddressSettings.STANDARD,
                 true,
                 null,
-                65_536));
+                65_536,
+                null));
   }
 
   @AfterAll

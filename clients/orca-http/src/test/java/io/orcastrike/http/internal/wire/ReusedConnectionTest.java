@@ -285,6 +285,6 @@ class ReusedConnectionTest {
   private static WireClient wire(Timeouts timeouts) {
     return new WireClient(
         new WireSettings(
-            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536));
+            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536, null));
   }
 }

@@ -188,6 +188,6 @@ class TimeoutsTest {
   private static WireClient wire(Timeouts timeouts) {
     return new WireClient(
         new WireSettings(
-            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536));
+            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536, null));
   }
 }
