@@ -272,7 +272,7 @@ final class SimulatedTeam {
         .elapsed(Duration.ofSeconds(60))
         .complete(true)
         .workloads(Map.of("all", Totals.ZERO))
-        .rates(new RatesData(60, Map.of("all", 60.0), 5, 5, 5, 5))
+        .rates(new RatesData(60, Map.of("all", 60.0), Map.of(), 5, 5, 5, 5))
         .series(series)
         .probes(List.of(new ProbeResult("JvmProbe", true)))
         .costs(

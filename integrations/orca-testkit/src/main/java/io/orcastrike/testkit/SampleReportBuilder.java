@@ -167,6 +167,7 @@ public final class SampleReportBuilder {
             new RatesData(
                 seconds,
                 Map.of(WORKLOAD, seconds),
+                Map.of(),
                 rate,
                 rate,
                 totals.succeeded() / seconds,

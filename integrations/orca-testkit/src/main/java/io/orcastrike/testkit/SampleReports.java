@@ -147,6 +147,7 @@ public final class SampleReports {
       return new RatesData(
           time,
           Map.of(name, time),
+          Map.of(),
           totals.planned() / time,
           totals.started() / time,
           totals.succeeded() / time,

@@ -16,22 +16,11 @@ public record RatesData(
     double requests)
     implements Rates {
   /** The rates of a run without measured load. */
-  public static final Rates NONE = new RatesData(0, Map.of(), 0, 0, 0, 0);
+  public static final Rates NONE = new RatesData(0, Map.of(), Map.of(), 0, 0, 0, 0);
 
   /** Copies the maps. */
   public RatesData {
     workloadSeconds = Collections.unmodifiableMap(new TreeMap<>(workloadSeconds));
     workloadStarts = Collections.unmodifiableMap(new TreeMap<>(workloadStarts));
-  }
-
-  /** Creates the rates of a run whose workloads all started at once. */
-  public RatesData(
-      double seconds,
-      Map<String, Double> workloadSeconds,
-      double planned,
-      double started,
-      double throughput,
-      double requests) {
-    this(seconds, workloadSeconds, Map.of(), planned, started, throughput, requests);
   }
 }

@@ -168,7 +168,7 @@ public final class Examples {
           .build();
 
   private static final Rates RATES =
-      new RatesData(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996, 1_996);
+      new RatesData(72, Map.of("shoppers", 72.0), Map.of(), 144_300 / 72.0, 2_000, 1_996, 1_996);
 
   public static Progress progress() {
     List<Interval> recent = new ArrayList<>();

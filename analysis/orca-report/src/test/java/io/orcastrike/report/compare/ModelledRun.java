@@ -191,7 +191,7 @@ final class ModelledRun {
     Map<String, Double> each = new HashMap<>();
     workloads.keySet().forEach(workload -> each.put(workload, seconds));
     double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
-    return new RatesData(seconds, each, rate, rate, rate, rate);
+    return new RatesData(seconds, each, Map.of(), rate, rate, rate, rate);
   }
 
   RunReport report() {

@@ -329,7 +329,7 @@ public final class SimulatedRun {
       }
     }
     return new RatesData(
-        measured, Map.of("shoppers", measured), started, started, succeeded, succeeded);
+        measured, Map.of("shoppers", measured), Map.of(), started, started, succeeded, succeeded);
   }
 
   private ThresholdResult threshold() {

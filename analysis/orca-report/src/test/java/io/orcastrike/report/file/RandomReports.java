@@ -87,7 +87,9 @@ final class RandomReports {
         .complete(random.nextBoolean())
         .totals(totals())
         .workloads(map(this::totals))
-        .rates(new RatesData(amount(), map(this::amount), amount(), amount(), amount(), amount()))
+        .rates(
+            new RatesData(
+                amount(), map(this::amount), Map.of(), amount(), amount(), amount(), amount()))
         .series(list(full ? max : random.nextInt(max + 1), this::series))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))

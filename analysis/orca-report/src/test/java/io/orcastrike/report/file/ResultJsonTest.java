@@ -126,7 +126,7 @@ class ResultJsonTest {
     RunReport missing = Reports.unmeasured();
     RunReport report =
         RunReportData.toBuilder(missing)
-            .rates(new RatesData(10, Map.of(), 0, 0, 0, 0))
+            .rates(new RatesData(10, Map.of(), Map.of(), 0, 0, 0, 0))
             .ledgers(
                 List.of(LedgerResultData.toBuilder(missing.ledgers().get(0)).failure("").build()))
             .distributions(Map.of("queue", Reports.millis(0)))

@@ -216,7 +216,7 @@ class ReportPageTest {
         RunReportData.toBuilder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
             .steering(List.of(new SteeringEvent(5, "rate 1.2", "terminal", true, "")))
-            .rates(new RatesData(20, Map.of("shop", 20.0), 120, 110, 100, 100));
+            .rates(new RatesData(20, Map.of("shop", 20.0), Map.of(), 120, 110, 100, 100));
 
     assertThat(LoadSection.rates(steered.build()))
         .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");

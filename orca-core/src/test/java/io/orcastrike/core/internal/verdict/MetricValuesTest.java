@@ -145,7 +145,7 @@ class MetricValuesTest {
 
     assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
     assertThat(run.report().rates())
-        .isEqualTo(new RatesData(10, Map.of("load", 10.0), 10, 10, 9.8, 0));
+        .isEqualTo(new RatesData(10, Map.of("load", 10.0), Map.of(), 10, 10, 9.8, 0));
   }
 
   @Test

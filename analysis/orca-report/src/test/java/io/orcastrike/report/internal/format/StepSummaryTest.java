@@ -23,7 +23,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StepSummaryTest {
-  private static final Rates TEN_SECONDS = new RatesData(10, Map.of("load", 10.0), 0, 0, 0, 0);
+  private static final Rates TEN_SECONDS =
+      new RatesData(10, Map.of("load", 10.0), Map.of(), 0, 0, 0, 0);
 
   private final List<SeriesStats> series = new ArrayList<>();
 
