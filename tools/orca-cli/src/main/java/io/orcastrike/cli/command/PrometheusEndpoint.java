@@ -100,8 +100,11 @@ final class PrometheusEndpoint implements AutoCloseable {
 
     @Override
     public void ended(RunReport report) throws Exception {
-      meters.ended(report);
-      isOver = true;
+      try {
+        meters.ended(report);
+      } finally {
+        isOver = true; // also if some meters were left out
+      }
     }
 
     @Override
