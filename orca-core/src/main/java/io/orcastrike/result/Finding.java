@@ -1,17 +1,91 @@
 package io.orcastrike.result;
 
+import java.util.Optional;
+import java.util.OptionalLong;
+
 /**
  * Something in the system under test that coincided with slow responses. It need not be the cause.
  *
  * <p>Immutable.
  */
 public interface Finding {
-  /** Returns one sentence with the evidence. */
+  /** Returns one sentence with the evidence, for people. Its wording may change. */
   String text();
+
+  /** Returns what the requests spent their time on. */
+  Kind kind();
+
+  /**
+   * Returns the method that is blamed, such as {@code com.acme.Billing.reserve}, or else a
+   * library's package. If requests waited for a lock or a pool, it is the method that held it.
+   */
+  Optional<String> method();
+
+  /** Returns the line in that method. */
+  OptionalLong line();
+
+  /**
+   * Returns what was waited for, such as a pool's name, a lock's class or {@code PostgreSQL}.
+   */
+  Optional<String> resource();
+
+  /**
+   * Returns the application's outermost method in most of the requests that were held up, such as
+   * {@code com.acme.Orders.buy}.
+   */
+  Optional<String> handler();
 
   /** Returns the metric that shows it. */
   TargetMetric metric();
 
   /** Returns how much of the waiting time it could account for, 0 to 1. */
   double share();
+
+  /** What requests spent their time on. Later versions may add kinds. */
+  enum Kind {
+    /** The target's own computation. */
+    CPU,
+    /** Waiting for processors that other processes used. */
+    CPU_CONTENTION,
+    /** A container's CPU limit. */
+    CPU_THROTTLING,
+    /** Pauses or stalls for garbage collection. */
+    GARBAGE_COLLECTION,
+    /** A heap that stays full after garbage collection. */
+    HEAP,
+    /** Waiting for a monitor or a lock. */
+    LOCK,
+    /** Threads that wait for each other's locks. */
+    DEADLOCK,
+    /** Waiting for a connection from a database's pool. */
+    CONNECTION_POOL,
+    /** The same, while no thread seems to hold the connections. */
+    CONNECTION_LEAK,
+    /** Waiting for a pool whose threads are all busy. */
+    THREAD_POOL,
+    /** Virtual threads that wait for a carrier thread, as when the carriers are pinned. */
+    CARRIER_THREAD,
+    /** Waiting for a future or another thread. */
+    FUTURE,
+    /** Waiting for a semaphore, or for a pool of other objects. */
+    SEMAPHORE,
+    /** Waiting for room in a queue. */
+    QUEUE,
+    /** Waiting for the response to an outgoing HTTP request. */
+    HTTP_CALL,
+    /** Waiting for a database, another server or the client. */
+    NETWORK_IO,
+    /** Reading or writing files. */
+    FILE_IO,
+    /** Writing a log, or waiting to do so. */
+    LOGGING,
+    /** Sleeping. */
+    SLEEP,
+    /** An SQL statement that the database was running. */
+    STATEMENT,
+    /** An SQL statement that waited for a lock in the database. */
+    DATABASE_LOCK,
+    /** What a metric without a {@linkplain TargetMetric#cause cause} measures. */
+    OTHER
+  }
 }

@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import java.util.Optional;
+
 /**
  * Something that a probe measures of the system under test. Source and name identify it.
  *
@@ -11,8 +13,21 @@ package io.orcastrike.result;
  * @param kind what its values mean
  * @param description for a {@linkplain Kind#isDelay delay}, what completes the sentence that its
  *     kind describes; otherwise a short title, such as {@code heap used}
+ * @param cause the kind of a finding that rests on it
+ * @param resource the name of the pool or other resource that it measures
  */
-public record TargetMetric(String source, String name, Kind kind, String description) {
+public record TargetMetric(
+    String source,
+    String name,
+    Kind kind,
+    String description,
+    Optional<Finding.Kind> cause,
+    Optional<String> resource) {
+
+  /** Creates a metric without a cause or a resource. */
+  public TargetMetric(String source, String name, Kind kind, String description) {
+    this(source, name, kind, description, Optional.empty(), Optional.empty());
+  }
 
   /** What the values of a metric mean. */
   public enum Kind {
@@ -53,6 +68,16 @@ public record TargetMetric(String source, String name, Kind kind, String descrip
     public boolean isDelay() {
       return this == WAITING || this == RUNNING || this == PAUSED;
     }
+  }
+
+  /** Returns a copy with the given cause. */
+  public TargetMetric withCause(Finding.Kind other) {
+    return new TargetMetric(source, name, kind, description, Optional.of(other), resource);
+  }
+
+  /** Returns a copy with the given resource. */
+  public TargetMetric withResource(String other) {
+    return new TargetMetric(source, name, kind, description, cause, Optional.of(other));
   }
 
   /** Tells whether it has this name, either in full or without its labels. */

@@ -138,7 +138,12 @@ final class SummaryDocuments {
         TargetDocuments.putMetric(begin(Datasets.SUMMARY_OF_FINDING), finding.metric())
             .put(Fields.FINDING_RANK, rank)
             .put(Fields.FINDING_TEXT, finding.text())
+            .put(Fields.FINDING_KIND, finding.kind().name().toLowerCase(Locale.ROOT))
             .put(Fields.FINDING_SHARE, finding.share());
+    finding.method().ifPresent(method -> body.put(Fields.FINDING_METHOD, method));
+    finding.line().ifPresent(line -> body.put(Fields.FINDING_LINE, line));
+    finding.resource().ifPresent(resource -> body.put(Fields.FINDING_RESOURCE, resource));
+    finding.handler().ifPresent(handler -> body.put(Fields.FINDING_HANDLER, handler));
     return run.end(Dataset.SUMMARY, body, "finding", rank);
   }
 }

@@ -20,7 +20,10 @@ import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import io.orcastrike.result.Finding;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Map;
 import java.util.UUID;
 
@@ -52,7 +55,7 @@ final class Deliveries {
             List.of(
                 new TargetSeries(pending("shop:8080"), points),
                 new TargetSeries(pending("shop:8081"), points)))
-        .findings(List.of(new FindingData("4 threads were waiting", pending("shop:8080"), 0.75)))
+        .findings(List.of(FindingData.builder("4 threads were waiting", pending("shop:8080"), 0.75).kind(Finding.Kind.LOCK).method(Optional.of("Stock.take")).line(OptionalLong.of(7)).resource(Optional.of("Stock")).handler(Optional.of("Orders.buy")).build()))
         .build();
   }
 

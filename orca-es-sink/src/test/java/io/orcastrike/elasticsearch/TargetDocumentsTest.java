@@ -34,7 +34,10 @@ class TargetDocumentsTest {
             "shop:8081 until 9 s, 1000 ms: 0.25 to 0.25");
     assertThat(api.documents("metrics-orca.summary-" + namespace, "orca.summary.kind:finding"))
         .map(finding -> finding.at("/orca/finding").toString())
-        .containsExactly("{\"rank\":1,\"text\":\"4 threads were waiting\",\"share\":0.75}");
+        .containsExactly(
+            """
+            {"rank":1,"text":"4 threads were waiting","kind":"lock","share":0.75,\
+            "method":"Stock.take","line":7,"resource":"Stock","handler":"Orders.buy"}""");
   }
 
   private static String text(JsonNode point) {

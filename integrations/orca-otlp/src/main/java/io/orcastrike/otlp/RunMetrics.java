@@ -13,6 +13,7 @@ import io.orcastrike.result.TargetSeries;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Turns a report into the {@link CommonMetrics}, and those that only OpenTelemetry receives. */
@@ -67,8 +68,12 @@ final class RunMetrics {
   }
 
   private void finding(Finding finding) {
-    Map<String, String> its =
-        CommonMetrics.with(attributes(finding.metric()), "finding", finding.text());
+    Map<String, String> its = new HashMap<>(attributes(finding.metric()));
+    its.put("finding", finding.text());
+    its.put("finding.kind", CommonMetrics.word(finding.kind()));
+    finding.method().ifPresent(method -> its.put("finding.method", method));
+    finding.resource().ifPresent(resource -> its.put("finding.resource", resource));
+    finding.handler().ifPresent(handler -> its.put("finding.handler", handler));
     metrics.gauge("finding.share", "1", its, finding.share());
   }
 

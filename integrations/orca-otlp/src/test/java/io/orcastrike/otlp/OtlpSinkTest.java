@@ -212,13 +212,13 @@ class OtlpSinkTest extends ResultSinkContract {
             RunReportData.toBuilder(REPORT)
                 .targetSeries(
                     List.of(new TargetSeries(pool, points), new TargetSeries(silent, List.of())))
-                .findings(List.of(new FindingData("10 threads waited", pool, 0.8))));
+                .findings(List.of(FindingData.builder("10 threads waited", pool, 0.8).build())));
 
     assertThat(request.values("orca.target.mean", Map.of("metric", "pending")))
         .containsExactly(4.0);
     assertThat(request.values("orca.target.max", Map.of("metric", "pending")))
         .containsExactly(10.0);
-    assertThat(request.values("orca.finding.share", Map.of("finding", "10 threads waited")))
+    assertThat(request.values("orca.finding.share", Map.of("finding", "10 threads waited", "finding.kind", "other")))
         .containsExactly(0.8);
   }
 

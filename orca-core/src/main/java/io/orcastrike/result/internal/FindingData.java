@@ -2,6 +2,30 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The implementation of {@link Finding}. */
-public record FindingData(String text, TargetMetric metric, double share) implements Finding {}
+@RecordBuilder
+public record FindingData(
+    String text,
+    Finding.Kind kind,
+    Optional<String> method,
+    OptionalLong line,
+    Optional<String> resource,
+    Optional<String> handler,
+    TargetMetric metric,
+    double share)
+    implements Finding {
+
+  /** Begins a finding with the kind and the resource of its metric. */
+  public static FindingDataBuilder builder(String text, TargetMetric metric, double share) {
+    return FindingDataBuilder.builder()
+        .text(text)
+        .kind(metric.cause().orElse(Finding.Kind.OTHER))
+        .resource(metric.resource())
+        .metric(metric)
+        .share(share);
+  }
+}

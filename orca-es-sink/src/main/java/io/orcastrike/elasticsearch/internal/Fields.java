@@ -234,6 +234,11 @@ public final class Fields {
   public static final String FINDING_RANK = "orca.finding.rank";
 
   public static final String FINDING_TEXT = "orca.finding.text";
+  public static final String FINDING_KIND = "orca.finding.kind";
+  public static final String FINDING_METHOD = "orca.finding.method";
+  public static final String FINDING_LINE = "orca.finding.line";
+  public static final String FINDING_RESOURCE = "orca.finding.resource";
+  public static final String FINDING_HANDLER = "orca.finding.handler";
 
   /** How much of the waiting time a finding could account for, 0 to 1. */
   public static final String FINDING_SHARE = "orca.finding.share";

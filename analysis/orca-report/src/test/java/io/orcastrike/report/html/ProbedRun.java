@@ -45,7 +45,7 @@ final class ProbedRun {
             "waiting for a connection from <main>",
             60,
             second -> second >= 30 && second < 33 ? 38 : 0));
-    Finding finding = new FindingData(FINDING, target.getLast().metric(), 0.9);
+    Finding finding = FindingData.builder(FINDING, target.getLast().metric(), 0.9).build();
     names.forEach(name -> target.add(series(name, Kind.RATE, name, 60, second -> second)));
     List<SeriesStats> series = new ArrayList<>(run.series());
     SeriesStats step = series.get(2);

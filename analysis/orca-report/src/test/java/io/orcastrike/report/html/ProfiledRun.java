@@ -83,7 +83,7 @@ final class ProfiledRun {
     }
     return RunReportData.toBuilder(run)
         .targetSeries(series)
-        .findings(List.of(new FindingData(FINDING, series.getLast().metric(), 0.9)))
+        .findings(List.of(FindingData.builder(FINDING, series.getLast().metric(), 0.9).build()))
         .profiles(profiles)
         .build();
   }

@@ -5,7 +5,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetSeries;
-import io.orcastrike.result.internal.FindingData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +38,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     Stream<Finding> deadlocks =
         dumps.stream()
             .flatMap(history -> RequestTime.deadlock(history).stream())
-            .map(stuck -> new FindingData(stuck.text(), stuck.metric(), stuck.share()));
+            .map(stuck -> stuck.finding(""));
     List<Finding> findings =
         Stream.concat(deadlocks, rules.find().stream()).limit(MAX_FINDINGS).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));

@@ -10,7 +10,6 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
-import io.orcastrike.result.internal.FindingData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +74,7 @@ final class Findings {
     }
     // A full heap that causes no pauses may be harmless.
     fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
-    return ranked.stream()
-        .<Finding>map(
-            one -> new FindingData(seconds.when() + ", " + one.text(), one.metric(), one.share()))
-        .toList();
+    return ranked.stream().map(one -> one.finding(seconds.when() + ", ")).toList();
   }
 
   /** Says what was measured, for a run without findings. */
@@ -151,7 +147,7 @@ final class Findings {
 
   private static Suspect heap(TargetMetric metric, double used) {
     String text = "the heap was still " + Formats.percent(used) + " full after garbage collection";
-    return new Suspect(metric, text, used, used);
+    return new Suspect(metric, text, used, used, new Suspect.Blame(Finding.Kind.HEAP, ""));
   }
 
   /** The last resort: the fullest capacity, if it was used up in the slow seconds only. */

@@ -293,7 +293,9 @@ final class ProbeBuffer {
           TextClipper.name(mask.apply(metric.source()), MAX_TEXT),
           harmless(metric.name()),
           metric.kind(),
-          TextClipper.text(mask.apply(metric.description()), MAX_TEXT));
+          TextClipper.text(mask.apply(metric.description()), MAX_TEXT),
+          metric.cause(),
+          metric.resource().map(name -> TextClipper.name(mask.apply(name), MAX_TEXT)));
     }
 
     @Override

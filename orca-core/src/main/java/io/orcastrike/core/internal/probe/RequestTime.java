@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +96,17 @@ final class RequestTime {
             Activity.DEADLOCK.metric(history.source()),
             "in " + sites + ", a deadlock blocked " + threads,
             stuck.count(),
-            stuck.count() / last.count()));
+            stuck.count() / last.count(),
+            blame(Activity.DEADLOCK.metric(history.source()), stuck)));
+  }
+
+  private static Suspect.Blame blame(TargetMetric metric, Threads lead) {
+    SampledThread usual = lead.usual(thread -> thread.root().site().label()).any();
+    return new Suspect.Blame(
+        metric.cause().orElseThrow(),
+        usual.resource(),
+        Optional.of(usual.root().site()),
+        lead.usual(thread -> thread.site().handler()).any().site().handler());
   }
 
   private static boolean isStuck(SampledThread thread) {
@@ -151,7 +162,7 @@ final class RequestTime {
         String text = describe(group, lead, activity, named);
         text += suspects.isEmpty() ? bottleneck : "";
         double share = explained * group.excess() / excess;
-        suspects.add(new Suspect(metric(lead), text, lead.count(), share));
+        suspects.add(new Suspect(metric(lead), text, lead.count(), share, blame(metric(lead), lead)));
       }
     }
     return List.copyOf(suspects);
@@ -204,7 +215,7 @@ final class RequestTime {
     List<Evidence> fitting =
         reported.stream()
             .filter(wait -> lead.any().activity() == Activity.POOL && wait.slow() > 0)
-            .filter(wait -> wait.metric().description().startsWith(activity(lead)))
+            .filter(wait -> wait.metric().cause().equals(Optional.of(Finding.Kind.CONNECTION_POOL)))
             .toList();
     return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
   }

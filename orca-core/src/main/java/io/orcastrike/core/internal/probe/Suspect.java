@@ -1,7 +1,12 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.FindingData;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A candidate for a finding.
@@ -10,9 +15,38 @@ import io.orcastrike.result.TargetMetric;
  * @param level the value of what it measures in the slow seconds, such as a number of threads
  * @param share of the waiting time that it could account for, 0 to 1
  */
-record Suspect(TargetMetric metric, String text, double level, double share) {
+record Suspect(TargetMetric metric, String text, double level, double share, Blame blame) {
+  /** The fields of a {@link Finding}. A text is empty if it is unknown. */
+  record Blame(Finding.Kind kind, String resource, Optional<Site> site, String handler) {
+    Blame(Finding.Kind kind, String resource) {
+      this(kind, resource, Optional.empty(), "");
+    }
+  }
+
+  /** Creates a suspect of which only the metric is known. */
+  Suspect(TargetMetric metric, String text, double level, double share) {
+    this(
+        metric,
+        text,
+        level,
+        share,
+        new Blame(metric.cause().orElse(Finding.Kind.OTHER), metric.resource().orElse("")));
+  }
+
   Suspect times(double factor) {
-    return new Suspect(metric, text, level, share * factor);
+    return new Suspect(metric, text, level, share * factor, blame);
+  }
+
+  /** Returns its finding, whose sentence has this beginning. */
+  Finding finding(String beginning) {
+    int line = blame.site.map(Site::line).orElse(0);
+    return FindingData.builder(beginning + text, metric, share)
+        .kind(blame.kind)
+        .method(blame.site.map(Site::method))
+        .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
+        .resource(Optional.of(blame.resource).filter(name -> !name.isEmpty()))
+        .handler(Optional.of(blame.handler).filter(name -> !name.isEmpty()))
+        .build();
   }
 
   /** Two sources that report about as much of the same kind are taken to see the same thing. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param frames as in a profile's stack
  * @param description follows "3 threads were", as in {@code waiting for PostgreSQL}
+ * @param resource the name of what it waits for, such as {@code PostgreSQL}; or empty
  * @param blocker a thread that holds what this one waits for, if that is known
  */
 public record SampledThread(
@@ -17,6 +18,7 @@ public record SampledThread(
     Site site,
     Activity activity,
     String description,
+    String resource,
     @Nullable SampledThread blocker) {
 
   /** Returns the end of the chain of blockers. */
@@ -39,9 +41,10 @@ public record SampledThread(
                         at.line(),
                         at.application()))
             .toList(),
-        new Site(mask.apply(site.method()), mask.apply(site.label()), mask.apply(site.caller())),
+        site.masked(mask),
         activity,
         mask.apply(description),
+        mask.apply(resource),
         blocker == null ? null : blocker.masked(mask));
   }
 }

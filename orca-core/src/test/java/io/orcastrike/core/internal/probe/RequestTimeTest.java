@@ -8,7 +8,6 @@ import static io.orcastrike.core.internal.profile.Activity.SLEEP;
 import static io.orcastrike.core.internal.profile.Activity.SOCKET;
 import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
-import static io.orcastrike.result.TargetMetric.Kind.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.profile.Activity;
@@ -35,9 +34,10 @@ class RequestTimeTest {
         new Profile.Frame(method.split("\\.", 2)[0], method.split("\\.", 2)[1], 88, true);
     return new SampledThread(
         List.of(frame),
-        new Site(method, frame.label(), ""),
+        new Site(method, 88, frame.label(), "", method),
         activity,
         activity.description(),
+        "",
         blocker);
   }
 
@@ -85,7 +85,7 @@ class RequestTimeTest {
                     RESERVE,
                     100)),
             0)
-        .series("metrics", WAITING, pool, second -> second < 15 ? 0 : 400);
+        .series(POOL.metric("metrics").withResource("main"), pool, second -> second < 15 ? 0 : 400);
 
     assertThat(texts())
         .containsExactly(

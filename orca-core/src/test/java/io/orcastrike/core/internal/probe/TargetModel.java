@@ -61,12 +61,20 @@ final class TargetModel {
 
   /** Adds a series by second; NaN stands for no data. */
   TargetModel series(String source, Kind kind, String description, IntToDoubleFunction value) {
+    return series(new TargetMetric(source, "", kind, ""), description, value);
+  }
+
+  /** The same for a metric with a cause or a resource. */
+  TargetModel series(TargetMetric like, String description, IntToDoubleFunction value) {
+    var metric =
+        new TargetMetric(
+            like.source(), description, like.kind(), description, like.cause(), like.resource());
     List<Point> points =
         IntStream.range(0, SECONDS)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), value.applyAsDouble(s)))
             .filter(point -> !Double.isNaN(point.mean()))
             .toList();
-    series.add(new TargetSeries(new TargetMetric(source, description, kind, description), points));
+    series.add(new TargetSeries(metric, points));
     return this;
   }
 

@@ -18,9 +18,10 @@ class DumpHistoryTest {
     SampledThread thread =
         new SampledThread(
             Collections.nCopies(depth, new Frame("Shop", method, 1, true)),
-            new Site(method, method, method),
+            new Site(method, 1, method, method, method),
             Activity.POOL,
             "waiting for " + method,
+            method,
             null);
     return new ThreadDump(Map.of(thread, 2), 0, false);
   }

@@ -76,7 +76,7 @@ class JqRecipesTest {
   @Test
   void listsFindings() throws Exception {
     TargetMetric pool = new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "waiting");
-    Finding finding = new FindingData("4 threads were waiting", pool, 0.75);
+    Finding finding = FindingData.builder("4 threads were waiting", pool, 0.75).build();
 
     JsonNode shown = jq(3, report().findings(List.of(finding)).build(), 0).get(0);
 

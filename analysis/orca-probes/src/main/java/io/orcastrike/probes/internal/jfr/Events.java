@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.probes.internal.threads.Sampler;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Probe.Recorder;
@@ -186,9 +187,9 @@ final class Events {
     }
     Round ended = new Round(from, to);
     ended.set("jfr_machine_cpu", Kind.SHARE, "CPU of the machine", event.getDouble("machineTotal"));
-    gcPause = ended.pause("jfr_gc_pause", "paused for garbage collection", gcPause);
+    gcPause = ended.pause("jfr_gc_pause", Finding.Kind.GARBAGE_COLLECTION, "paused for garbage collection", gcPause);
     throttled =
-        ended.pause("jfr_cpu_throttled", "throttled by its container's CPU limit", throttled);
+        ended.pause("jfr_cpu_throttled", Finding.Kind.CPU_THROTTLING, "throttled by its container's CPU limit", throttled);
     String site =
         pinnedAt.isEmpty()
             ? ""
@@ -196,15 +197,13 @@ final class Events {
     // Virtual threads stand still only while every carrier is pinned, one for each processor.
     double carriers = Math.min(1, pinned / ended.length);
     ended.set(
-        "jfr_pinned",
-        Kind.PAUSED,
-        "blocked by pinned virtual threads" + site,
+        new TargetMetric(source, "jfr_pinned", Kind.PAUSED, "blocked by pinned virtual threads" + site)
+            .withCause(Finding.Kind.CARRIER_THREAD),
         Math.pow(carriers, processors));
     pinned -= carriers * ended.length;
     ended.set(
-        "jfr_gc_stall",
-        Kind.WAITING,
-        "waiting for garbage collection to free memory",
+        new TargetMetric(source, "jfr_gc_stall", Kind.WAITING, "waiting for garbage collection to free memory")
+            .withCause(Finding.Kind.GARBAGE_COLLECTION),
         gcStall / ended.length);
     gcStall = 0;
   }
@@ -221,12 +220,17 @@ final class Events {
     }
 
     void set(String name, Kind kind, String description, double value) {
-      recorder.set(new TargetMetric(source, name, kind, description), from, to, value);
+      set(new TargetMetric(source, name, kind, description), value);
+    }
+
+    void set(TargetMetric metric, double value) {
+      recorder.set(metric, from, to, value);
     }
 
     /** Records as many of the seconds as fit, and returns the rest. */
-    double pause(String name, String description, double seconds) {
-      set(name, Kind.PAUSED, description, Math.min(1, seconds / length));
+    double pause(String name, Finding.Kind cause, String description, double seconds) {
+      TargetMetric metric = new TargetMetric(source, name, Kind.PAUSED, description);
+      set(metric.withCause(cause), Math.min(1, seconds / length));
       return Math.max(0, seconds - length);
     }
   }

@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Probe.Recorder;
@@ -66,7 +67,8 @@ final class Gauges {
     double load =
         1.0 * (total - processNanos) / Duration.between(from, last).toNanos() / processors;
     processNanos = total;
-    set("jfr_process_cpu", Kind.SHARE, "CPU of the process", from, Math.min(1, load));
+    var cpu = new TargetMetric(source, "jfr_process_cpu", Kind.SHARE, "CPU of the process");
+    recorder.set(cpu.withCause(Finding.Kind.CPU), from, last, Math.min(1, load));
     if (!oldGeneration.isEmpty()) {
       pollHeap(oldGeneration.getLast().getCollectionUsage());
     }

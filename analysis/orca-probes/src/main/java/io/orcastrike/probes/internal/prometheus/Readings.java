@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.prometheus;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import java.util.HashMap;
@@ -116,7 +117,11 @@ final class Readings {
   }
 
   private void addProcess() {
-    page.series(PROCESS_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the process"));
+    for (SeriesName cpu : page.series(PROCESS_CPU)) {
+      addKnown(
+          metric(cpu, Kind.SHARE, "CPU of the process").withCause(Finding.Kind.CPU),
+          page.value(cpu));
+    }
     page.series(SYSTEM_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the machine"));
     List<SeriesName> heap = page.series(HEAP);
     if (!heap.isEmpty()) {
@@ -127,14 +132,19 @@ final class Readings {
   /** The pauses appear on the page only after the first one. */
   private void addGcPauses() {
     if (!page.series(GC_PAUSE).isEmpty() || !page.series(GC_ALLOCATED).isEmpty()) {
-      addRate(GC_PAUSE, Kind.PAUSED, "paused for garbage collection", page.series(PAUSES));
+      var pauses = new TargetMetric(source, GC_PAUSE, Kind.PAUSED, "paused for garbage collection");
+      addRate(pauses.withCause(Finding.Kind.GARBAGE_COLLECTION), page.series(PAUSES));
     }
   }
 
   private void addConnectionPools() {
     for (SeriesName pending : page.series(HIKARI_PENDING)) {
       String pool = pool(pending, "pool", HIKARI_MAX);
-      addKnown(pending, Kind.WAITING, "waiting for a connection from " + pool);
+      addKnown(
+          metric(pending, Kind.WAITING, "waiting for a connection from " + pool)
+              .withCause(Finding.Kind.CONNECTION_POOL)
+              .withResource(poolName(pending, "pool")),
+          page.value(pending));
       addKnown(pending.sibling(HIKARI_ACTIVE), Kind.NUMBER, "connections in use in " + pool);
     }
   }
@@ -143,10 +153,11 @@ final class Readings {
     for (SeriesName busy : page.series(TOMCAT_BUSY)) {
       double max = page.value(busy.sibling(TOMCAT_MAX));
       if (max > 0) { // not so with virtual threads
+        String description = "thread usage of Tomcat's " + pool(busy, "name", TOMCAT_MAX);
         add(
-            busy.sibling("tomcat_threads_usage").text(),
-            Kind.SHARE,
-            "thread usage of Tomcat's " + pool(busy, "name", TOMCAT_MAX),
+            metric(busy.sibling("tomcat_threads_usage"), Kind.SHARE, description)
+                .withCause(Finding.Kind.THREAD_POOL)
+                .withResource(poolName(busy, "name")),
             page.value(busy) / max);
       }
     }
@@ -155,9 +166,9 @@ final class Readings {
       SeriesName active = queued.sibling(EXECUTOR_ACTIVE);
       addKnown(active, Kind.NUMBER, "busy threads of " + pool);
       add(
-          queued.sibling("executor_waiting_tasks").text(),
-          Kind.WAITING,
-          "waiting in the queue of " + pool,
+          metric(queued.sibling("executor_waiting_tasks"), Kind.WAITING, "waiting in the queue of " + pool)
+              .withCause(Finding.Kind.THREAD_POOL)
+              .withResource(poolName(queued, "name")),
           isFull(active) && !isScheduler(queued) ? page.value(queued) : 0);
     }
   }
@@ -172,17 +183,28 @@ final class Readings {
     return busy > 0 && busy >= page.value(active.sibling(EXECUTOR_SIZE));
   }
 
+  private static String poolName(SeriesName series, String label) {
+    return series.label(label).isEmpty() ? "the pool" : series.label(label);
+  }
+
   private String pool(SeriesName series, String label, String sizeMetric) {
-    String name = series.label(label).isEmpty() ? "the pool" : series.label(label);
+    String name = poolName(series, label);
     double size = page.value(series.sibling(sizeMetric));
     return size > 0 ? name + " (size " + (long) size + ")" : name;
   }
 
-  /** The JVM reports -1 for a value that it does not have. */
+  private TargetMetric metric(SeriesName series, Kind kind, String description) {
+    return new TargetMetric(source, series.text(), kind, description);
+  }
+
   private void addKnown(SeriesName series, Kind kind, String description) {
-    double value = page.value(series);
+    addKnown(metric(series, kind, description), page.value(series));
+  }
+
+  /** The JVM reports -1 for a value that it does not have. */
+  private void addKnown(TargetMetric metric, double value) {
     if (value >= 0) {
-      add(series.text(), kind, description, value);
+      add(metric, value);
     }
   }
 
@@ -198,7 +220,7 @@ final class Readings {
   private void addCombined(String name, List<SeriesName> series) {
     String metric = series.getFirst().metric();
     if (page.isCounter(metric)) {
-      addRate(name, Kind.RATE, name, series);
+      addRate(new TargetMetric(source, name, Kind.RATE, name), series);
       return;
     }
     boolean isPeak =
@@ -213,15 +235,19 @@ final class Readings {
   }
 
   private void add(String name, Kind kind, String description, double value) {
-    if (names.add(name) && !Double.isNaN(value)) {
-      gauges.put(new TargetMetric(source, name, kind, description), value);
+    add(new TargetMetric(source, name, kind, description), value);
+  }
+
+  private void add(TargetMetric metric, double value) {
+    if (names.add(metric.name()) && !Double.isNaN(value)) {
+      gauges.put(metric, value);
     }
   }
 
-  private void addRate(String name, Kind kind, String description, List<SeriesName> series) {
+  private void addRate(TargetMetric metric, List<SeriesName> series) {
     Map<String, Double> values = counts(series);
-    if (names.add(name) && (series.isEmpty() || !values.isEmpty())) {
-      counters.put(new TargetMetric(source, name, kind, description), values);
+    if (names.add(metric.name()) && (series.isEmpty() || !values.isEmpty())) {
+      counters.put(metric, values);
     }
   }
 

@@ -68,6 +68,11 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
     return type.substring(type.lastIndexOf('.') + 1);
   }
 
+  /** Returns the full name of its method. */
+  String name() {
+    return frame.type() + "." + frame.method();
+  }
+
   boolean is(Role role) {
     return roles.contains(role);
   }

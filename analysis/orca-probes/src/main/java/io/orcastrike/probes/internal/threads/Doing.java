@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a thread is doing, as far as its own stack tells. */
-record Doing(Activity activity, String description) {
+record Doing(Activity activity, String description, String resource) {
   Doing(Activity activity) {
-    this(activity, activity.description());
+    this(activity, activity.description(), "");
   }
 
   /**
@@ -33,7 +33,7 @@ record Doing(Activity activity, String description) {
       return new Doing(Activity.FILE);
     }
     return stack.insideJdk().has(Role.EXCEPTION)
-        ? new Doing(Activity.RUNNING, "creating exceptions")
+        ? new Doing(Activity.RUNNING, "creating exceptions", "")
         : new Doing(Activity.RUNNING);
   }
 
@@ -56,14 +56,14 @@ record Doing(Activity activity, String description) {
       return pool(stack, pool.get(), hikariPool);
     }
     if (jdk.has(Role.SEMAPHORE)) {
-      return peer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore"));
+      return peer(stack).orElse(new Doing(Activity.PERMIT, "waiting for a Semaphore", ""));
     }
     return peer(stack)
         .orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
   }
 
   private static Doing lock(String type) {
-    return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")");
+    return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")", type);
   }
 
   /** Only the holders of a database's connections can be told from their stacks. */
@@ -73,21 +73,21 @@ record Doing(Activity activity, String description) {
         Stream.of(Call.simpleName(pool.frame().type()).split("\\$"))
             .filter(part -> part.contains("Pool"))
             .findFirst()
+            .map(type -> type.equals(RequestThreads.HIKARI) ? hikariPool : type)
             .orElse("a pool");
     return new Doing(
         isDatabase ? Activity.POOL : Activity.PERMIT,
         "waiting for %s from %s"
             .formatted(
                 isDatabase || pool.frame().label().contains("Conn") ? "a connection" : "an object",
-                name.equals(RequestThreads.HIKARI) ? hikariPool : name));
+                name),
+        name);
   }
 
   private static Optional<Doing> peer(Stack stack) {
     return stack.insideLibraries().calls().stream()
         .flatMap(call -> call.peer().stream())
         .findFirst()
-        .map(
-            peer ->
-                new Doing(peer == Peer.HTTP ? Activity.HTTP : Activity.SOCKET, peer.description()));
+        .map(Peer::awaited);
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
+import io.orcastrike.core.internal.profile.Activity;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,11 +27,11 @@ enum Peer {
       "org\\.apache\\.tomcat\\.util\\.net\\.|org\\.eclipse\\.jetty\\.server\\.Http(In|Out)put"
           + "|sun\\.net\\.httpserver\\.Request|io\\.undertow\\.io\\.");
 
-  private final String description;
+  private final String title;
   private final Pattern pattern;
 
   Peer(String name, String regex) {
-    description = "waiting for " + name;
+    title = name;
     pattern = Pattern.compile(regex);
   }
 
@@ -38,7 +39,10 @@ enum Peer {
     return Stream.of(values()).filter(peer -> peer.pattern.matcher(method).lookingAt()).findFirst();
   }
 
-  String description() {
-    return description;
+  Doing awaited() {
+    return new Doing(
+        this == HTTP ? Activity.HTTP : Activity.SOCKET,
+        "waiting for " + title,
+        this == HTTP || this == GRPC || this == CLIENT ? "" : title);
   }
 }

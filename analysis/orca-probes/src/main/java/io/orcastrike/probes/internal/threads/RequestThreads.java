@@ -132,6 +132,7 @@ final class RequestThreads {
         thread.stack.site(),
         doing.activity(),
         doing.description(),
+        doing.resource(),
         blocker == null ? null : sample(blocker, depth + 1));
   }
 

@@ -54,7 +54,7 @@ record Stack(List<Call> calls) {
     return ownCalls().stream()
         .findFirst()
         .map(call -> new Frame(call.frame().type(), call.frame().method(), 0, true))
-        .map(frame -> new Site(site.method(), frame.label(), ""))
+        .map(frame -> new Site(site.method(), frame.label()))
         .orElse(site);
   }
 
@@ -63,7 +63,7 @@ record Stack(List<Call> calls) {
     List<Call> own = ownCalls();
     if (own.isEmpty()) {
       String library = library();
-      return new Site(library, library, "");
+      return new Site(library, library);
     }
     Call site = own.getFirst();
     String caller =
@@ -73,7 +73,7 @@ record Stack(List<Call> calls) {
             .map(call -> call.frame().label())
             .orElse("");
     return new Site(
-        site.frame().type() + "." + site.frame().method(), site.frame().label(), caller);
+        site.name(), site.frame().line(), site.frame().label(), caller, own.getLast().name());
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */

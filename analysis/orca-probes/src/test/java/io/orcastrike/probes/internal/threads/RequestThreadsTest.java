@@ -54,7 +54,7 @@ class RequestThreadsTest {
     assertThat(waiter.root().site())
         .isEqualTo(
             new Site(
-                "com.shop.Billing.reserve", "Billing.reserve (line 7)", "Orders.buy (line 7)"));
+                "com.shop.Billing.reserve", 7, "Billing.reserve (line 7)", "Orders.buy (line 7)", "com.shop.Orders.buy"));
   }
 
   @Test
