@@ -24,9 +24,7 @@ public interface Finding {
   /** Returns the line in that method. */
   OptionalLong line();
 
-  /**
-   * Returns what was waited for, such as a pool's name, a lock's class or {@code PostgreSQL}.
-   */
+  /** Returns what was waited for, such as a pool's name, a lock's class or {@code PostgreSQL}. */
   Optional<String> resource();
 
   /**
@@ -85,7 +83,7 @@ public interface Finding {
     STATEMENT,
     /** An SQL statement that waited for a lock in the database. */
     DATABASE_LOCK,
-    /** What a metric without a {@linkplain TargetMetric#cause cause} measures. */
+    /** Anything else that a probe measures. */
     OTHER
   }
 }

@@ -1,7 +1,5 @@
 package io.orcastrike.result;
 
-import java.util.Optional;
-
 /**
  * Something that a probe measures of the system under test. Source and name identify it.
  *
@@ -14,19 +12,19 @@ import java.util.Optional;
  * @param description for a {@linkplain Kind#isDelay delay}, what completes the sentence that its
  *     kind describes; otherwise a short title, such as {@code heap used}
  * @param cause the kind of a finding that rests on it
- * @param resource the name of the pool or other resource that it measures
+ * @param resource the name of the pool or other resource that it measures; may be empty
  */
 public record TargetMetric(
     String source,
     String name,
     Kind kind,
     String description,
-    Optional<Finding.Kind> cause,
-    Optional<String> resource) {
+    Finding.Kind cause,
+    String resource) {
 
-  /** Creates a metric without a cause or a resource. */
+  /** Creates a metric with the cause {@code OTHER} and no resource. */
   public TargetMetric(String source, String name, Kind kind, String description) {
-    this(source, name, kind, description, Optional.empty(), Optional.empty());
+    this(source, name, kind, description, Finding.Kind.OTHER, "");
   }
 
   /** What the values of a metric mean. */
@@ -72,12 +70,12 @@ public record TargetMetric(
 
   /** Returns a copy with the given cause. */
   public TargetMetric withCause(Finding.Kind other) {
-    return new TargetMetric(source, name, kind, description, Optional.of(other), resource);
+    return new TargetMetric(source, name, kind, description, other, resource);
   }
 
   /** Returns a copy with the given resource. */
   public TargetMetric withResource(String other) {
-    return new TargetMetric(source, name, kind, description, cause, Optional.of(other));
+    return new TargetMetric(source, name, kind, description, cause, other);
   }
 
   /** Tells whether it has this name, either in full or without its labels. */

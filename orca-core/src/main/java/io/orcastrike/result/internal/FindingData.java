@@ -19,12 +19,11 @@ public record FindingData(
     double share)
     implements Finding {
 
-  /** Begins a finding with the kind and the resource of its metric. */
+  /** Begins a finding with the kind of its metric. */
   public static FindingDataBuilder builder(String text, TargetMetric metric, double share) {
     return FindingDataBuilder.builder()
         .text(text)
-        .kind(metric.cause().orElse(Finding.Kind.OTHER))
-        .resource(metric.resource())
+        .kind(metric.cause())
         .metric(metric)
         .share(share);
   }

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -95,6 +96,8 @@ final class SchemaOfRecords {
       ArrayNode types = node.putArray("type").add(raw == OptionalLong.class ? "integer" : "number");
       types.add("string").add("null");
       return node;
+    } else if (raw == Optional.class) {
+      return orNull(type(type.getContentType(), false));
     } else if (raw == boolean.class) {
       return node.put("type", "boolean");
     } else if (raw == String.class) {

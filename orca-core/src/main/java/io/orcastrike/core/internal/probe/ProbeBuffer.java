@@ -295,7 +295,7 @@ final class ProbeBuffer {
           metric.kind(),
           TextClipper.text(mask.apply(metric.description()), MAX_TEXT),
           metric.cause(),
-          metric.resource().map(name -> TextClipper.name(mask.apply(name), MAX_TEXT)));
+          TextClipper.name(mask.apply(metric.resource()), MAX_TEXT));
     }
 
     @Override

@@ -103,7 +103,7 @@ final class RequestTime {
   private static Suspect.Blame blame(TargetMetric metric, Threads lead) {
     SampledThread usual = lead.usual(thread -> thread.root().site().label()).any();
     return new Suspect.Blame(
-        metric.cause().orElseThrow(),
+        metric.cause(),
         usual.resource(),
         Optional.of(usual.root().site()),
         lead.usual(thread -> thread.site().handler()).any().site().handler());
@@ -215,7 +215,7 @@ final class RequestTime {
     List<Evidence> fitting =
         reported.stream()
             .filter(wait -> lead.any().activity() == Activity.POOL && wait.slow() > 0)
-            .filter(wait -> wait.metric().cause().equals(Optional.of(Finding.Kind.CONNECTION_POOL)))
+            .filter(wait -> wait.metric().cause() == Finding.Kind.CONNECTION_POOL)
             .toList();
     return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
   }

@@ -30,7 +30,7 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
         text,
         level,
         share,
-        new Blame(metric.cause().orElse(Finding.Kind.OTHER), metric.resource().orElse("")));
+        new Blame(metric.cause(), metric.resource()));
   }
 
   Suspect times(double factor) {
