@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEvaluator;
+import io.orcastrike.core.internal.verdict.ThresholdParts;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
@@ -54,6 +55,7 @@ public final class RunResults {
   private final RunEvaluator evaluator;
   private final WriteHistory writes;
   private final TargetHistory target;
+  private final ThresholdParts parts;
   private final CostHistory costs;
   private ProbeTotals probed = ProbeTotals.NONE;
 
@@ -69,10 +71,11 @@ public final class RunResults {
       Supplier<RunPlan> plan, List<String> names, Duration maxLag, Consumer<Interval> seconds) {
     RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
     TargetHistory target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
+    ThresholdParts parts = new ThresholdParts(plan.get().plan().thresholds());
     RunAggregator.Listener listener =
         (second, interval) -> {
           evaluator.add(plan.get(), second);
-          target.add(interval, second.counts().judged(second.requests()));
+          target.add(interval, second.counts().judged(second.requests()), parts.times(second));
           seconds.accept(interval);
         };
     this.plan = plan;
@@ -80,6 +83,7 @@ public final class RunResults {
     this.maxLag = maxLag;
     this.evaluator = evaluator;
     this.target = target;
+    this.parts = parts;
     this.costs = new CostHistory(target, plan.get().measuredFrom());
     this.writes =
         new WriteHistory(
@@ -208,7 +212,7 @@ public final class RunResults {
             target.load(run.plan().measuredFrom()),
             target.series(0),
             probed.dumps(),
-            evaluation.failedOnSpeed());
+            parts.failed(evaluation.thresholds()));
     warnings.addAll(diagnosis.warnings());
     costs.warning().ifPresent(text -> warnings.add(Notice.of(Notice.Kind.TEST, text)));
     return RunReportData.builder(info, evaluation.verdict())

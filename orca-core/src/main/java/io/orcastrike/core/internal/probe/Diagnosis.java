@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -7,6 +8,7 @@ import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,17 +25,17 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
    *
    * @param load the slots after warm-up, in order
    * @param series with points as long as the slots; they may include warm-up
-   * @param failed whether a threshold on time or throughput failed
+   * @param failed the parts of the load in which a threshold on time or throughput failed
    */
   public static Diagnosis of(
-      List<LoadSlot> load, List<TargetSeries> series, List<DumpHistory> dumps, boolean failed) {
+      List<LoadSlot> load, List<TargetSeries> series, List<DumpHistory> dumps, Set<Selector> failed) {
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of());
     }
     SlowSeconds contrasted = SlowSeconds.of(load, failed);
     Findings rules = new Findings(contrasted, series, dumps);
     if (rules.find().isEmpty() && contrasted.neverFast()) {
-      rules = new Findings(new SlowSeconds(contrasted.slow(), List.of()), series, dumps);
+      rules = new Findings(contrasted.withoutFast(), series, dumps);
     }
     Stream<Finding> deadlocks =
         dumps.stream()

@@ -38,6 +38,9 @@ final class Findings {
   /** A capacity counts as used up from this share on. */
   private static final double FULL = 0.85;
 
+  /** The part of the CPU's growth that must be due to other processes. */
+  private static final double MOSTLY = 2 / 3.0;
+
   private static final int MAX_CAPACITIES = 4;
 
   private final SlowSeconds seconds;
@@ -48,12 +51,11 @@ final class Findings {
   Findings(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
     this.seconds = seconds;
     this.series = series;
-    this.requests = new RequestTime(dumps, seconds);
-    this.evidence =
-        series.stream()
-            .filter(one -> !requests.covers(one.metric()))
-            .flatMap(one -> Evidence.of(one, seconds).stream())
-            .toList();
+    List<Evidence> all = series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
+    double connections =
+        highest(all, Kind.NUMBER, Finding.Kind.CONNECTION_POOL).map(Evidence::slow).orElse(0.0);
+    this.requests = new RequestTime(dumps, seconds, connections);
+    this.evidence = all.stream().filter(one -> !requests.covers(one.metric())).toList();
   }
 
   /** Returns the findings, the most important first; none if nothing stands out. */
@@ -69,6 +71,7 @@ final class Findings {
       threads().forEach(suspect -> all.add(suspect.times(awake)));
     }
     List<Suspect> ranked = distinct(all);
+    contention().ifPresent(others -> addContention(others, ranked));
     if (ranked.isEmpty()) {
       fullCapacity().ifPresent(ranked::add);
     }
@@ -128,6 +131,49 @@ final class Findings {
     return threads.rose(MANY_THREADS)
         || (threads.excess() >= NOTABLE * seconds.moreWaiting()
             && threads.excess() <= 1.5 * seconds.waiting());
+  }
+
+  /** Returns the CPU of other processes, if it is mostly they who made a machine's run out. */
+  private Optional<Evidence> contention() {
+    return highest(evidence, Kind.SHARE, Finding.Kind.CPU_CONTENTION)
+        .filter(others -> others.excess() >= NOTABLE)
+        .filter(
+            others ->
+                highest(beside(others), Kind.SHARE, Finding.Kind.CPU)
+                    .filter(all -> all.slow() >= FULL && others.excess() >= MOSTLY * all.excess())
+                    .isPresent());
+  }
+
+  /**
+   * Other processes come first if the requests needed a processor. Without fast seconds they may
+   * always be that busy, so they count only if the threads got at most half the time they wanted.
+   */
+  private void addContention(Evidence others, List<Suspect> ranked) {
+    String text =
+        "other processes used "
+            + Formats.percent(others.slow())
+            + " of the CPU of the target's machine (including Orca, if it runs there)";
+    Suspect suspect = new Suspect(others.metric(), text, others.slow(), others.slow());
+    double running = requests.mostlyRunning();
+    if (!seconds.fast().isEmpty()) {
+      ranked.add(running > 0 ? 0 : ranked.size(), suspect);
+    } else if (!ranked.isEmpty()
+        && highest(beside(others), Kind.NUMBER, Finding.Kind.CPU)
+            .filter(used -> running > 2 * used.slow())
+            .isPresent()) {
+      ranked.addFirst(suspect);
+    }
+  }
+
+  private List<Evidence> beside(Evidence one) {
+    String source = one.metric().source();
+    return evidence.stream().filter(other -> other.metric().source().equals(source)).toList();
+  }
+
+  private static Optional<Evidence> highest(List<Evidence> among, Kind kind, Finding.Kind cause) {
+    return among.stream()
+        .filter(one -> one.metric().kind() == kind && one.metric().cause() == cause)
+        .max(comparingDouble(Evidence::slow));
   }
 
   /** Takes the last value, since a JVM that is out of memory stops answering. */

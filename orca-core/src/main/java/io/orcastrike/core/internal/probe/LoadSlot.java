@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * What findings need to know of the load in one or more seconds.
@@ -14,6 +17,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param failed how many of them
  * @param latency their p95 in its slowest second, in seconds, so that merging cannot hide a stall
  * @param waited their total time, in seconds
+ * @param parts the scenarios and steps with a threshold of their own
  */
 @RecordBuilder
 public record LoadSlot(
@@ -25,10 +29,27 @@ public record LoadSlot(
     long requests,
     long failed,
     double latency,
-    double waited) {
+    double waited,
+    Map<Selector, Part> parts) {
+
+  /** The latency and the total time of some of the requests, as above. */
+  public record Part(double latency, double waited) {
+    private static final Part NONE = new Part(0, 0);
+
+    private static Part of(Distribution micros) {
+      return new Part(micros.percentile(95) / 1e6, micros.mean() * micros.count() / 1e6);
+    }
+
+    private Part join(Part later) {
+      return new Part(Math.max(latency, later.latency), waited + later.waited);
+    }
+  }
 
   /** Takes the times of all requests that ended, since one that timed out has waited too. */
-  static LoadSlot of(Interval second, Distribution micros) {
+  static LoadSlot of(Interval second, Distribution micros, Map<Selector, Distribution> parts) {
+    Part all = Part.of(micros);
+    Map<Selector, Part> measured = new HashMap<>();
+    parts.forEach((part, times) -> measured.put(part, Part.of(times)));
     return LoadSlotBuilder.builder()
         .fromSecond(second.fromSecond())
         .toSecond(second.toSecond())
@@ -37,12 +58,15 @@ public record LoadSlot(
         .inFlight(second.inFlight())
         .requests(micros.count())
         .failed(second.failedRequests())
-        .latency(micros.percentile(95) / 1e6)
-        .waited(micros.mean() * micros.count() / 1e6)
+        .latency(all.latency)
+        .waited(all.waited)
+        .parts(measured)
         .build();
   }
 
   LoadSlot join(LoadSlot later) {
+    Map<Selector, Part> joined = new HashMap<>(parts);
+    later.parts.forEach((part, times) -> joined.merge(part, times, Part::join));
     return LoadSlotBuilder.builder(later)
         .fromSecond(fromSecond)
         .started(started + later.started)
@@ -51,7 +75,12 @@ public record LoadSlot(
         .failed(failed + later.failed)
         .latency(Math.max(latency, later.latency))
         .waited(waited + later.waited)
+        .parts(joined)
         .build();
+  }
+
+  Part part(Selector of) {
+    return of.equals(Selector.ALL) ? new Part(latency, waited) : parts.getOrDefault(of, Part.NONE);
   }
 
   int seconds() {

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +98,7 @@ final class ProbeBuffer {
     ProbeTotals taken =
         new ProbeTotals(
             probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
-            List.copyOf(dumps.values()),
+            dumps.values().stream().filter(DumpHistory::sawLoad).toList(),
             largest);
     dumps.clear();
     methods.clear();
@@ -181,19 +180,24 @@ final class ProbeBuffer {
 
     @Override
     public void dumped(String source, Instant time, ThreadDump dump) {
-      withDumps(source, time, (history, second) -> history.add(second, dump));
+      synchronized (ProbeBuffer.this) {
+        if (start == null || time.isBefore(start)) {
+          history(source).addBeforeLoad(dump);
+        } else {
+          history(source).add((int) seconds(start, time), dump);
+        }
+      }
+    }
+
+    private DumpHistory history(String source) {
+      return dumps.computeIfAbsent(source, any -> new DumpHistory(source, mask));
     }
 
     @Override
     public void paused(String source, Instant time, Duration pause) {
-      withDumps(source, time, (history, second) -> history.addPause(pause));
-    }
-
-    private void withDumps(String source, Instant time, ObjIntConsumer<DumpHistory> action) {
       synchronized (ProbeBuffer.this) {
         if (start != null && !time.isBefore(start)) {
-          DumpHistory history = dumps.computeIfAbsent(source, any -> new DumpHistory(source, mask));
-          action.accept(history, (int) seconds(start, time));
+          history(source).addPause(pause);
         }
       }
     }

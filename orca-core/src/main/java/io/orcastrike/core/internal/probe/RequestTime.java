@@ -5,13 +5,17 @@ import static io.orcastrike.core.internal.probe.Suspect.threadsWere;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.probe.Suspect.Blame;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
-import io.orcastrike.result.Finding;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Where the request threads of all JVMs spent more time in the slow seconds than in the fast ones.
@@ -30,30 +35,67 @@ import java.util.function.IntPredicate;
  */
 final class RequestTime {
   /** Fewer samples of a method may be chance. */
-  private static final int MIN_SAMPLES = 3;
+  static final int MIN_SAMPLES = 3;
 
   private final List<DumpHistory> histories;
   private final SlowSeconds seconds;
   private final Threads slow = new Threads();
   private final Threads fast = new Threads();
+  private final List<Workers> workers = new ArrayList<>();
+  private final double connectionsInUse;
   private int slowDumps;
+
+  /** How many threads held a connection while others waited for one, in the JVM with the most. */
+  private double borrowers;
 
   /** Says why requests queued for the threads in most slow dumps; empty if they did not. */
   private String bottleneck = "";
 
   private record Group(String cause, Threads threads, double excess) {}
 
-  RequestTime(List<DumpHistory> histories, SlowSeconds seconds) {
+  /**
+   * Where a wait leads.
+   *
+   * @param text the clauses that say so; empty if it leads to no other thread
+   * @param site the place to blame
+   * @param movesOn whether that is not the waiting threads' own method
+   */
+  private record Trail(
+      String text, Kind kind, String resource, Optional<Site> site, boolean movesOn) {}
+
+  /**
+   * Compares the dumps.
+   *
+   * @param connectionsInUse of a database's pool in the slow seconds; 0 if that is unknown
+   */
+  RequestTime(List<DumpHistory> histories, SlowSeconds seconds, double connectionsInUse) {
+    this.connectionsInUse = connectionsInUse;
     this.histories = histories;
     this.seconds = seconds;
     for (DumpHistory history : histories) {
       List<ThreadDump> dumps = history.of(slowSeconds(history, seconds));
       slow.add(dumps);
-      fast.add(history.of(seconds.isFast()));
+      List<ThreadDump> calm = history.of(seconds.isFast());
+      fast.add(calm);
+      workers.addAll(
+          Workers.of(history.source(), dumps, calm.isEmpty() ? history.beforeLoad() : calm));
+      borrowers = Math.max(borrowers, borrowers(dumps));
       slowDumps = Math.max(slowDumps, dumps.size());
       bottleneck = bottleneck.isEmpty() ? bottleneck(dumps) : bottleneck;
     }
     bottleneck = seconds.waiting() > slow.count() * (1 + NOTABLE) ? bottleneck : "";
+  }
+
+  private static double borrowers(List<ThreadDump> dumps) {
+    return dumps.stream()
+        .filter(dump -> waitsForConnection(dump.threads()) || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
+        .mapToInt(ThreadDump::borrowers)
+        .average()
+        .orElse(0);
+  }
+
+  private static boolean waitsForConnection(Map<SampledThread, Integer> threads) {
+    return threads.keySet().stream().anyMatch(thread -> thread.activity() == Activity.POOL);
   }
 
   /** Dumps of a busy JVM are rare, so the seconds in which it became slow may have to stand in. */
@@ -97,16 +139,11 @@ final class RequestTime {
             "in " + sites + ", a deadlock blocked " + threads,
             stuck.count(),
             stuck.count() / last.count(),
-            blame(Activity.DEADLOCK.metric(history.source()), stuck)));
-  }
-
-  private static Suspect.Blame blame(TargetMetric metric, Threads lead) {
-    SampledThread usual = lead.usual(thread -> thread.root().site().label()).any();
-    return new Suspect.Blame(
-        metric.cause(),
-        usual.resource(),
-        Optional.of(usual.root().site()),
-        lead.usual(thread -> thread.site().handler()).any().site().handler());
+            new Blame(
+                Kind.DEADLOCK,
+                "",
+                Optional.of(stuck.usual(thread -> thread.root().site()).any().root().site()),
+                handler(stuck))));
   }
 
   private static boolean isStuck(SampledThread thread) {
@@ -134,45 +171,112 @@ final class RequestTime {
         "%s, while %s requests waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
   }
 
+  /** Returns how many request threads were running, or waiting for one that was, if most were. */
+  double mostlyRunning() {
+    Threads running = slow.only(thread -> thread.root().activity() == Activity.RUNNING);
+    return isMost(running, slow) ? running.count() : 0;
+  }
+
   /**
    * Returns the causes with a notable part of the threads' time, if the threads account for a
-   * notable part of the waiting.
+   * notable part of the waiting. Those in the handlers of failed steps come first.
    *
    * @param reported waits that other probes report. One of a pool that is named here adds the
    *     pool's size, and is removed
    */
   List<Suspect> suspects(List<Evidence> reported) {
-    List<Group> groups = groups();
-    double excess = groups.stream().mapToDouble(Group::excess).sum();
-    double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
-    if (explained < NOTABLE && excess < Findings.MANY_THREADS) {
-      return List.of();
-    }
     List<Suspect> suspects = new ArrayList<>();
     Set<String> named = new HashSet<>();
-    for (Group group : groups) {
-      if (group.excess() >= NOTABLE * excess
-          && group.threads().count() * slowDumps > MIN_SAMPLES - 0.5
-          && group.threads().only(RequestTime::isStuck).count() == 0
-          && named.add(group.cause())) {
-        Threads lead = lead(group);
-        Optional<Evidence> same = samePool(lead, reported);
-        same.ifPresent(reported::remove);
-        String activity = same.map(wait -> wait.metric().description()).orElse(activity(lead));
-        String text = describe(group, lead, activity, named);
-        text += suspects.isEmpty() ? bottleneck : "";
-        double share = explained * group.excess() / excess;
-        suspects.add(new Suspect(metric(lead), text, lead.count(), share, blame(metric(lead), lead)));
+    List<Group> groups = groups(thread -> true);
+    double left = 1;
+    for (Group group : inFailedSteps(groups)) {
+      if (isNew(group, named)) {
+        double share = left * Math.min(1, group.excess() / seconds.waitingInFailed());
+        suspects.add(suspect(group, share, "", reported, named));
+        left -= share;
       }
     }
+    double excess = groups.stream().mapToDouble(Group::excess).sum();
+    double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
+    if (explained >= NOTABLE || excess >= Findings.MANY_THREADS) {
+      for (Group group : groups) {
+        if (group.excess() >= NOTABLE * excess && isNew(group, named)) {
+          double share = left * explained * group.excess() / excess;
+          suspects.add(suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
+        }
+      }
+    }
+    withoutThread(left, named).ifPresent(suspects::add);
     return List.copyOf(suspects);
   }
 
+  private boolean isNew(Group group, Set<String> named) {
+    return group.threads().count() * slowDumps > MIN_SAMPLES - 0.5
+        && group.threads().only(RequestTime::isStuck).count() == 0
+        && named.add(group.cause());
+  }
+
+  /**
+   * Returns the causes in the handlers that fit the failed steps, if other requests could hide them.
+   * Where requests compete for threads or processors, the failed steps may be mere victims.
+   */
+  private List<Group> inFailedSteps(List<Group> all) {
+    double waiting = seconds.waitingInFailed();
+    if (waiting == 0 || waiting > (1 - NOTABLE) * seconds.waiting() || !bottleneck.isEmpty()) {
+      return List.of();
+    }
+    Set<String> entries =
+        slow.ranked(RequestTime::entry).stream()
+            .filter(handler -> seconds.fitsFailed(handler.count()))
+            .map(handler -> entry(handler.any()))
+            .collect(toSet());
+    return groups(thread -> entries.contains(entry(thread))).stream()
+        .filter(group -> group.excess() >= NOTABLE * waiting)
+        .filter(group -> !isRunning(group) || !isRunning(all.getFirst()))
+        .toList();
+  }
+
+  private static boolean isRunning(Group group) {
+    return lead(group).any().activity() == Activity.RUNNING;
+  }
+
+  /** Requests that the dumps do not show may wait in a pool's queue, or for its threads. */
+  private Optional<Suspect> withoutThread(double weight, Set<String> named) {
+    double unseen = seconds.waiting() - slow.count();
+    if (unseen < seconds.moreWaiting() / 2 || !bottleneck.isEmpty()) {
+      return Optional.empty();
+    }
+    return workersFor(unseen, "")
+        .filter(pool -> !named.contains(pool.pool()))
+        .map(
+            pool -> {
+              Trail trail = follow(pool, named);
+              return new Suspect(
+                  ThreadDump.Pool.metric(pool.source()),
+                  "requests were waiting without a thread" + trail.text(),
+                  unseen,
+                  weight * Math.min(1, unseen / seconds.moreWaiting()),
+                  new Blame(trail.kind(), trail.resource(), trail.site(), ""));
+            });
+  }
+
+  /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
+  private Optional<Workers> workersFor(double requests, String method) {
+    return workers.stream()
+        .filter(pool -> pool.couldHoldUp(requests))
+        .max(
+            Comparator.comparing((Workers pool) -> !method.isEmpty() && handler(pool.threads()).equals(method))
+                .thenComparing(pool -> !pool.passesOn())
+                .thenComparingDouble(pool -> pool.threads().count()));
+  }
+
   /** A full pool cannot have more threads than before, so all that occupies it counts. */
-  private List<Group> groups() {
-    Map<String, Threads> before = bottleneck.isEmpty() ? fast.by(RequestTime::cause) : Map.of();
+  private List<Group> groups(Predicate<SampledThread> selected) {
+    Map<String, Threads> before =
+        bottleneck.isEmpty() ? fast.only(selected).by(RequestTime::cause) : Map.of();
     List<Group> groups = new ArrayList<>();
-    slow.by(RequestTime::cause)
+    slow.only(selected)
+        .by(RequestTime::cause)
         .forEach(
             (cause, threads) -> {
               double excess = threads.count() - before.getOrDefault(cause, new Threads()).count();
@@ -186,8 +290,8 @@ final class RequestTime {
 
   private static String cause(SampledThread thread) {
     SampledThread blocker = thread.blocker();
-    if (thread.activity() == Activity.POOL) {
-      return thread.description();
+    if (thread.activity() == Activity.POOL || thread.activity() == Activity.LOGGING) {
+      return thread.resource();
     }
     return blocker == null ? thread.site().method() : cause(blocker);
   }
@@ -215,69 +319,150 @@ final class RequestTime {
     List<Evidence> fitting =
         reported.stream()
             .filter(wait -> lead.any().activity() == Activity.POOL && wait.slow() > 0)
-            .filter(wait -> wait.metric().cause() == Finding.Kind.CONNECTION_POOL)
+            .filter(wait -> wait.metric().cause() == Kind.CONNECTION_POOL)
             .toList();
     return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
   }
 
-  /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
-  private String describe(Group group, Threads lead, String activity, Set<String> named) {
-    Threads usual = lead.usual(RequestTime::method);
-    if (!method(usual.any()).equals(group.cause())) {
-      return threadsWere(lead.count()) + " " + activity + chain(lead, named);
+  private Suspect suspect(
+      Group group, double share, String remark, List<Evidence> reported, Set<String> named) {
+    Threads lead = lead(group);
+    Trail trail = follow(lead, named);
+    Optional<Evidence> same = samePool(lead, reported);
+    same.ifPresent(reported::remove);
+    String activity = same.map(wait -> wait.metric().description()).orElse(activity(lead));
+    String text = describe(group, activity, trail) + remark;
+    // A leak holds up every handler that needs a connection.
+    String handler = trail.kind() == Kind.CONNECTION_LEAK ? "" : handler(lead);
+    if (!handler.isEmpty()) {
+      Site site = site(lead.usual(thread -> thread.site().handler()));
+      boolean isNamed =
+          !trail.movesOn() && (site.entry().equals(site.label()) || site.entry().equals(site.caller()));
+      text += isNamed ? "" : "; the requests came through " + site.entry();
     }
-    String chain = chain(lead, named);
+    String resource = same.map(wait -> wait.metric().resource()).orElse(trail.resource());
+    return new Suspect(
+        metric(lead), text, lead.count(), share, new Blame(trail.kind(), resource, trail.site(), handler));
+  }
+
+  /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
+  private static String describe(Group group, String activity, Trail trail) {
+    Threads lead = lead(group);
+    String waiting = threadsWere(lead.count()) + " " + activity + trail.text();
+    Threads usual = lead.usual(RequestTime::method);
+    if (lead.any().activity() == Activity.LOGGING) {
+      return "in " + trail.site().orElseThrow().label() + ", " + waiting;
+    }
+    if (trail.movesOn()) {
+      return waiting;
+    }
     List<Threads> activities =
         group.threads().ranked(SampledThread::activity).stream()
             .filter(each -> each.count() >= NOTABLE * group.threads().count())
             .toList();
-    List<Threads> shown = activities.isEmpty() || !chain.isEmpty() ? List.of(lead) : activities;
+    if (activities.size() > 1 && trail.text().isEmpty()) {
+      waiting =
+          threadsWere(activities.stream().mapToDouble(Threads::count).sum())
+              + activities.stream().map(RequestTime::activity).collect(joining(" or ", " ", ""));
+    }
     Threads sameCaller = usual.usual(thread -> thread.site().caller());
     String caller = isMost(sameCaller, usual) ? sameCaller.any().site().caller() : "";
-    return "in %s%s, %s %s%s"
-        .formatted(
-            label(usual),
-            caller.isEmpty() ? "" : ", called from " + caller,
-            threadsWere(shown.stream().mapToDouble(Threads::count).sum()),
-            shown.stream().map(RequestTime::activity).collect(joining(" or ")),
-            chain);
+    return "in %s%s, %s"
+        .formatted(site(usual).label(), caller.isEmpty() ? "" : ", called from " + caller, waiting);
   }
 
-  /** Says who holds what threads of one activity wait for, and notes their methods as named. */
-  private String chain(Threads waiting, Set<String> named) {
+  /** Finds who holds what threads of one activity wait for, and notes their methods as named. */
+  private Trail follow(Threads waiting, Set<String> named) {
     Activity activity = waiting.any().activity();
+    String resource = waiting.usual(SampledThread::resource).any().resource();
+    Threads own = waiting.usual(RequestTime::method);
+    if (activity == Activity.POOL && borrowers < Math.max(NOTABLE, connectionsInUse / 2)) {
+      return withoutHolders(resource);
+    }
+    Trail here = new Trail("", activity.cause(), resource, Optional.of(site(own)), false);
+    if (activity == Activity.THREAD) {
+      return workersFor(waiting.count(), method(own.any()))
+          .filter(pool -> !named.contains(pool.pool()))
+          .map(pool -> follow(pool, named))
+          .orElse(here);
+    }
     Threads blockers = waiting.blockers();
     if (blockers.count() < NOTABLE * waiting.count()) {
-      return activity == Activity.POOL ? withoutHolders() : "";
+      return here;
     }
-    Threads inMethod = blockers.usual(RequestTime::method);
+    Trail next =
+        switch (activity) {
+          case POOL -> holders("its connections were held", blockers, true, named);
+          case CARRIER -> holders("the carriers were held", blockers, false, named);
+          case LOGGING -> follow(blockers, named);
+          default -> holders("its owner was", blockers, false, named);
+        };
+    boolean movesOn = !next.site().map(Site::method).equals(here.site().map(Site::method));
+    return new Trail(next.text(), activity.cause(), resource, next.site(), movesOn);
+  }
+
+  private Trail follow(Workers pool, Set<String> named) {
+    named.add(pool.pool());
+    Trail next = holders(pool.subject(), pool.threads(), false, named);
+    return pool.fullSize() > 0
+        ? new Trail(next.text(), Kind.THREAD_POOL, pool.pool(), next.site(), true)
+        : next;
+  }
+
+  private Trail holders(String subject, Threads holders, boolean ofConnections, Set<String> named) {
+    Threads inMethod = holders.usual(RequestTime::method);
     Threads usual = inMethod.usual(SampledThread::activity);
     named.add(method(usual.any()));
-    String subject =
-        switch (activity) {
-          case POOL -> "its connections were held";
-          case CARRIER -> "the carriers were held";
-          default -> "its owner was";
-        };
-    return "; %s in %s%s, %s%s"
-        .formatted(
-            subject,
-            isMost(inMethod, blockers) ? "" : "several methods, most often in ",
-            label(usual),
-            activity(usual),
-            chain(usual, named));
+    String place =
+        "; %s in %s%s, "
+            .formatted(
+                subject,
+                isMost(inMethod, holders) ? "" : "several methods, most often in ",
+                site(usual).label());
+    if (ofConnections && usual.any().activity() == Activity.POOL) {
+      String text = place + "waiting for a second connection";
+      return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(site(usual)), true);
+    }
+    Trail next = follow(usual, named);
+    String outside = ofConnections && !isInRequest(usual) ? ", outside any request" : "";
+    String text = place + activity(usual) + outside + next.text();
+    return new Trail(text, next.kind(), next.resource(), next.site(), true);
+  }
+
+  private boolean isInRequest(Threads holders) {
+    List<Frame> frames = holders.any().frames();
+    return slow.only(thread -> thread.frames().equals(frames)).count() > 0;
   }
 
   /** A request can hold a connection outside of a transaction, as in an open session in view. */
-  private String withoutHolders() {
-    return slow
-        .only(thread -> thread.root().activity() != Activity.POOL)
-        .ranked(RequestTime::method)
-        .stream()
-        .filter(others -> others.count() >= 1)
-        .findFirst()
-        .map(others -> "; its connections may be held in " + label(others) + ", or have leaked")
-        .orElse("; no request was seen to use one, so they may have leaked");
+  private Trail withoutHolders(String pool) {
+    Optional<Site> possible =
+        slow
+            .only(thread -> thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
+            .ranked(RequestTime::method)
+            .stream()
+            .filter(others -> others.count() >= Math.max(1, connectionsInUse / 2))
+            .findFirst()
+            .map(RequestTime::site);
+    if (possible.isPresent()) {
+      String text = "; its connections may be held in " + possible.get().label() + ", or have leaked";
+      return new Trail(text, Kind.CONNECTION_POOL, pool, possible, true);
+    }
+    String text =
+        borrowers < NOTABLE
+            ? "; no thread was seen to use one, so they may have leaked"
+            : "; threads were seen to use only a few, so the others may have leaked";
+    return new Trail(text, Kind.CONNECTION_LEAK, pool, possible, true);
+  }
+
+  /** Returns the handler of most of the threads; empty if there is none. */
+  private static String handler(Threads threads) {
+    Threads usual = threads.usual(thread -> thread.site().handler());
+    return isMost(usual, threads) ? usual.any().site().handler() : "";
+  }
+
+  private static String entry(SampledThread thread) {
+    return thread.site().entry();
   }
 
   private static boolean isMost(Threads part, Threads all) {
@@ -288,8 +473,8 @@ final class RequestTime {
     return thread.site().method();
   }
 
-  private static String label(Threads threads) {
-    return threads.usual(thread -> thread.site().label()).any().site().label();
+  private static Site site(Threads threads) {
+    return threads.usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
   }
 
   private static String activity(Threads threads) {

@@ -1,7 +1,9 @@
 package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -10,16 +12,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
  *
  * @param slow empty in a healthy run
  * @param fast empty if the run was slow throughout
+ * @param failed the parts in which a threshold on time or throughput failed; their latency decides
+ *     which seconds are slow
  */
-record SlowSeconds(List<Second> slow, List<Second> fast) {
+record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
   /** A p95 below this is never slow. */
   private static final double FLOOR = 0.05;
 
@@ -36,10 +43,14 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /** If even the best tenth is this slow, no spike or cold start is the main problem. */
   private static final double ALWAYS_SLOW = 0.25;
 
+  /** The share of the waiting from which peaks or a cold start are the main problem. */
+  private static final double MUCH = 1 / 3.0;
+
   /** A slow start that is over by this second is a cold start. */
   private static final int COLD_SECONDS = 10;
 
   private static final int ONSET_SECONDS = 10;
+  private static final int MAX_NAMED = 3;
 
   /**
    * One slot of the load.
@@ -49,25 +60,37 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
    */
   record Second(LoadSlot slot, double latency, double waiting) {}
 
-  static SlowSeconds of(List<LoadSlot> load, boolean failed) {
-    List<Second> measured = load.stream().map(SlowSeconds::measure).toList();
-    List<Second> all = underWay(measured);
+  static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
+    List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
     if (all.isEmpty()) {
-      return new SlowSeconds(List.of(), List.of());
+      return new SlowSeconds(List.of(), List.of(), failed);
     }
-    double floor = failed ? FLOOR : FLOOR_IF_PASSED;
+    double floor = failed.isEmpty() ? FLOOR_IF_PASSED : FLOOR;
     double best = all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
     double limit = Math.max(floor, CONTRAST * best);
     List<Second> warm = withoutColdStart(all, limit);
-    List<Second> slow = atLeast(warm, limit);
-    boolean few = sum(slow, second -> second.slot.seconds()) < (failed ? 1 : SECONDS_IF_PASSED);
-    boolean brief = sum(slow, Second::waiting) < sum(warm, Second::waiting) / 3;
-    boolean mostlyCold = sum(warm, Second::waiting) < sum(all, Second::waiting) * 2 / 3;
-    if (best >= floor && (best >= ALWAYS_SLOW ? brief || few : few && !mostlyCold)) {
-      return new SlowSeconds(atLeast(warm, best), List.of());
+    List<Second> peaks = atLeast(warm, limit);
+    boolean hasPeaks =
+        sum(peaks, second -> second.slot.seconds()) >= (failed.isEmpty() ? SECONDS_IF_PASSED : 1);
+    // Where even the best seconds are slow, they are the problem unless something else explains it.
+    boolean isExplained =
+        best < ALWAYS_SLOW
+            ? hasPeaks || 1 - shareOfWaiting(warm, all) > MUCH
+            : hasPeaks && shareOfWaiting(peaks, warm) >= MUCH;
+    if (best >= floor && !isExplained) {
+      return new SlowSeconds(atLeast(warm, best), List.of(), failed);
     }
     List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
-    return new SlowSeconds(few ? List.of() : worst(slow), keptUp(fast, load) ? fast : List.of());
+    return new SlowSeconds(
+        hasPeaks ? worst(peaks) : List.of(), keptUp(fast, load) ? fast : List.of(), failed);
+  }
+
+  private static double shareOfWaiting(List<Second> part, List<Second> all) {
+    return sum(part, Second::waiting) / sum(all, Second::waiting);
+  }
+
+  SlowSeconds withoutFast() {
+    return new SlowSeconds(slow, List.of(), failed);
   }
 
   /** Tells whether even the fast seconds may have been slow. */
@@ -82,8 +105,47 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
-    return "while p95 was above "
-        + Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue()));
+    String parts =
+        failed.stream()
+            .filter(part -> !failed.contains(Selector.ALL) && waiting(part) < waiting())
+            .map(part -> part.step().or(part::scenario).orElseThrow())
+            .limit(MAX_NAMED)
+            .collect(joining(" or "));
+    return "while p95%s was above %s"
+        .formatted(
+            parts.isEmpty() ? "" : " in " + parts,
+            Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue())));
+  }
+
+  private double waiting(Selector part) {
+    return mean(slow, second -> second.slot.part(part).waited() / second.slot.seconds());
+  }
+
+  /** Returns how many requests waited in the scenarios and steps whose own thresholds failed. */
+  double waitingInFailed() {
+    return failedParts().mapToDouble(this::waiting).sum();
+  }
+
+  /**
+   * Tells whether so many threads more likely serve a part that failed than other requests. By
+   * Little's law, a handler has about as many threads as its step has requests under way.
+   */
+  boolean fitsFailed(double threads) {
+    DoubleStream passed =
+        slow.getFirst().slot.parts().keySet().stream()
+            .filter(part -> !failed.contains(part))
+            .mapToDouble(this::waiting);
+    DoubleStream rest = DoubleStream.of(Math.max(0, waiting() - waitingInFailed()));
+    return distance(threads, failedParts().mapToDouble(this::waiting))
+        <= distance(threads, DoubleStream.concat(passed, rest));
+  }
+
+  private Stream<Selector> failedParts() {
+    return failed.stream().filter(part -> !part.equals(Selector.ALL));
+  }
+
+  private static double distance(double from, DoubleStream to) {
+    return to.map(each -> Math.abs(Math.log(each / from))).min().orElse(Double.POSITIVE_INFINITY);
   }
 
   /** Returns how many requests waited in the slow seconds. */
@@ -149,8 +211,10 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     return seconds.reversed();
   }
 
-  private static Second measure(LoadSlot slot) {
-    return new Second(slot, slot.latency(), slot.waited() / slot.seconds());
+  private static Second measure(LoadSlot slot, Set<Selector> failed) {
+    double latency =
+        failed.stream().mapToDouble(part -> slot.part(part).latency()).max().orElse(slot.latency());
+    return new Second(slot, latency, slot.waited() / slot.seconds());
   }
 
   private static List<Second> withoutColdStart(List<Second> all, double limit) {

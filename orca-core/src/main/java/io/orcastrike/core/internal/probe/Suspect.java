@@ -49,9 +49,12 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
         .build();
   }
 
-  /** Two sources that report about as much of the same kind are taken to see the same thing. */
+  /** Two sources that report about as much of the same kind are taken to see the same thing. So are a full thread pool in the dumps and one in the metrics, which name it differently. */
   boolean repeats(Suspect other) {
     return text.equals(other.text)
+        || (blame.kind == Finding.Kind.THREAD_POOL
+            && other.blame.kind == blame.kind
+            && other.blame.site.isPresent() != blame.site.isPresent())
         || (metric.kind() == other.metric.kind()
             && !metric.source().equals(other.metric.source())
             && Math.min(level, other.level) >= Math.max(level, other.level) / 2);

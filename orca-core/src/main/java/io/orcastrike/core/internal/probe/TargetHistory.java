@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.Distribution;
@@ -66,13 +67,14 @@ public final class TargetHistory {
    * Adds a second of the run. Call once for each, in order.
    *
    * @param micros the times of the requests that ended in it, whatever their outcome
+   * @param parts the same for some scenarios and steps
    */
-  public void add(Interval second, Distribution micros) {
+  public void add(Interval second, Distribution micros, Map<Selector, Distribution> parts) {
     end = second.toSecond();
     if (second.started() > 0) {
       lastStart = second.fromSecond();
     }
-    append(LoadSlot.of(second, micros));
+    append(LoadSlot.of(second, micros, parts));
     if (load.size() > MAX_SLOTS) {
       List<LoadSlot> finer = List.copyOf(load);
       load.clear();

@@ -16,9 +16,12 @@ final class Threads {
 
   /** Adds the average of one JVM's dumps. */
   void add(List<ThreadDump> dumps) {
-    for (ThreadDump dump : dumps) {
-      dump.threads().forEach((thread, number) -> add(thread, 1.0 * number / dumps.size()));
-    }
+    dumps.forEach(dump -> add(dump.threads(), dumps.size()));
+  }
+
+  /** Adds the threads of one of so many dumps. */
+  void add(Map<SampledThread, Integer> threads, int dumps) {
+    threads.forEach((thread, number) -> add(thread, 1.0 * number / dumps));
   }
 
   private void add(SampledThread thread, double number) {

@@ -15,6 +15,7 @@ public enum Activity {
   HTTP("threads_http_wait", Finding.Kind.HTTP_CALL, "waiting for an HTTP response"),
   SOCKET("threads_socket_io", Finding.Kind.NETWORK_IO, "waiting for the network"),
   FILE("threads_file_io", Finding.Kind.FILE_IO, "waiting for file I/O"),
+  LOGGING("threads_logging", Finding.Kind.LOGGING, "logging"),
   SLEEP("threads_sleep", Finding.Kind.SLEEP, "sleeping"),
   CARRIER("threads_carrier_wait", Finding.Kind.CARRIER_THREAD, "waiting for a carrier thread"),
   THREAD("threads_future_wait", Finding.Kind.FUTURE, "waiting for another thread");
@@ -32,6 +33,11 @@ public enum Activity {
   /** Returns what follows "3 threads were", if nothing more is known. */
   public String description() {
     return description;
+  }
+
+  /** Returns the kind of a finding about it. */
+  public Finding.Kind cause() {
+    return cause;
   }
 
   /** Returns its series. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.profile;
 
+import io.orcastrike.core.internal.profile.ThreadDump.Pool;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
@@ -25,10 +26,12 @@ public final class DumpHistory {
   private static final int MAX_SIZE = 300_000;
 
   private static final int MAX_STACKS = 200;
+  private static final int MAX_BEFORE_LOAD = 3;
 
   private final String source;
   private final UnaryOperator<String> mask;
   private List<Timed> dumps = new ArrayList<>();
+  private final List<ThreadDump> beforeLoad = new ArrayList<>();
 
   /** Lets equal threads share their memory. */
   private final Map<SampledThread, SampledThread> shared = new HashMap<>();
@@ -73,12 +76,33 @@ public final class DumpHistory {
   }
 
   private void keep(int second, ThreadDump dump, UnaryOperator<SampledThread> harmless) {
-    Map<SampledThread, Integer> threads = new LinkedHashMap<>();
-    dump.threads()
-        .forEach(
-            (thread, count) -> threads.merge(share(harmless.apply(thread)), count, Integer::sum));
-    size += 2 + threads.size();
-    dumps.add(new Timed(second, new ThreadDump(threads, dump.fullPool(), dump.blocksEventLoop())));
+    ThreadDump kept = copy(dump, thread -> share(harmless.apply(thread)));
+    size += 2 + kept.threads().size();
+    size += kept.pools().stream().mapToInt(pool -> 2 + pool.workers().size()).sum();
+    dumps.add(new Timed(second, kept));
+  }
+
+  private ThreadDump copy(ThreadDump dump, UnaryOperator<SampledThread> change) {
+    List<Pool> pools =
+        dump.pools().stream()
+            .map(
+                pool ->
+                    new Pool(
+                        mask.apply(pool.name()), pool.fullSize(), copy(pool.workers(), change)))
+            .toList();
+    return new ThreadDump(
+        copy(dump.threads(), change),
+        dump.fullPool(),
+        dump.blocksEventLoop(),
+        dump.borrowers(),
+        pools);
+  }
+
+  private static Map<SampledThread, Integer> copy(
+      Map<SampledThread, Integer> threads, UnaryOperator<SampledThread> change) {
+    Map<SampledThread, Integer> copy = new LinkedHashMap<>();
+    threads.forEach((thread, count) -> copy.merge(change.apply(thread), count, Integer::sum));
+    return copy;
   }
 
   private SampledThread share(SampledThread thread) {
@@ -88,6 +112,24 @@ public final class DumpHistory {
           size += first.framesInChain();
           return first;
         });
+  }
+
+  /** Adds a dump from before the load. Only the last few are kept. */
+  public void addBeforeLoad(ThreadDump dump) {
+    beforeLoad.add(copy(dump, thread -> thread.masked(mask)));
+    if (beforeLoad.size() > MAX_BEFORE_LOAD) {
+      beforeLoad.removeFirst();
+    }
+  }
+
+  /** Returns the last dumps before the load, which show what is busy without it. */
+  public List<ThreadDump> beforeLoad() {
+    return List.copyOf(beforeLoad);
+  }
+
+  /** Tells whether it has any dump from the load. */
+  public boolean sawLoad() {
+    return !dumps.isEmpty();
   }
 
   /** Adds the pause that a dump caused. */

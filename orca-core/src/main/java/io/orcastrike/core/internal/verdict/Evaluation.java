@@ -16,11 +16,4 @@ public record Evaluation(
     List<Notice> reasons,
     List<String> invalid,
     List<ThresholdResult> thresholds,
-    List<Notice> warnings) {
-  /** Tells whether a threshold on time or throughput failed. */
-  public boolean failedOnSpeed() {
-    return thresholds.stream()
-        .filter(each -> each.state() == ThresholdResult.State.FAILED)
-        .anyMatch(each -> each.kind().measuresSpeed());
-  }
-}
+    List<Notice> warnings) {}

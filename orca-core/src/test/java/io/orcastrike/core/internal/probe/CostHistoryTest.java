@@ -161,7 +161,7 @@ class CostHistoryTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY);
+          Distribution.EMPTY, Map.of());
     }
     costs.end();
     return costs.results(new ProbeTotals(probes, List.of(), Map.of())).getFirst();

@@ -7,8 +7,10 @@ import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.result.Finding;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
@@ -54,7 +56,7 @@ class FindingsTest {
 
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
-    assertThat(Diagnosis.of(List.of(), List.of(), List.of(), true).findings()).isEmpty();
+    assertThat(Diagnosis.of(List.of(), List.of(), List.of(), Set.of(Selector.ALL)).findings()).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class JourneyCostsTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY);
+          Distribution.EMPTY, Map.of());
       if (second < lastReading) {
         Increase calls =
             new Increase("shop", "calls", second, second + 1, 90.0 * started + 10.0 * ended);

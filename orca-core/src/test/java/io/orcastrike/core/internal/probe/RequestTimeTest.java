@@ -6,9 +6,14 @@ import static io.orcastrike.core.internal.profile.Activity.POOL;
 import static io.orcastrike.core.internal.profile.Activity.RUNNING;
 import static io.orcastrike.core.internal.profile.Activity.SLEEP;
 import static io.orcastrike.core.internal.profile.Activity.SOCKET;
+import static io.orcastrike.core.internal.profile.Activity.THREAD;
+import static io.orcastrike.result.Finding.Kind.CPU;
+import static io.orcastrike.result.Finding.Kind.CPU_CONTENTION;
+import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
 import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
@@ -17,15 +22,21 @@ import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
+import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoublePredicate;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
 /** Findings from thread dumps. In the slow half of the run, about 250 requests are under way. */
 class RequestTimeTest {
   private static final SampledThread RESERVE = thread("Billing.reserve", SOCKET, null);
   private static final SampledThread LIST = thread("Orders.list", SOCKET, null);
+  private static final SampledThread JOB = thread("Job.run", SLEEP, null);
+  private static final SampledThread HASH = thread("Passwords.hash", RUNNING, null);
 
   private final TargetModel target = new TargetModel(start -> start < 15 ? 0.01 : 2.5);
 
@@ -34,7 +45,7 @@ class RequestTimeTest {
         new Profile.Frame(method.split("\\.", 2)[0], method.split("\\.", 2)[1], 88, true);
     return new SampledThread(
         List.of(frame),
-        new Site(method, 88, frame.label(), "", method),
+        new Site(method, 88, frame.label(), "", method, frame.label()),
         activity,
         activity.description(),
         "",
@@ -89,7 +100,7 @@ class RequestTimeTest {
 
     assertThat(texts())
         .containsExactly(
-            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network"
+            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network; the requests came through Orders.list (line 88)"
                 .formatted(pool));
   }
 
@@ -112,7 +123,7 @@ class RequestTimeTest {
     assertThat(texts())
         .containsExactly(
             "199 threads were waiting for a lock; its owner was in Cache.refresh (line 88),"
-                + " sleeping");
+                + " sleeping; the requests came through Cache.get (line 88)");
   }
 
   @Test
@@ -128,7 +139,7 @@ class RequestTimeTest {
 
   @Test
   void doesNotCallGrowingPoolFull() {
-    target.dumps(second -> new ThreadDump(Map.of(RESERVE, 1 + second), 1 + second, false));
+    target.dumps(second -> TargetModel.dump(Map.of(RESERVE, 1 + second), 1 + second, false));
 
     assertThat(texts()).singleElement().asString().doesNotContain("busy");
   }
@@ -136,7 +147,7 @@ class RequestTimeTest {
   @Test
   void namesOneThreadThatBlocksAnEventLoop() {
     target.dumps(
-        second -> new ThreadDump(second < 15 ? Map.of() : Map.of(RESERVE, 1), 0, second >= 15));
+        second -> TargetModel.dump(second < 15 ? Map.of() : Map.of(RESERVE, 1), 0, second >= 15));
 
     assertThat(texts())
         .containsExactly(
@@ -148,7 +159,7 @@ class RequestTimeTest {
   void usesDumpsOfTheOnsetIfTheSlowestSecondsHaveNone() {
     TargetModel worsening = new TargetModel(start -> start < 10 ? 0.01 : start < 15 ? 0.5 : 5);
     worsening.dumps(
-        s -> s < 15 ? new ThreadDump(Map.of(RESERVE, s < 10 ? 1 : 50), 0, false) : null);
+        s -> s < 15 ? TargetModel.dump(Map.of(RESERVE, s < 10 ? 1 : 50), 0, false) : null);
 
     assertThat(worsening.findings(true))
         .singleElement()
@@ -162,7 +173,7 @@ class RequestTimeTest {
     target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
 
     assertThat(texts().getFirst())
-        .endsWith("may be held in Billing.reserve (line 88), or have leaked");
+        .contains("may be held in Billing.reserve (line 88), or have leaked");
   }
 
   @Test
@@ -210,6 +221,166 @@ class RequestTimeTest {
         .series("jvm", PAUSED, "paused", s -> s < 15 ? 0 : 0.8);
 
     assertThat(texts()).containsExactly("the target was paused for 80% of the time");
+  }
+
+  @Test
+  void givesHolderAndHandlerAsFields() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 10)), 0);
+
+    Finding finding = target.findings(true).getFirst();
+
+    assertThat(finding.kind()).isEqualTo(Finding.Kind.CONNECTION_POOL);
+    assertThat(finding.method()).contains("Billing.reserve");
+    assertThat(finding.line()).hasValue(88);
+    assertThat(finding.handler()).contains("Orders.list");
+  }
+
+  @Test
+  void namesJobThatHoldsTheConnections() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)), 0);
+
+    assertThat(texts().getFirst())
+        .contains("held in Job.run (line 88), sleeping, outside any request")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void namesRequestsThatWaitForSecondConnection() {
+    SampledThread second = thread("Desk.takeTwo", POOL, null);
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)), 0);
+
+    assertThat(texts().getFirst())
+        .contains("held in Desk.takeTwo (line 88), waiting for a second connection")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void suggestsLeakIfHoldersDoNotAccountForThePool() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    target
+        .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)), 0)
+        .series(inUse, "in use", second -> 10);
+
+    assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy, int size) {
+    var pool = new ThreadDump.Pool("mailer", busy == size ? size : 0, Map.of(JOB, busy));
+    return new ThreadDump(requests, 0, false, 0, busy == 0 ? List.of() : List.of(pool));
+  }
+
+  @Test
+  void followsFutureToThePoolThatFilledUp() {
+    var joining = whenSlow(Map.of(thread("Orders.buy", THREAD, null), 250));
+    target.dumps(s -> withPool(joining.apply(s), s < 15 ? 1 : 2, 2));
+
+    assertThat(texts())
+        .containsExactly(
+            "250 threads were waiting for another thread; all 2 threads of mailer were busy in"
+                + " Job.run (line 88), sleeping; the requests came through Orders.buy (line 88)");
+    assertThat(target.findings(true).getFirst().resource()).contains("mailer");
+  }
+
+  @Test
+  void namesFullPoolForRequestsWithoutThread() {
+    var slow = new TargetModel(start -> 2.5);
+    slow.dumpsFromBeforeLoad(s -> withPool(Map.of(), s < 0 ? 0 : 2, 2));
+
+    assertThat(slow.findings(true))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(tuple(Finding.Kind.THREAD_POOL, Optional.of("Job.run")));
+  }
+
+  @Test
+  void namesPoolWithIdleThreadsOnlyIfItAccountsForTheRequests() {
+    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 10, 999));
+    assertThat(texts()).isEmpty();
+
+    target.dumps(s -> withPool(Map.of(), s < 15 ? 0 : 240, 999));
+    assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(Finding.Kind.SLEEP);
+  }
+
+  @Test
+  void ignoresPoolThatWasAsBusyInFastSecondsOrBeforeTheLoad() {
+    IntFunction<ThreadDump> busy = s -> withPool(Map.of(), 2, 2);
+
+    assertThat(target.dumps(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(start -> 2.5).dumpsFromBeforeLoad(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(start -> 2.5).dumps(busy).findings(true)).isEmpty();
+  }
+
+  @Test
+  void ignoresFullPoolIfRequestThreadsAccountForTheWaiting() {
+    var requests = whenSlow(Map.of(RESERVE, 240));
+    target.dumps(s -> withPool(requests.apply(s), s < 15 ? 0 : 2, 2));
+
+    assertThat(texts()).singleElement().asString().doesNotContain("mailer");
+  }
+
+  /** Half of the requests take 2 s by design, and the others 0.2 s: 100 and 10 threads. */
+  @Test
+  void namesHandlerOfFailedStepBeforePageThatIsSlowByDesign() {
+    DoublePredicate isList = start -> Math.round(start * 100) % 2 == 0;
+    var mixed = new TargetModel(start -> isList.test(start) ? 0.2 : 2);
+    mixed.dumps(second -> Map.of(RESERVE, 100, LIST, 10), 0);
+
+    assertThat(methods(mixed.failingIn("list", isList)))
+        .containsExactly("Orders.list", "Billing.reserve");
+    assertThat(mixed.findings(true).getFirst().text()).startsWith("while p95 in list was above");
+    assertThat(methods(mixed.failingIn("reserve", isList.negate())))
+        .containsExactly("Billing.reserve");
+  }
+
+  @Test
+  void takesSlowSecondsFromTheStepThatFailed() {
+    DoublePredicate isRare = start -> Math.round(start * 100) % 50 == 0;
+    var rare = new TargetModel(start -> isRare.test(start) ? 1.5 : 0.01).failingIn("rare", isRare);
+
+    assertThat(methods(rare.dumps(second -> Map.of(RESERVE, 3, LIST, 1), 0)))
+        .startsWith("Billing.reserve");
+  }
+
+  private static List<String> methods(TargetModel model) {
+    return model.findings(true).stream().map(finding -> finding.method().orElseThrow()).toList();
+  }
+
+  /** The machine has two processors, and is full whenever the others take more than a third. */
+  private static List<Finding.Kind> besideOthers(
+      TargetModel model, IntToDoubleFunction others, SampledThread thread, int threads) {
+    TargetMetric share = new TargetMetric("jvm", "", SHARE, "");
+    TargetMetric number = new TargetMetric("jvm", "", NUMBER, "");
+    IntToDoubleFunction machine = s -> others.applyAsDouble(s) > 0.33 ? 1 : 0.4;
+    return model
+        .dumps(whenSlow(Map.of(thread, threads)), 0)
+        .series(share.withCause(CPU_CONTENTION), "others", others)
+        .series(share.withCause(CPU), "machine", machine)
+        .series(number.withCause(CPU), "used", s -> 2 * (1 - others.applyAsDouble(s)))
+        .findings(true)
+        .stream()
+        .map(Finding::kind)
+        .toList();
+  }
+
+  @Test
+  void namesOtherProcessesFirstIfTheyTookTheProcessor() {
+    assertThat(besideOthers(target, s -> s < 15 ? 0.1 : 0.8, HASH, 200))
+        .containsExactly(CPU_CONTENTION, CPU);
+    assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.8, HASH, 200))
+        .containsExactly(CPU_CONTENTION, CPU);
+  }
+
+  @Test
+  void doesNotBlameMachineThatIsBusyAnyway() {
+    assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU);
+    assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.8, RESERVE, 200))
+        .containsExactly(Finding.Kind.NETWORK_IO);
+  }
+
+  @Test
+  void doesNotBlameOtherProcessesIfTheTargetFilledTheMachine() {
+    assertThat(besideOthers(target, s -> s < 15 ? 0.1 : 0.4, HASH, 200)).containsExactly(CPU);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +81,7 @@ class TargetHistoryTest {
       double value = second == 5 ? -1 : second == length - 3 ? 100 : -7;
       recorder.set(QUEUE, at(second - 0.5), at(second + 0.5), value);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY);
+      history.add(interval(second), Distribution.EMPTY, Map.of());
     }
 
     assertThat(history.thinned().getFirst().points().stream().map(Point::max).distinct())
@@ -90,7 +91,7 @@ class TargetHistoryTest {
   @Test
   void keepsPeakOfWaitsThatArriveApartInLongRun() throws Exception {
     for (int second = 0; second < 8_000; second++) {
-      history.add(interval(second), Distribution.EMPTY);
+      history.add(interval(second), Distribution.EMPTY, Map.of());
     }
     for (int batch = 0; batch < 3; batch++) {
       recorder.add(QUEUE, at(7_990), at(7_991), 2);
@@ -147,7 +148,7 @@ class TargetHistoryTest {
     for (int second = 0; second < length; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 77 ? 30_001 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY);
+      history.add(interval(second), Distribution.EMPTY, Map.of());
     }
 
     List<Point> points = history.thinned().getFirst().points();
@@ -166,7 +167,7 @@ class TargetHistoryTest {
     for (int second = 0; second < 15_000; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 60 ? 99 : second == 61 ? 50 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second), Distribution.EMPTY);
+      history.add(interval(second), Distribution.EMPTY, Map.of());
     }
 
     assertThat(history.measured("queue", 61).getFirst().points().getFirst().max()).isEqualTo(50);
@@ -206,7 +207,7 @@ class TargetHistoryTest {
   private List<Point> points(int seconds) throws Exception {
     take();
     for (int second = 0; second < seconds; second++) {
-      history.add(interval(second), Distribution.EMPTY);
+      history.add(interval(second), Distribution.EMPTY, Map.of());
     }
     return history.thinned().stream().map(TargetSeries::points).findFirst().orElseThrow();
   }

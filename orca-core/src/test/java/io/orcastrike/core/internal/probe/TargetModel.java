@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.ThreadDump;
@@ -15,6 +16,10 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
@@ -31,6 +36,8 @@ final class TargetModel {
   private double timeout = Double.MAX_VALUE;
 
   private boolean hasJourneys;
+  private Selector failedPart = Selector.ALL;
+  private DoublePredicate isInPart = start -> false;
 
   private record Request(double start, double end) {}
 
@@ -80,7 +87,33 @@ final class TargetModel {
 
   /** Adds a dump for each second, and the series that a JVM always has. */
   TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
-    return dumps(s -> new ThreadDump(threads.apply(s), fullPool, false));
+    return dumps(s -> dump(threads.apply(s), fullPool, false));
+  }
+
+  /** Returns a dump without workers, in which those hold a connection that block a waiter. */
+  static ThreadDump dump(Map<SampledThread, Integer> threads, int fullPool, boolean onLoop) {
+    int borrowers =
+        threads.keySet().stream()
+            .map(SampledThread::blocker)
+            .filter(Objects::nonNull)
+            .distinct()
+            .mapToInt(holder -> threads.getOrDefault(holder, 1))
+            .sum();
+    return new ThreadDump(threads, fullPool, onLoop, borrowers, List.of());
+  }
+
+  /** Takes the dump of a second, or of second -1, for the one before the load. */
+  TargetModel dumpsFromBeforeLoad(IntFunction<ThreadDump> dump) {
+    dumps(dump);
+    dumps.getLast().addBeforeLoad(dump.apply(-1));
+    return this;
+  }
+
+  /** Gives some of the requests, by their arrival, a step whose own threshold failed. */
+  TargetModel failingIn(String step, DoublePredicate arrival) {
+    failedPart = new Selector(Optional.empty(), Optional.of(step));
+    isInPart = arrival;
+    return this;
   }
 
   /** Adds the dumps of those seconds for which there is one. */
@@ -95,7 +128,7 @@ final class TargetModel {
 
   Diagnosis diagnosis(boolean failed) {
     return Diagnosis.of(
-        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed);
+        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed ? Set.of(failedPart) : Set.of());
   }
 
   List<Finding> findings(boolean failed) {
@@ -131,6 +164,10 @@ final class TargetModel {
             .requests(Distribution.EMPTY)
             .service(Distribution.EMPTY)
             .build();
-    return LoadSlot.of(interval, micros.build());
+    DistributionBuilder part = new DistributionBuilder();
+    requests.stream()
+        .filter(r -> (int) r.end == second && isInPart.test(r.start))
+        .forEach(r -> part.record(Math.round((r.end - r.start) * 1e6)));
+    return LoadSlot.of(interval, micros.build(), Map.of(failedPart, part.build()));
   }
 }

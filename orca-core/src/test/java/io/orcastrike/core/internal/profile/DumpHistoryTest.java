@@ -7,6 +7,7 @@ import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -18,12 +19,12 @@ class DumpHistoryTest {
     SampledThread thread =
         new SampledThread(
             Collections.nCopies(depth, new Frame("Shop", method, 1, true)),
-            new Site(method, 1, method, method, method),
+            new Site(method, 1, method, method, method, method),
             Activity.POOL,
             "waiting for " + method,
             method,
             null);
-    return new ThreadDump(Map.of(thread, 2), 0, false);
+    return new ThreadDump(Map.of(thread, 2), 0, false, 0, List.of());
   }
 
   @Test

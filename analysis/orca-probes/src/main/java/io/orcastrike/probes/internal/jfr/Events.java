@@ -186,7 +186,15 @@ final class Events {
       return;
     }
     Round ended = new Round(from, to);
-    ended.set("jfr_machine_cpu", Kind.SHARE, "CPU of the machine", event.getDouble("machineTotal"));
+    double machine = event.getDouble("machineTotal");
+    ended.set(
+        new TargetMetric(source, "jfr_machine_cpu", Kind.SHARE, "CPU of the machine")
+            .withCause(Finding.Kind.CPU),
+        machine);
+    ended.set(
+        new TargetMetric(source, "jfr_other_cpu", Kind.SHARE, "CPU of other processes")
+            .withCause(Finding.Kind.CPU_CONTENTION),
+        Math.max(0, machine - event.getDouble("jvmUser") - event.getDouble("jvmSystem")));
     gcPause = ended.pause("jfr_gc_pause", Finding.Kind.GARBAGE_COLLECTION, "paused for garbage collection", gcPause);
     throttled =
         ended.pause("jfr_cpu_throttled", Finding.Kind.CPU_THROTTLING, "throttled by its container's CPU limit", throttled);

@@ -69,6 +69,8 @@ final class Gauges {
     processNanos = total;
     var cpu = new TargetMetric(source, "jfr_process_cpu", Kind.SHARE, "CPU of the process");
     recorder.set(cpu.withCause(Finding.Kind.CPU), from, last, Math.min(1, load));
+    var used = new TargetMetric(source, "jfr_processors_used", Kind.NUMBER, "processors in use");
+    recorder.set(used.withCause(Finding.Kind.CPU), from, last, load * processors);
     if (!oldGeneration.isEmpty()) {
       pollHeap(oldGeneration.getLast().getCollectionUsage());
     }

@@ -117,16 +117,25 @@ final class Readings {
   }
 
   private void addProcess() {
-    for (SeriesName cpu : page.series(PROCESS_CPU)) {
-      addKnown(
-          metric(cpu, Kind.SHARE, "CPU of the process").withCause(Finding.Kind.CPU),
-          page.value(cpu));
+    page.series(PROCESS_CPU).forEach(cpu -> addCpu(cpu, "CPU of the process"));
+    for (SeriesName machine : page.series(SYSTEM_CPU)) {
+      addCpu(machine, "CPU of the machine");
+      double own = page.value(machine.sibling(PROCESS_CPU));
+      if (own >= 0 && page.value(machine) >= 0) {
+        add(
+            metric(machine.sibling("other_cpu_usage"), Kind.SHARE, "CPU of other processes")
+                .withCause(Finding.Kind.CPU_CONTENTION),
+            Math.max(0, page.value(machine) - own));
+      }
     }
-    page.series(SYSTEM_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the machine"));
     List<SeriesName> heap = page.series(HEAP);
     if (!heap.isEmpty()) {
       add(HEAP.text(), Kind.BYTES, "heap used", values(heap).sum());
     }
+  }
+
+  private void addCpu(SeriesName cpu, String description) {
+    addKnown(metric(cpu, Kind.SHARE, description).withCause(Finding.Kind.CPU), page.value(cpu));
   }
 
   /** The pauses appear on the page only after the first one. */
@@ -145,7 +154,12 @@ final class Readings {
               .withCause(Finding.Kind.CONNECTION_POOL)
               .withResource(poolName(pending, "pool")),
           page.value(pending));
-      addKnown(pending.sibling(HIKARI_ACTIVE), Kind.NUMBER, "connections in use in " + pool);
+      SeriesName active = pending.sibling(HIKARI_ACTIVE);
+      addKnown(
+          metric(active, Kind.NUMBER, "connections in use in " + pool)
+              .withCause(Finding.Kind.CONNECTION_POOL)
+              .withResource(poolName(pending, "pool")),
+          page.value(active));
     }
   }
 

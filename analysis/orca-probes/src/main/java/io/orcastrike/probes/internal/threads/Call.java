@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param library such as {@code org.hibernate}, or {@code the JDK}
  */
-record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
+record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, Optional<Log> log, String library) {
   private static final int MAX_NAME = 200;
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(\\w+)\\$.*");
   private static final Pattern LIBRARY =
@@ -50,13 +50,14 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
             isOwn),
         roles,
         Peer.of(name),
+        Log.of(name),
         !roles.contains(Role.JDK) && library.lookingAt() ? library.group() : "the JDK");
   }
 
   /** Tells whether a class is a lambda's or a proxy, whose name differs between starts. */
   static boolean isGenerated(String type) {
     return Stream.of(
-            "$$", "$Proxy", "$HibernateProxy", "_Subclass", "_ClientProxy", "java.lang.invoke.")
+            "$$", "$Proxy", "$HibernateProxy", "_Subclass", "_ClientProxy", "$quarkusrestinvoker$", "java.lang.invoke.")
         .anyMatch(type::contains);
   }
 
@@ -82,6 +83,11 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
     return frame.line() >= other.frame.line()
         && frame.method().equals(other.frame.method())
         && frame.type().equals(other.frame.type());
+  }
+
+  /** Tells whether it is in the same method, at an earlier line. */
+  boolean isBefore(Call other) {
+    return frame.line() < other.frame.line() && other.isAtOrAfter(this);
   }
 
   boolean isApplication() {

@@ -16,10 +16,20 @@ record Doing(Activity activity, String description, String resource) {
    * @param hikariPool the name of the JVM's pool of that kind
    */
   static Doing of(DumpedThread thread, String hikariPool) {
-    Stack stack = thread.stack;
     if (thread.isDeadlocked) {
       return new Doing(Activity.DEADLOCK);
     }
+    Doing doing = innermost(thread, hikariPool);
+    return thread.stack.log().map(doing::within).orElse(doing);
+  }
+
+  private Doing within(Log log) {
+    String detail = activity == Activity.RUNNING ? "" : ", " + description;
+    return new Doing(Activity.LOGGING, "logging with " + log.title() + detail, log.title());
+  }
+
+  private static Doing innermost(DumpedThread thread, String hikariPool) {
+    Stack stack = thread.stack;
     if (!thread.monitorType.isEmpty()) {
       return lock(thread.monitorType);
     }

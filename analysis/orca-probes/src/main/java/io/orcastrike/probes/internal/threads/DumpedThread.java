@@ -49,10 +49,16 @@ final class DumpedThread {
 
   /** Returns its name without the number at its end, which the threads of a pool share. */
   String pool() {
+    if (isVirtual) {
+      return "a virtual thread executor";
+    }
     int end = name.length();
     while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
       end--;
     }
-    return name.substring(0, end);
+    while (end > 0 && "-_ #".indexOf(name.charAt(end - 1)) >= 0) {
+      end--;
+    }
+    return end == 0 ? "an unnamed pool" : Call.clipped(name.substring(0, end));
   }
 }

@@ -1,21 +1,24 @@
 package io.orcastrike.probes.internal.threads;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.core.internal.profile.ThreadDump.Pool;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the threads of one dump that handle requests, and finds who holds what they wait for.
+ * Picks the threads of one dump that handle requests, or may work for them, and finds who holds what they wait for.
  *
  * <p>Used by one thread, once.
  */
@@ -24,6 +27,7 @@ final class RequestThreads {
 
   private static final Pattern HOUSEKEEPER = Pattern.compile("(.+)[ :]housekeeper");
   private static final int MAX_CHAIN = 3;
+  private static final int MAX_POOLS = 100;
 
   /** Jetty's pool also runs a few selectors, which look like the idle loops of other servers. */
   private static final int BUSY_PER_SELECTOR = 8;
@@ -33,7 +37,11 @@ final class RequestThreads {
   private final String hikariPool;
   private final Map<String, DumpedThread> owners = new HashMap<>();
   private final Map<DumpedThread, Doing> activities = new HashMap<>();
-  private final List<DumpedThread> inDatabase;
+  private final List<DumpedThread> borrowers;
+
+  /** The requests that write to a log, and do not wait for their turn. */
+  private final List<DumpedThread> logging;
+
   private final Map<Long, DumpedThread> byId = new HashMap<>();
   private final List<DumpedThread> mounted;
 
@@ -48,7 +56,6 @@ final class RequestThreads {
    * @param busyCarriers the number of carriers if all of them have been busy for some time; else 0
    */
   RequestThreads(List<DumpedThread> platform, List<DumpedThread> virtual, int busyCarriers) {
-
     all = new ArrayList<>(virtual);
     platform.stream().filter(thread -> virtual.isEmpty() || !thread.isCarrying).forEach(all::add);
     requests = all.stream().filter(DumpedThread::handlesRequest).toList();
@@ -60,11 +67,48 @@ final class RequestThreads {
             .filter(thread -> thread.isCarrying || (thread.isVirtual && !isUnmounted(thread)))
             .toList();
     this.busyCarriers = mounted.isEmpty() ? 0 : busyCarriers;
-    inDatabase =
+    borrowers = borrowers();
+    logging =
         requests.stream()
-            .filter(thread -> thread.stack.has(Role.DATABASE))
-            .filter(thread -> doing(thread).activity() != Activity.POOL)
+            .filter(thread -> thread.stack.log().isPresent() && thread.awaited.isEmpty())
             .toList();
+  }
+
+  /**
+   * Returns the threads that hold a database connection. A method that asks a data source for one
+   * is taken to hold it in its later lines.
+   */
+  private List<DumpedThread> borrowers() {
+    Set<Call> asking =
+        all.stream()
+            .filter(thread -> waitsForConnection(thread) && asksDirectly(thread.stack))
+            .flatMap(thread -> thread.stack.ownCalls().stream().limit(1))
+            .collect(toSet());
+    return all.stream()
+        .filter(
+            thread ->
+                showsConnection(thread)
+                    || asking.stream().anyMatch(at -> thread.calls.stream().anyMatch(at::isBefore)))
+        .toList();
+  }
+
+  /** Within one of Spring's transactions, another one needs a second connection. */
+  private boolean showsConnection(DumpedThread thread) {
+    Stack stack = thread.stack;
+    if (waitsForConnection(thread)) {
+      return stack.outsideLibraries().has(Role.TRANSACTION)
+          && (asksDirectly(stack) || stack.has(Role.BEGINS_TRANSACTION));
+    }
+    return stack.has(Role.BORROWED) || (stack.has(Role.DRIVER) && thread.handlesRequest());
+  }
+
+  private boolean waitsForConnection(DumpedThread thread) {
+    return doing(thread).activity() == Activity.POOL;
+  }
+
+  private static boolean asksDirectly(Stack stack) {
+    List<Call> called = stack.insideLibraries().calls();
+    return !called.isEmpty() && called.getLast().is(Role.DATA_SOURCE);
   }
 
   private static boolean isUnmounted(DumpedThread thread) {
@@ -118,10 +162,43 @@ final class RequestThreads {
   }
 
   ThreadDump dump() {
-    Map<SampledThread, Integer> threads = new LinkedHashMap<>();
-    requests.forEach(thread -> threads.merge(sample(thread, 1), 1, Integer::sum));
+    Map<String, List<DumpedThread>> byName =
+        all.stream().filter(thread -> !thread.isCarrying).collect(groupingBy(DumpedThread::pool));
+    int fullPool = byName.values().stream().mapToInt(RequestThreads::fullSize).max().orElse(0);
     boolean onLoop = requests.stream().anyMatch(thread -> thread.stack.has(Role.EVENT_LOOP));
-    return new ThreadDump(threads, Math.max(busyCarriers, fullPool()), onLoop);
+    Map<SampledThread, Integer> threads = samples(requests);
+    List<Pool> pools =
+        byName.values().stream()
+            .map(this::pool)
+            .filter(pool -> !pool.workers().isEmpty())
+            .limit(MAX_POOLS)
+            .toList();
+    return new ThreadDump(
+        threads, Math.max(busyCarriers, fullPool), onLoop, borrowers.size(), pools);
+  }
+
+  private Pool pool(List<DumpedThread> threads) {
+    List<DumpedThread> workers = threads.stream().filter(this::isWorking).toList();
+    long busy = workers.size() + threads.stream().filter(DumpedThread::handlesRequest).count();
+    boolean isFull = busy == threads.size() && !threads.getFirst().isVirtual;
+    return new Pool(threads.getFirst().pool(), isFull ? threads.size() : 0, samples(workers));
+  }
+
+  /** Tells whether it runs a task for which a request could be waiting. */
+  private boolean isWorking(DumpedThread thread) {
+    Stack stack = thread.stack;
+    Stack jdk = stack.insideJdk();
+    return (stack.has(Role.TASK) || thread.calls.stream().anyMatch(Call::isApplication))
+        && jdk.calls().size() < thread.calls.size()
+        && !(jdk.has(Role.TAKES_WORK) && doing(thread).activity() == Activity.THREAD)
+        && !stack.has(Role.BACKGROUND)
+        && !thread.handlesRequest();
+  }
+
+  private Map<SampledThread, Integer> samples(List<DumpedThread> threads) {
+    Map<SampledThread, Integer> samples = new LinkedHashMap<>();
+    threads.forEach(thread -> samples.merge(sample(thread, 1), 1, Integer::sum));
+    return samples;
   }
 
   private SampledThread sample(DumpedThread thread, int depth) {
@@ -129,7 +206,7 @@ final class RequestThreads {
     DumpedThread blocker = depth < MAX_CHAIN ? blocker(thread, doing.activity()) : null;
     return new SampledThread(
         thread.stack.folded(),
-        thread.stack.site(),
+        thread.stack.outsideLogger().site(),
         doing.activity(),
         doing.description(),
         doing.resource(),
@@ -154,7 +231,8 @@ final class RequestThreads {
   private @Nullable DumpedThread blocker(DumpedThread thread, Activity activity) {
     return switch (activity) {
       case LOCK -> owners.get(thread.awaited);
-      case POOL -> inTurn(inDatabase);
+      case POOL -> inTurn(borrowers);
+      case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;
     };
@@ -165,21 +243,13 @@ final class RequestThreads {
     return holders.isEmpty() ? null : holders.get(turn++ % holders.size());
   }
 
-  /** Returns the size of a pool without an idle thread, or 0. */
-  private int fullPool() {
-    int largest = 0;
-    for (List<DumpedThread> pool :
-        all.stream()
-            .filter(thread -> !thread.isVirtual && !thread.isCarrying)
-            .collect(groupingBy(DumpedThread::pool))
-            .values()) {
-      List<DumpedThread> others = pool.stream().filter(each -> !each.handlesRequest()).toList();
-      int busy = pool.size() - others.size();
-      if (busy > Math.max(1, BUSY_PER_SELECTOR * others.size())
-          && others.stream().noneMatch(DumpedThread::isParked)) {
-        largest = Math.max(largest, pool.size());
-      }
-    }
-    return largest;
+  /** Returns the size of a pool whose threads all handle requests, or else 0. */
+  private static int fullSize(List<DumpedThread> pool) {
+    List<DumpedThread> others = pool.stream().filter(each -> !each.handlesRequest()).toList();
+    boolean isFull =
+        !pool.getFirst().isVirtual
+            && pool.size() - others.size() > Math.max(1, BUSY_PER_SELECTOR * others.size())
+            && others.stream().noneMatch(DumpedThread::isParked);
+    return isFull ? pool.size() : 0;
   }
 }

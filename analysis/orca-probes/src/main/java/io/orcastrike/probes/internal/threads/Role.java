@@ -42,11 +42,27 @@ enum Role {
   PROCEED(".*\\.proceed$"),
   EVENT_LOOP("io\\.netty\\.util\\.concurrent\\.SingleThreadEventExecutor"),
   DATA_SOURCE(".*(DataSource|HikariPool)\\.getConnection$"),
-  /** Its thread holds a database connection. */
-  DATABASE(
-      "(org\\.(postgresql|mariadb|h2|hsqldb)|com\\.(mysql|microsoft\\.sqlserver)|oracle\\.jdbc)\\."
-          + "|com\\.zaxxer\\.hikari\\.pool\\.(Hikari)?Proxy"
+  /** A database's driver, which also has threads of its own. */
+  DRIVER("(org\\.(postgresql|mariadb|h2|hsqldb)|com\\.(mysql|microsoft\\.sqlserver)|oracle\\.jdbc)\\."),
+  /** Its thread holds a connection from a pool, unless it waits for one. */
+  BORROWED(
+      "com\\.zaxxer\\.hikari\\.pool\\.(Hikari)?Proxy|io\\.agroal\\.pool\\.wrapper\\."
+          + "|org\\.apache\\..*dbcp2?\\.Delegating"
           + "|org\\.springframework\\.(jdbc\\.core|transaction)\\.|io\\.quarkus\\.narayana\\."),
+  TRANSACTION("org\\.springframework\\.transaction\\."),
+  BEGINS_TRANSACTION("org\\.springframework\\..*TransactionManager\\.doBegin"),
+  /** Above it, a thread runs a task that another has submitted. */
+  TASK(
+      ".*ThreadPoolExecutor\\.runWorker|org\\.jboss\\.threads\\.EnhancedQueueExecutor\\$Task"
+          + "|java\\.util\\.concurrent\\.(ForkJoinTask\\.doExec|FutureTask\\.run|CompletableFuture\\$Async)"),
+  TAKES_WORK("java\\.util\\.concurrent\\..*(Queue|Deque)\\.(take|poll)"),
+  /** No request waits for it: schedules, batch jobs, consumers, acceptors, and Orca itself. */
+  BACKGROUND(
+      "java\\.util\\.(concurrent\\.FutureTask\\.runAndReset|TimerThread)|org\\.quartz\\."
+          + "|org\\.springframework\\.(scheduling\\.support|batch|(kafka|jms|amqp\\.rabbit)\\.listener)\\."
+          + "|io\\.quarkus\\.scheduler\\.|org\\.apache\\.kafka\\.(clients\\.consumer|streams)\\."
+          + "|sun\\.nio\\.ch\\.(SelectorImpl|ServerSocketChannelImpl)|java\\.net\\.ServerSocket"
+          + "|io\\.orcastrike\\.(core|probes\\.internal\\.jfr)\\."),
   POOL("(?!.*Thread).*Pool[\\w$]*\\.(get|(getConnection|borrow|acquire|lease)\\w*)$"),
   CARRIER("java\\.lang\\.VirtualThread\\.runContinuation"),
   UNMOUNTED("java\\.lang\\.VirtualThread\\.(park(Nanos)?|yieldContinuation|tryYield)$"),

@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.threads;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,22 @@ record Stack(List<Call> calls) {
         calls.stream()
             .takeWhile(call -> !call.isApplication() && !call.is(Role.DISPATCHER))
             .toList());
+  }
+
+  /** Returns the frames from the application's innermost one outwards. */
+  Stack outsideLibraries() {
+    return new Stack(calls.subList(insideLibraries().calls.size(), calls.size()));
+  }
+
+  /** Returns the log that it writes to; one that passes entries on to another does not count. */
+  Optional<Log> log() {
+    return calls.stream().flatMap(call -> call.log().stream()).min(Comparator.naturalOrder());
+  }
+
+  /** Leaves out what a logger has called, which may be an appender of the application. */
+  Stack outsideLogger() {
+    return new Stack(
+        calls.reversed().stream().takeWhile(call -> call.log().isEmpty()).toList().reversed());
   }
 
   /** Returns the application's frames, without filters and aspects that only pass a request on. */
@@ -73,7 +90,7 @@ record Stack(List<Call> calls) {
             .map(call -> call.frame().label())
             .orElse("");
     return new Site(
-        site.name(), site.frame().line(), site.frame().label(), caller, own.getLast().name());
+        site.name(), site.frame().line(), site.frame().label(), caller, own.getLast().name(), own.getLast().frame().label());
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stacks of well-known libraries, shortened. */
 class RequestThreadsTest {
@@ -25,6 +27,10 @@ class RequestThreadsTest {
           + "java.util.concurrent.SynchronousQueue.poll com.zaxxer.hikari.util.ConcurrentBag.borrow"
           + " com.zaxxer.hikari.pool.HikariPool.getConnection"
           + " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
+  private static final String DATA_SOURCE =
+      PARK
+          + "com.zaxxer.hikari.pool.HikariPool.getConnection"
+          + " com.zaxxer.hikari.HikariDataSource.getConnection ";
   private static final String TOMCAT =
       " org.springframework.web.servlet.DispatcherServlet.doDispatch"
           + " org.apache.catalina.core.ApplicationFilterChain.doFilter"
@@ -54,7 +60,73 @@ class RequestThreadsTest {
     assertThat(waiter.root().site())
         .isEqualTo(
             new Site(
-                "com.shop.Billing.reserve", 7, "Billing.reserve (line 7)", "Orders.buy (line 7)", "com.shop.Orders.buy"));
+                "com.shop.Billing.reserve", 7, "Billing.reserve (line 7)", "Orders.buy (line 7)", "com.shop.Orders.buy", "Orders.buy (line 7)"));
+  }
+
+  @Test
+  void takesJobForHolderButNotThreadOfTheDriver() {
+    String waiter = thread("exec-1", DATA_SOURCE + "com.shop.Orders.list" + TOMCAT);
+    String job = POSTGRESQL + "com.zaxxer.hikari.pool.ProxyStatement.execute com.shop.Job.run";
+    String cleaner = PARK + "org.postgresql.util.LazyCleaner$1.run";
+
+    assertThat(first(dump(waiter, thread("job", job))).root().site().method())
+        .isEqualTo("com.shop.Job.run");
+    assertThat(dump(waiter, thread("cleaner", cleaner)).borrowers()).isZero();
+  }
+
+  @Test
+  void takesLaterLinesOfMethodThatAsksForConnectionForHolders() {
+    String asks = thread("exec-1", DATA_SOURCE + "com.shop.Desk.takeTwo" + TOMCAT);
+    String repository = asks.replace("HikariDataSource.getConnection", "Repository.find");
+
+    assertThat(first(dump(asks, asks.replace(":7)", ":9)"))).root().site().line()).isEqualTo(9);
+    assertThat(dump(asks, asks).borrowers()).isZero();
+    assertThat(dump(repository, repository.replace(":7)", ":9)")).borrowers()).isZero();
+  }
+
+  @Test
+  void takesTransactionThatBeginsWithinAnotherForHolder() {
+    String interceptor = " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
+    String begins =
+        DATA_SOURCE
+            + "org.springframework.orm.jpa.JpaTransactionManager.doBegin"
+            + interceptor
+            + "com.shop.Orders.buy";
+
+    assertThat(dump(thread("exec-1", begins + TOMCAT)).borrowers()).isZero();
+    assertThat(dump(thread("exec-1", begins + interceptor + TOMCAT)).borrowers()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "org.apache.kafka.clients.consumer.KafkaConsumer.poll com.shop.Events.consume",
+        "com.shop.Job.run java.util.concurrent.FutureTask.runAndReset",
+        "com.shop.Job.run org.springframework.scheduling.support.ScheduledMethodRunnable.run",
+        "sun.nio.ch.EPoll.wait sun.nio.ch.SelectorImpl.select com.shop.Gateway.loop",
+        "sun.nio.ch.Net.accept java.net.ServerSocket.accept com.shop.Gateway.loop",
+        PARK + "java.util.concurrent.LinkedBlockingQueue.take com.shop.Outbox.drain",
+        "sun.rmi.transport.tcp.TCPTransport.handleMessages"
+      })
+  void takesNoLoopOrScheduleForWorker(String frames) {
+    String pool = " java.util.concurrent.ThreadPoolExecutor.runWorker";
+
+    assertThat(dump(thread("pool-1-thread-1", frames + pool)).pools()).isEmpty();
+  }
+
+  @Test
+  void namesLineThatLogsRatherThanAppenderOrWaiter() {
+    String logger = " ch.qos.logback.classic.Logger.info ";
+    String lock = PARK + "java.util.concurrent.locks.ReentrantLock.lock";
+    ThreadDump dump =
+        dump(
+            thread("exec-1", lock + logger + "com.shop.Cart.add" + TOMCAT)
+                + "\t- parking to wait for  <0x07> (a Sync)\n",
+            thread("exec-2", "com.shop.Appender.append" + logger + "com.shop.Pay.charge" + TOMCAT));
+
+    assertThat(first(dump).description())
+        .isEqualTo("logging with Logback, waiting for a lock (ReentrantLock)");
+    assertThat(first(dump).root().site().method()).isEqualTo("com.shop.Pay.charge");
   }
 
   @Test

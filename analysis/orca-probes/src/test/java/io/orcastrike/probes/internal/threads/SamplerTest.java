@@ -19,6 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
@@ -103,6 +106,30 @@ class SamplerTest {
         .containsExactlyInAnyOrder(
             "sleeping", "waiting for a lock (ReentrantLock)", "waiting for a lock (Object)");
     assertThat(dump.fullPool()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void findsPoolWhoseThreadsAreAllBusy(boolean forkJoin) throws Exception {
+    ExecutorService pool = forkJoin ? new ForkJoinPool(2) : Executors.newFixedThreadPool(2);
+    try {
+      for (int i = 0; i < 3; i++) {
+        var unused = pool.submit(Shop::render);
+      }
+      Predicate<ThreadDump.Pool> isFull =
+          each ->
+              each.fullSize() == 2
+                  && each.workers().keySet().stream()
+                      .allMatch(thread -> thread.site().method().endsWith("Shop.rest"));
+
+      assertThat(await(dump -> dump.pools().stream().anyMatch(isFull)).pools())
+          .filteredOn(isFull)
+          .singleElement()
+          .matches(full -> full.name().matches("pool-\\d+-thread|ForkJoinPool-\\d+-worker"));
+    } finally {
+      pool.shutdownNow();
+      pool.close();
+    }
   }
 
   @Test
@@ -194,6 +221,11 @@ class SamplerTest {
       }
       line = new Throwable().getStackTrace()[0].getLineNumber() + 1;
       TimeUnit.DAYS.sleep(1); // until it is interrupted
+    }
+
+    static boolean render() throws InterruptedException {
+      rest(0);
+      return true;
     }
 
     static void query(SocketChannel socket) throws IOException {

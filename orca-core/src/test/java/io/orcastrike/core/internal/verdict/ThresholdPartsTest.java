@@ -2,17 +2,20 @@ package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EvaluationTest {
+class ThresholdPartsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -23,8 +26,8 @@ class EvaluationTest {
         "failedTime(load) < 20%"
       })
   void countsFailedTimesAndRatesAsSlowness(String rule) {
-    assertThat(evaluation(rule, State.FAILED).failedOnSpeed()).isTrue();
-    assertThat(evaluation(rule, State.PASSED).failedOnSpeed()).isFalse();
+    assertThat(failed(rule, State.FAILED)).isNotEmpty();
+    assertThat(failed(rule, State.PASSED)).isEmpty();
   }
 
   @ParameterizedTest
@@ -39,12 +42,21 @@ class EvaluationTest {
         "lost(orders) <= 0"
       })
   void doesNotCountSizesOrCountsAsSlowness(String rule) {
-    assertThat(evaluation(rule, State.FAILED).failedOnSpeed()).isFalse();
+    assertThat(failed(rule, State.FAILED)).isEmpty();
   }
 
-  private static Evaluation evaluation(String rule, State state) {
-    ThresholdResult result =
-        ThresholdResultData.builder(Threshold.parse(rule), Origin.PLAN, state).build();
-    return new Evaluation(Verdict.FAILED, List.of(), List.of(), List.of(result), List.of());
+  @Test
+  void tellsStepsAndScenariosFromTheWholeRun() {
+    assertThat(failed("p95(shop, step pay) < 1 s", State.FAILED))
+        .containsExactly(new Selector(Optional.of("shop"), Optional.of("pay")));
+    assertThat(failed("p95(shop) < 1 s", State.FAILED))
+        .containsExactly(new Selector(Optional.of("shop"), Optional.empty()));
+    assertThat(failed("p95 < 1 s", State.FAILED)).containsExactly(Selector.ALL);
+  }
+
+  private static Set<Selector> failed(String rule, State state) {
+    Threshold threshold = Threshold.parse(rule);
+    ThresholdResult result = ThresholdResultData.builder(threshold, Origin.PLAN, state).build();
+    return new ThresholdParts(List.of(threshold)).failed(List.of(result));
   }
 }

@@ -1,0 +1,91 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.RequestTime.MIN_SAMPLES;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.core.internal.profile.ThreadDump.Pool;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The busy threads of a pool that filled up in the slow seconds, or had at least twice its usual
+ * work. A dump does not show who submitted a task, so that is what links a pool to the requests.
+ *
+ * @param fullSize the pool's size if it filled up; else 0
+ */
+record Workers(String source, String pool, int fullSize, Threads threads) {
+  /** In this share of the slow dumps, a full pool has no idle thread. */
+  private static final double MOSTLY = 2 / 3.0;
+
+  /**
+   * Returns such pools of one JVM.
+   *
+   * @param usual the dumps to compare with; without any, a batch job would look the same
+   */
+  static List<Workers> of(String source, List<ThreadDump> slow, List<ThreadDump> usual) {
+    if (usual.isEmpty()) {
+      return List.of();
+    }
+    Map<String, List<Pool>> before = byName(usual);
+    List<Workers> found = new ArrayList<>();
+    byName(slow)
+        .forEach(
+            (name, now) -> {
+              List<Pool> then = before.getOrDefault(name, List.of());
+              double wasFull =
+                  1.0 * then.stream().filter(pool -> pool.fullSize() > 0).count() / usual.size();
+              int size = fullSize(now, Math.max(MOSTLY, 2 * wasFull) * slow.size());
+              Threads threads = average(now, slow.size());
+              if (now.size() >= MIN_SAMPLES
+                  && (size > 0 || threads.count() >= 2 * average(then, usual.size()).count())) {
+                found.add(new Workers(source, name, size, threads));
+              }
+            });
+    return found;
+  }
+
+  private static Map<String, List<Pool>> byName(List<ThreadDump> dumps) {
+    return new TreeMap<>(
+        dumps.stream().flatMap(dump -> dump.pools().stream()).collect(groupingBy(Pool::name)));
+  }
+
+  /** A pool that grows on demand has no idle threads either, but does not keep its size. */
+  private static int fullSize(List<Pool> seen, double dumps) {
+    return seen.stream().collect(groupingBy(Pool::fullSize, counting())).entrySet().stream()
+        .filter(size -> size.getValue() >= dumps)
+        .mapToInt(Map.Entry::getKey)
+        .max()
+        .orElse(0);
+  }
+
+  private static Threads average(List<Pool> seen, int dumps) {
+    Threads threads = new Threads();
+    seen.forEach(pool -> threads.add(pool.workers(), dumps));
+    return threads;
+  }
+
+  /** A pool with idle threads has no queue, so each request that waits for it has a thread there. */
+  boolean couldHoldUp(double requests) {
+    return fullSize > 0 || threads.count() >= requests / 2;
+  }
+
+  /** Tells whether they only wait for other threads in turn. */
+  boolean passesOn() {
+    return threads.usual(thread -> thread.activity()).any().activity() == Activity.THREAD;
+  }
+
+  /** Returns {@code all 2 threads of mailer were busy}. */
+  String subject() {
+    return switch (fullSize) {
+      case 0 -> "in " + pool + ", " + Suspect.threadsWere(threads.count()) + " busy";
+      case 1 -> "the only thread of " + pool + " was busy";
+      default -> "all " + Formats.plural(fullSize, "thread") + " of " + pool + " were busy";
+    };
+  }
+}

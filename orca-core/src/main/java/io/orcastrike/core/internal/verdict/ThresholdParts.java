@@ -1,0 +1,68 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toMap;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The scenarios and steps that have a threshold on latency of their own. Findings attend to those
+ * that failed.
+ *
+ * <p>Immutable.
+ */
+public final class ThresholdParts {
+  /** Each costs memory for every second. Further thresholds count as those of the whole run. */
+  private static final int MAX_PARTS = 20;
+
+  private final Map<String, Selector> byExpression = new HashMap<>();
+
+  /** Takes a plan's thresholds. */
+  public ThresholdParts(List<Threshold> thresholds) {
+    for (Threshold threshold : thresholds) {
+      if (threshold.metric() instanceof Metric.Latency latency && byExpression.size() < MAX_PARTS) {
+        Selector part = new Selector(latency.of().scenario(), latency.of().step());
+        if (!part.equals(Selector.ALL)) {
+          byExpression.put(threshold.toString(), part);
+        }
+      }
+    }
+  }
+
+  /** Returns the times of each part's requests that ended in a second, in microseconds. */
+  public Map<Selector, Distribution> times(Second second) {
+    Predicate<SeriesKey> requests = second.requests();
+    return byExpression.values().stream()
+        .distinct()
+        .collect(toMap(part -> part, part -> second.counts().judged(series(part, requests))));
+  }
+
+  private static Predicate<SeriesKey> series(Selector part, Predicate<SeriesKey> requests) {
+    return part.step().isPresent()
+        ? key -> Selection.matches(part, key)
+        : requests.and(key -> part.covers(key.scenario()));
+  }
+
+  /**
+   * Returns the parts in which a threshold on time or throughput failed. {@link Selector#ALL} stands
+   * for any other such threshold.
+   */
+  public Set<Selector> failed(List<ThresholdResult> results) {
+    return results.stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED && each.kind().measuresSpeed())
+        .map(each -> byExpression.getOrDefault(each.expression(), Selector.ALL))
+        .collect(toCollection(LinkedHashSet::new));
+  }
+}
