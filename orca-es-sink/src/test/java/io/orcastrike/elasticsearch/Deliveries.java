@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
@@ -20,11 +21,10 @@ import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import io.orcastrike.result.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Map;
 import java.util.UUID;
 
 /** Hands sinks runs, as the leader does. */
@@ -55,7 +55,15 @@ final class Deliveries {
             List.of(
                 new TargetSeries(pending("shop:8080"), points),
                 new TargetSeries(pending("shop:8081"), points)))
-        .findings(List.of(FindingData.builder("4 threads were waiting", pending("shop:8080"), 0.75).kind(Finding.Kind.LOCK).method(Optional.of("Stock.take")).line(OptionalLong.of(7)).resource(Optional.of("Stock")).handler(Optional.of("Orders.buy")).build()))
+        .findings(
+            List.of(
+                FindingData.builder("4 threads were waiting", pending("shop:8080"), 0.75)
+                    .kind(Finding.Kind.LOCK)
+                    .method(Optional.of("Stock.take"))
+                    .line(OptionalLong.of(7))
+                    .resource(Optional.of("Stock"))
+                    .handler(Optional.of("Orders.buy"))
+                    .build()))
         .build();
   }
 

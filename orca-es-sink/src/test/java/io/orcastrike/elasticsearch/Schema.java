@@ -83,7 +83,12 @@ public final class Schema {
     targetMetric(Datasets.SUMMARY);
     add(Datasets.SUMMARY, LONG, Fields.FINDING_RANK, Fields.FINDING_LINE);
     add(Datasets.SUMMARY, KEYWORD, Fields.FINDING_TEXT, Fields.FINDING_KIND);
-    add(Datasets.SUMMARY, KEYWORD, Fields.FINDING_METHOD, Fields.FINDING_RESOURCE, Fields.FINDING_HANDLER);
+    add(
+        Datasets.SUMMARY,
+        KEYWORD,
+        Fields.FINDING_METHOD,
+        Fields.FINDING_RESOURCE,
+        Fields.FINDING_HANDLER);
     add(Datasets.SUMMARY, DOUBLE, Fields.FINDING_SHARE);
 
     add(Datasets.EVENT, KEYWORD, Fields.ACTION, Fields.LOG_LEVEL, Fields.AGENT_NAME);

@@ -37,7 +37,8 @@ class TargetDocumentsTest {
         .containsExactly(
             """
             {"rank":1,"text":"4 threads were waiting","kind":"lock","share":0.75,\
-            "method":"Stock.take","line":7,"resource":"Stock","handler":"Orders.buy"}""");
+            "method":"Stock.take","line":7,"resource":"Stock","handler":"Orders.buy"}\
+            """);
   }
 
   private static String text(JsonNode point) {

@@ -12,8 +12,8 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Turns a report into the {@link CommonMetrics}, and those that only OpenTelemetry receives. */

@@ -218,7 +218,10 @@ class OtlpSinkTest extends ResultSinkContract {
         .containsExactly(4.0);
     assertThat(request.values("orca.target.max", Map.of("metric", "pending")))
         .containsExactly(10.0);
-    assertThat(request.values("orca.finding.share", Map.of("finding", "10 threads waited", "finding.kind", "other")))
+    assertThat(
+            request.values(
+                "orca.finding.share",
+                Map.of("finding", "10 threads waited", "finding.kind", "other")))
         .containsExactly(0.8);
   }
 

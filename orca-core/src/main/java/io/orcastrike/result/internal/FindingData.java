@@ -21,10 +21,6 @@ public record FindingData(
 
   /** Begins a finding with the kind of its metric. */
   public static FindingDataBuilder builder(String text, TargetMetric metric, double share) {
-    return FindingDataBuilder.builder()
-        .text(text)
-        .kind(metric.cause())
-        .metric(metric)
-        .share(share);
+    return FindingDataBuilder.builder().text(text).kind(metric.cause()).metric(metric).share(share);
   }
 }

@@ -28,7 +28,10 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
    * @param failed the parts of the load in which a threshold on time or throughput failed
    */
   public static Diagnosis of(
-      List<LoadSlot> load, List<TargetSeries> series, List<DumpHistory> dumps, Set<Selector> failed) {
+      List<LoadSlot> load,
+      List<TargetSeries> series,
+      List<DumpHistory> dumps,
+      Set<Selector> failed) {
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of());
     }

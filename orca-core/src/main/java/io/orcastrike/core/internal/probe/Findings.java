@@ -51,7 +51,8 @@ final class Findings {
   Findings(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
     this.seconds = seconds;
     this.series = series;
-    List<Evidence> all = series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
+    List<Evidence> all =
+        series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
     double connections =
         highest(all, Kind.NUMBER, Finding.Kind.CONNECTION_POOL).map(Evidence::slow).orElse(0.0);
     this.requests = new RequestTime(dumps, seconds, connections);
@@ -71,8 +72,9 @@ final class Findings {
       threads().forEach(suspect -> all.add(suspect.times(awake)));
     }
     List<Suspect> ranked = distinct(all);
-    contention().ifPresent(others -> addContention(others, ranked));
-    if (ranked.isEmpty()) {
+    Optional<Evidence> contention = contention();
+    contention.ifPresent(others -> addContention(others, ranked));
+    if (ranked.isEmpty() && contention.isEmpty()) {
       fullCapacity().ifPresent(ranked::add);
     }
     // A full heap that causes no pauses may be harmless.

@@ -88,7 +88,10 @@ final class RequestTime {
 
   private static double borrowers(List<ThreadDump> dumps) {
     return dumps.stream()
-        .filter(dump -> waitsForConnection(dump.threads()) || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
+        .filter(
+            dump ->
+                waitsForConnection(dump.threads())
+                    || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
         .mapToInt(ThreadDump::borrowers)
         .average()
         .orElse(0);
@@ -171,10 +174,14 @@ final class RequestTime {
         "%s, while %s requests waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
   }
 
-  /** Returns how many request threads were running, or waiting for one that was, if most were. */
+  /**
+   * Returns how many request threads were running, or waiting for one that was; 0 unless that is
+   * what held up the requests.
+   */
   double mostlyRunning() {
     Threads running = slow.only(thread -> thread.root().activity() == Activity.RUNNING);
-    return isMost(running, slow) ? running.count() : 0;
+    boolean isNotable = !bottleneck.isEmpty() || running.count() >= NOTABLE * seconds.moreWaiting();
+    return isNotable && isMost(running, slow) ? running.count() : 0;
   }
 
   /**
@@ -188,26 +195,33 @@ final class RequestTime {
     List<Suspect> suspects = new ArrayList<>();
     Set<String> named = new HashSet<>();
     List<Group> groups = groups(thread -> true);
+    List<Group> first = inFailedSteps(groups);
+    double failed = Math.max(seconds.waitingInFailed(), excess(first));
     double left = 1;
-    for (Group group : inFailedSteps(groups)) {
+    for (Group group : first) {
       if (isNew(group, named)) {
-        double share = left * Math.min(1, group.excess() / seconds.waitingInFailed());
+        double share = group.excess() / failed;
         suspects.add(suspect(group, share, "", reported, named));
-        left -= share;
+        left = Math.max(0, left - share);
       }
     }
-    double excess = groups.stream().mapToDouble(Group::excess).sum();
+    double excess = excess(groups);
     double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
     if (explained >= NOTABLE || excess >= Findings.MANY_THREADS) {
       for (Group group : groups) {
         if (group.excess() >= NOTABLE * excess && isNew(group, named)) {
           double share = left * explained * group.excess() / excess;
-          suspects.add(suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
+          suspects.add(
+              suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
         }
       }
     }
     withoutThread(left, named).ifPresent(suspects::add);
     return List.copyOf(suspects);
+  }
+
+  private static double excess(List<Group> groups) {
+    return groups.stream().mapToDouble(Group::excess).sum();
   }
 
   private boolean isNew(Group group, Set<String> named) {
@@ -217,17 +231,19 @@ final class RequestTime {
   }
 
   /**
-   * Returns the causes in the handlers that fit the failed steps, if other requests could hide them.
-   * Where requests compete for threads or processors, the failed steps may be mere victims.
+   * Returns the causes in the handlers that fit the failed steps, if other requests could hide
+   * them. Where requests compete for threads or processors, the failed steps may be mere victims.
    */
   private List<Group> inFailedSteps(List<Group> all) {
     double waiting = seconds.waitingInFailed();
     if (waiting == 0 || waiting > (1 - NOTABLE) * seconds.waiting() || !bottleneck.isEmpty()) {
       return List.of();
     }
+    // Requests also spend time outside of their handlers, and dumps are a sample.
+    double scale = Math.min(2, seconds.waiting() / slow.count());
     Set<String> entries =
         slow.ranked(RequestTime::entry).stream()
-            .filter(handler -> seconds.fitsFailed(handler.count()))
+            .filter(handler -> seconds.fitsFailed(scale * handler.count()))
             .map(handler -> entry(handler.any()))
             .collect(toSet());
     return groups(thread -> entries.contains(entry(thread))).stream()
@@ -265,7 +281,8 @@ final class RequestTime {
     return workers.stream()
         .filter(pool -> pool.couldHoldUp(requests))
         .max(
-            Comparator.comparing((Workers pool) -> !method.isEmpty() && handler(pool.threads()).equals(method))
+            Comparator.comparing(
+                    (Workers pool) -> !method.isEmpty() && handler(pool.threads()).equals(method))
                 .thenComparing(pool -> !pool.passesOn())
                 .thenComparingDouble(pool -> pool.threads().count()));
   }
@@ -337,12 +354,17 @@ final class RequestTime {
     if (!handler.isEmpty()) {
       Site site = site(lead.usual(thread -> thread.site().handler()));
       boolean isNamed =
-          !trail.movesOn() && (site.entry().equals(site.label()) || site.entry().equals(site.caller()));
+          !trail.movesOn()
+              && (site.entry().equals(site.label()) || site.entry().equals(site.caller()));
       text += isNamed ? "" : "; the requests came through " + site.entry();
     }
     String resource = same.map(wait -> wait.metric().resource()).orElse(trail.resource());
     return new Suspect(
-        metric(lead), text, lead.count(), share, new Blame(trail.kind(), resource, trail.site(), handler));
+        metric(lead),
+        text,
+        lead.count(),
+        share,
+        new Blame(trail.kind(), resource, trail.site(), handler));
   }
 
   /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
@@ -438,14 +460,17 @@ final class RequestTime {
   private Trail withoutHolders(String pool) {
     Optional<Site> possible =
         slow
-            .only(thread -> thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
+            .only(
+                thread ->
+                    thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
             .ranked(RequestTime::method)
             .stream()
             .filter(others -> others.count() >= Math.max(1, connectionsInUse / 2))
             .findFirst()
             .map(RequestTime::site);
     if (possible.isPresent()) {
-      String text = "; its connections may be held in " + possible.get().label() + ", or have leaked";
+      String text =
+          "; its connections may be held in " + possible.get().label() + ", or have leaked";
       return new Trail(text, Kind.CONNECTION_POOL, pool, possible, true);
     }
     String text =

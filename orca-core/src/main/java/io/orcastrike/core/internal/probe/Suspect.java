@@ -25,12 +25,7 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
 
   /** Creates a suspect of which only the metric is known. */
   Suspect(TargetMetric metric, String text, double level, double share) {
-    this(
-        metric,
-        text,
-        level,
-        share,
-        new Blame(metric.cause(), metric.resource()));
+    this(metric, text, level, share, new Blame(metric.cause(), metric.resource()));
   }
 
   Suspect times(double factor) {
@@ -49,7 +44,10 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
         .build();
   }
 
-  /** Two sources that report about as much of the same kind are taken to see the same thing. So are a full thread pool in the dumps and one in the metrics, which name it differently. */
+  /**
+   * Two sources that report about as much of the same kind are taken to see the same thing. So are
+   * a full thread pool in the dumps and one in the metrics, which name it differently.
+   */
   boolean repeats(Suspect other) {
     return text.equals(other.text)
         || (blame.kind == Finding.Kind.THREAD_POOL

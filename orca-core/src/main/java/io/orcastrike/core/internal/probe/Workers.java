@@ -70,9 +70,12 @@ record Workers(String source, String pool, int fullSize, Threads threads) {
     return threads;
   }
 
-  /** A pool with idle threads has no queue, so each request that waits for it has a thread there. */
+  /**
+   * A pool with idle threads has no queue, so each request that waits for it has a thread there. A
+   * full one may be the server's own, whose threads are between two requests.
+   */
   boolean couldHoldUp(double requests) {
-    return fullSize > 0 || threads.count() >= requests / 2;
+    return threads.count() >= (fullSize > 0 ? fullSize : requests) / 2;
   }
 
   /** Tells whether they only wait for other threads in turn. */

@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
  * @param handler the full name of the application's outermost method; or empty
  * @param entry the same as a label, with its line
  */
-public record Site(String method, int line, String label, String caller, String handler, String entry) {
+public record Site(
+    String method, int line, String label, String caller, String handler, String entry) {
   /** Creates a site without a line or callers. */
   public Site(String method, String label) {
     this(method, 0, label, "", "", "");
@@ -20,6 +21,11 @@ public record Site(String method, int line, String label, String caller, String 
 
   Site masked(UnaryOperator<String> mask) {
     return new Site(
-        mask.apply(method), line, mask.apply(label), mask.apply(caller), mask.apply(handler), mask.apply(entry));
+        mask.apply(method),
+        line,
+        mask.apply(label),
+        mask.apply(caller),
+        mask.apply(handler),
+        mask.apply(entry));
   }
 }

@@ -56,8 +56,8 @@ public final class ThresholdParts {
   }
 
   /**
-   * Returns the parts in which a threshold on time or throughput failed. {@link Selector#ALL} stands
-   * for any other such threshold.
+   * Returns the parts in which a threshold on time or throughput failed. {@link Selector#ALL}
+   * stands for any other such threshold.
    */
   public Set<Selector> failed(List<ThresholdResult> results) {
     return results.stream()

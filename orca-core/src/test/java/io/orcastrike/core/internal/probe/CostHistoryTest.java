@@ -161,7 +161,8 @@ class CostHistoryTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY, Map.of());
+          Distribution.EMPTY,
+          Map.of());
     }
     costs.end();
     return costs.results(new ProbeTotals(probes, List.of(), Map.of())).getFirst();

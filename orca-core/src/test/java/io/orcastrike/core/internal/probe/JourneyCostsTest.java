@@ -81,7 +81,8 @@ class JourneyCostsTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY, Map.of());
+          Distribution.EMPTY,
+          Map.of());
       if (second < lastReading) {
         Increase calls =
             new Increase("shop", "calls", second, second + 1, 90.0 * started + 10.0 * ended);

@@ -379,6 +379,12 @@ class RequestTimeTest {
   }
 
   @Test
+  void doesNotBlameBusyMachineForRequestsThatDoNotRun() {
+    assertThat(besideOthers(new TargetModel(start -> 2.5), s -> s == 0 ? 0.1 : 0.9, HASH, 1))
+        .isEmpty();
+  }
+
+  @Test
   void doesNotBlameOtherProcessesIfTheTargetFilledTheMachine() {
     assertThat(besideOthers(target, s -> s < 15 ? 0.1 : 0.4, HASH, 200)).containsExactly(CPU);
   }

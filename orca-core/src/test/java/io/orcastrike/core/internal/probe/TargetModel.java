@@ -128,7 +128,10 @@ final class TargetModel {
 
   Diagnosis diagnosis(boolean failed) {
     return Diagnosis.of(
-        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed ? Set.of(failedPart) : Set.of());
+        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
+        series,
+        dumps,
+        failed ? Set.of(failedPart) : Set.of());
   }
 
   List<Finding> findings(boolean failed) {

@@ -195,9 +195,18 @@ final class Events {
         new TargetMetric(source, "jfr_other_cpu", Kind.SHARE, "CPU of other processes")
             .withCause(Finding.Kind.CPU_CONTENTION),
         Math.max(0, machine - event.getDouble("jvmUser") - event.getDouble("jvmSystem")));
-    gcPause = ended.pause("jfr_gc_pause", Finding.Kind.GARBAGE_COLLECTION, "paused for garbage collection", gcPause);
+    gcPause =
+        ended.pause(
+            "jfr_gc_pause",
+            Finding.Kind.GARBAGE_COLLECTION,
+            "paused for garbage collection",
+            gcPause);
     throttled =
-        ended.pause("jfr_cpu_throttled", Finding.Kind.CPU_THROTTLING, "throttled by its container's CPU limit", throttled);
+        ended.pause(
+            "jfr_cpu_throttled",
+            Finding.Kind.CPU_THROTTLING,
+            "throttled by its container's CPU limit",
+            throttled);
     String site =
         pinnedAt.isEmpty()
             ? ""
@@ -205,12 +214,17 @@ final class Events {
     // Virtual threads stand still only while every carrier is pinned, one for each processor.
     double carriers = Math.min(1, pinned / ended.length);
     ended.set(
-        new TargetMetric(source, "jfr_pinned", Kind.PAUSED, "blocked by pinned virtual threads" + site)
+        new TargetMetric(
+                source, "jfr_pinned", Kind.PAUSED, "blocked by pinned virtual threads" + site)
             .withCause(Finding.Kind.CARRIER_THREAD),
         Math.pow(carriers, processors));
     pinned -= carriers * ended.length;
     ended.set(
-        new TargetMetric(source, "jfr_gc_stall", Kind.WAITING, "waiting for garbage collection to free memory")
+        new TargetMetric(
+                source,
+                "jfr_gc_stall",
+                Kind.WAITING,
+                "waiting for garbage collection to free memory")
             .withCause(Finding.Kind.GARBAGE_COLLECTION),
         gcStall / ended.length);
     gcStall = 0;

@@ -180,7 +180,10 @@ final class Readings {
       SeriesName active = queued.sibling(EXECUTOR_ACTIVE);
       addKnown(active, Kind.NUMBER, "busy threads of " + pool);
       add(
-          metric(queued.sibling("executor_waiting_tasks"), Kind.WAITING, "waiting in the queue of " + pool)
+          metric(
+                  queued.sibling("executor_waiting_tasks"),
+                  Kind.WAITING,
+                  "waiting in the queue of " + pool)
               .withCause(Finding.Kind.THREAD_POOL)
               .withResource(poolName(queued, "name")),
           isFull(active) && !isScheduler(queued) ? page.value(queued) : 0);

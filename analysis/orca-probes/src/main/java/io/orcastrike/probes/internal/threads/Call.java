@@ -57,7 +57,13 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, Optional<Log> log
   /** Tells whether a class is a lambda's or a proxy, whose name differs between starts. */
   static boolean isGenerated(String type) {
     return Stream.of(
-            "$$", "$Proxy", "$HibernateProxy", "_Subclass", "_ClientProxy", "$quarkusrestinvoker$", "java.lang.invoke.")
+            "$$",
+            "$Proxy",
+            "$HibernateProxy",
+            "_Subclass",
+            "_ClientProxy",
+            "$quarkusrestinvoker$",
+            "java.lang.invoke.")
         .anyMatch(type::contains);
   }
 

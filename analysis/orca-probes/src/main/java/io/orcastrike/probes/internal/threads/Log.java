@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A way to log, known by the class that is called to write an entry. Later ones may be mere bridges or outlets. */
+/**
+ * A way to log, known by the class that is called to write an entry. Later ones may be mere bridges
+ * or outlets.
+ */
 enum Log {
   LOGBACK("Logback", "ch\\.qos\\.logback\\.classic\\.Logger\\."),
   LOG4J("Log4j", "org\\.apache\\.(logging\\.log4j\\.spi\\.AbstractLogger|log4j\\.Category)\\."),

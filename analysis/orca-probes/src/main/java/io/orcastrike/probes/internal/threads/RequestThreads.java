@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the threads of one dump that handle requests, or may work for them, and finds who holds what they wait for.
+ * Picks the threads of one dump that handle requests, or may work for them, and finds who holds
+ * what they wait for.
  *
  * <p>Used by one thread, once.
  */

@@ -43,7 +43,8 @@ enum Role {
   EVENT_LOOP("io\\.netty\\.util\\.concurrent\\.SingleThreadEventExecutor"),
   DATA_SOURCE(".*(DataSource|HikariPool)\\.getConnection$"),
   /** A database's driver, which also has threads of its own. */
-  DRIVER("(org\\.(postgresql|mariadb|h2|hsqldb)|com\\.(mysql|microsoft\\.sqlserver)|oracle\\.jdbc)\\."),
+  DRIVER(
+      "(org\\.(postgresql|mariadb|h2|hsqldb)|com\\.(mysql|microsoft\\.sqlserver)|oracle\\.jdbc)\\."),
   /** Its thread holds a connection from a pool, unless it waits for one. */
   BORROWED(
       "com\\.zaxxer\\.hikari\\.pool\\.(Hikari)?Proxy|io\\.agroal\\.pool\\.wrapper\\."

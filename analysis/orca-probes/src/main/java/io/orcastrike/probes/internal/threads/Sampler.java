@@ -192,7 +192,9 @@ public final class Sampler {
         recorder.set(activity.metric(source), from, to, counts.getOrDefault(activity, 0));
       }
       int workers =
-          dump.pools().stream().flatMap(pool -> pool.workers().values().stream()).reduce(0, Integer::sum);
+          dump.pools().stream()
+              .flatMap(pool -> pool.workers().values().stream())
+              .reduce(0, Integer::sum);
       recorder.set(ThreadDump.Pool.metric(source), from, to, workers);
     }
     if (recorder instanceof DumpRecorder dumps) {

@@ -90,7 +90,12 @@ record Stack(List<Call> calls) {
             .map(call -> call.frame().label())
             .orElse("");
     return new Site(
-        site.name(), site.frame().line(), site.frame().label(), caller, own.getLast().name(), own.getLast().frame().label());
+        site.name(),
+        site.frame().line(),
+        site.frame().label(),
+        caller,
+        own.getLast().name(),
+        own.getLast().frame().label());
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */

@@ -228,7 +228,9 @@ class JvmProbeTest {
       assertThat(totals.warnings).anyMatch(warning -> warning.contains("ended early"));
     }
 
-    assertThat(totals.sums).containsEntry("threads_lock_wait", 0.0).containsEntry("jfr_gc_stall", 0.0);
+    assertThat(totals.sums)
+        .containsEntry("threads_lock_wait", 0.0)
+        .containsEntry("jfr_gc_stall", 0.0);
   }
 
   @ParameterizedTest

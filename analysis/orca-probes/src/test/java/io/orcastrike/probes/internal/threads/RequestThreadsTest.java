@@ -60,7 +60,12 @@ class RequestThreadsTest {
     assertThat(waiter.root().site())
         .isEqualTo(
             new Site(
-                "com.shop.Billing.reserve", 7, "Billing.reserve (line 7)", "Orders.buy (line 7)", "com.shop.Orders.buy", "Orders.buy (line 7)"));
+                "com.shop.Billing.reserve",
+                7,
+                "Billing.reserve (line 7)",
+                "Orders.buy (line 7)",
+                "com.shop.Orders.buy",
+                "Orders.buy (line 7)"));
   }
 
   @Test
@@ -86,7 +91,8 @@ class RequestThreadsTest {
 
   @Test
   void takesTransactionThatBeginsWithinAnotherForHolder() {
-    String interceptor = " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
+    String interceptor =
+        " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
     String begins =
         DATA_SOURCE
             + "org.springframework.orm.jpa.JpaTransactionManager.doBegin"

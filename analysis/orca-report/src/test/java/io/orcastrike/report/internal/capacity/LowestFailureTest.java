@@ -77,7 +77,9 @@ class LowestFailureTest {
         rate,
         RunReportData.toBuilder(SampleReports.failed())
             .findings(
-                Stream.of(findings).<Finding>map(text -> FindingData.builder(text, POOL, 1).build()).toList())
+                Stream.of(findings)
+                    .<Finding>map(text -> FindingData.builder(text, POOL, 1).build())
+                    .toList())
             .warnings(
                 List.of(
                     Notice.of(Notice.Kind.PROBE, "a scrape failed"),
