@@ -38,7 +38,7 @@ final class Findings {
   /** A capacity counts as used up from this share on. */
   private static final double FULL = 0.85;
 
-  /** The part of the CPU's growth that must be due to other processes. */
+  /** The part of the CPU, or of its growth, that must be due to other processes. */
   private static final double MOSTLY = 2 / 3.0;
 
   private static final int MAX_CAPACITIES = 4;
@@ -135,36 +135,44 @@ final class Findings {
             && threads.excess() <= 1.5 * seconds.waiting());
   }
 
-  /** Returns the CPU of other processes, if it is mostly they who made a machine's run out. */
+  /** Returns the CPU of other processes, if it is mostly they who used up a machine's. */
   private Optional<Evidence> contention() {
     return highest(evidence, Kind.SHARE, Finding.Kind.CPU_CONTENTION)
-        .filter(others -> others.excess() >= NOTABLE)
-        .filter(
-            others ->
-                highest(beside(others), Kind.SHARE, Finding.Kind.CPU)
-                    .filter(all -> all.slow() >= FULL && others.excess() >= MOSTLY * all.excess())
-                    .isPresent());
+        .filter(others -> cpu(others, Kind.SHARE).filter(all -> all.slow() >= FULL).isPresent())
+        .filter(others -> others.slow() >= MOSTLY || grew(others));
+  }
+
+  private boolean grew(Evidence others) {
+    return !seconds.fast().isEmpty()
+        && others.excess() >= NOTABLE
+        && others.excess() >= MOSTLY * cpu(others, Kind.SHARE).orElseThrow().excess();
   }
 
   /**
-   * Other processes come first if the requests needed a processor. Without fast seconds they may
-   * always be that busy, so they count only if the threads got at most half the time they wanted.
+   * Other processes come first if the requests needed a processor. Unless they grew, they may
+   * always be that busy. Then they count only if the threads got at most half the time they wanted,
+   * and no more than in the fast seconds.
    */
   private void addContention(Evidence others, List<Suspect> ranked) {
     String text =
         "other processes used "
             + Formats.percent(others.slow())
             + " of the CPU of the target's machine (including Orca, if it runs there)";
-    Suspect suspect = new Suspect(others.metric(), text, others.slow(), others.slow());
     double running = requests.mostlyRunning();
-    if (!seconds.fast().isEmpty()) {
-      ranked.add(running > 0 ? 0 : ranked.size(), suspect);
-    } else if (!ranked.isEmpty()
-        && highest(beside(others), Kind.NUMBER, Finding.Kind.CPU)
+    boolean isStarved =
+        cpu(others, Kind.NUMBER)
             .filter(used -> running > 2 * used.slow())
-            .isPresent()) {
-      ranked.addFirst(suspect);
+            .filter(used -> seconds.fast().isEmpty() || used.excess() < NOTABLE * used.fast())
+            .isPresent();
+    if (isStarved || grew(others)) {
+      Suspect suspect = new Suspect(others.metric(), text, others.slow(), others.slow());
+      ranked.add(running > 0 ? 0 : ranked.size(), suspect);
     }
+  }
+
+  /** Returns the share or the number of processors in use, from the same source. */
+  private Optional<Evidence> cpu(Evidence others, Kind kind) {
+    return highest(beside(others), kind, Finding.Kind.CPU);
   }
 
   private List<Evidence> beside(Evidence one) {

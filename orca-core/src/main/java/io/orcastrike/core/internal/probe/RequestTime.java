@@ -9,13 +9,13 @@ import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.probe.Suspect.Blame;
+import io.orcastrike.core.internal.probe.Trails.Trail;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
-import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,12 +41,8 @@ final class RequestTime {
   private final SlowSeconds seconds;
   private final Threads slow = new Threads();
   private final Threads fast = new Threads();
-  private final List<Workers> workers = new ArrayList<>();
-  private final double connectionsInUse;
+  private final Trails trails;
   private int slowDumps;
-
-  /** How many threads held a connection while others waited for one, in the JVM with the most. */
-  private double borrowers;
 
   /** Says why requests queued for the threads in most slow dumps; empty if they did not. */
   private String bottleneck = "";
@@ -54,22 +50,12 @@ final class RequestTime {
   private record Group(String cause, Threads threads, double excess) {}
 
   /**
-   * Where a wait leads.
-   *
-   * @param text the clauses that say so; empty if it leads to no other thread
-   * @param site the place to blame
-   * @param movesOn whether that is not the waiting threads' own method
-   */
-  private record Trail(
-      String text, Kind kind, String resource, Optional<Site> site, boolean movesOn) {}
-
-  /**
    * Compares the dumps.
    *
    * @param connectionsInUse of a database's pool in the slow seconds; 0 if that is unknown
    */
   RequestTime(List<DumpHistory> histories, SlowSeconds seconds, double connectionsInUse) {
-    this.connectionsInUse = connectionsInUse;
+    this.trails = new Trails(slow, connectionsInUse);
     this.histories = histories;
     this.seconds = seconds;
     for (DumpHistory history : histories) {
@@ -77,28 +63,11 @@ final class RequestTime {
       slow.add(dumps);
       List<ThreadDump> calm = history.of(seconds.isFast());
       fast.add(calm);
-      workers.addAll(
-          Workers.of(history.source(), dumps, calm.isEmpty() ? history.beforeLoad() : calm));
-      borrowers = Math.max(borrowers, borrowers(dumps));
+      trails.add(history.source(), dumps, calm.isEmpty() ? history.beforeLoad() : calm);
       slowDumps = Math.max(slowDumps, dumps.size());
       bottleneck = bottleneck.isEmpty() ? bottleneck(dumps) : bottleneck;
     }
     bottleneck = seconds.waiting() > slow.count() * (1 + NOTABLE) ? bottleneck : "";
-  }
-
-  private static double borrowers(List<ThreadDump> dumps) {
-    return dumps.stream()
-        .filter(
-            dump ->
-                waitsForConnection(dump.threads())
-                    || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
-        .mapToInt(ThreadDump::borrowers)
-        .average()
-        .orElse(0);
-  }
-
-  private static boolean waitsForConnection(Map<SampledThread, Integer> threads) {
-    return threads.keySet().stream().anyMatch(thread -> thread.activity() == Activity.POOL);
   }
 
   /** Dumps of a busy JVM are rare, so the seconds in which it became slow may have to stand in. */
@@ -146,7 +115,7 @@ final class RequestTime {
                 Kind.DEADLOCK,
                 "",
                 Optional.of(stuck.usual(thread -> thread.root().site()).any().root().site()),
-                handler(stuck))));
+                stuck.handler())));
   }
 
   private static boolean isStuck(SampledThread thread) {
@@ -181,7 +150,7 @@ final class RequestTime {
   double mostlyRunning() {
     Threads running = slow.only(thread -> thread.root().activity() == Activity.RUNNING);
     boolean isNotable = !bottleneck.isEmpty() || running.count() >= NOTABLE * seconds.moreWaiting();
-    return isNotable && isMost(running, slow) ? running.count() : 0;
+    return isNotable && running.isMostOf(slow) ? running.count() : 0;
   }
 
   /**
@@ -262,11 +231,12 @@ final class RequestTime {
     if (unseen < seconds.moreWaiting() / 2 || !bottleneck.isEmpty()) {
       return Optional.empty();
     }
-    return workersFor(unseen, "")
+    return trails
+        .workersFor(unseen, "")
         .filter(pool -> !named.contains(pool.pool()))
         .map(
             pool -> {
-              Trail trail = follow(pool, named);
+              Trail trail = trails.follow(pool, named);
               return new Suspect(
                   ThreadDump.Pool.metric(pool.source()),
                   "requests were waiting without a thread" + trail.text(),
@@ -274,17 +244,6 @@ final class RequestTime {
                   weight * Math.min(1, unseen / seconds.moreWaiting()),
                   new Blame(trail.kind(), trail.resource(), trail.site(), ""));
             });
-  }
-
-  /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
-  private Optional<Workers> workersFor(double requests, String method) {
-    return workers.stream()
-        .filter(pool -> pool.couldHoldUp(requests))
-        .max(
-            Comparator.comparing(
-                    (Workers pool) -> !method.isEmpty() && handler(pool.threads()).equals(method))
-                .thenComparing(pool -> !pool.passesOn())
-                .thenComparingDouble(pool -> pool.threads().count()));
   }
 
   /** A full pool cannot have more threads than before, so all that occupies it counts. */
@@ -344,15 +303,15 @@ final class RequestTime {
   private Suspect suspect(
       Group group, double share, String remark, List<Evidence> reported, Set<String> named) {
     Threads lead = lead(group);
-    Trail trail = follow(lead, named);
+    Trail trail = trails.follow(lead, named);
     Optional<Evidence> same = samePool(lead, reported);
     same.ifPresent(reported::remove);
-    String activity = same.map(wait -> wait.metric().description()).orElse(activity(lead));
+    String activity = same.map(wait -> wait.metric().description()).orElse(lead.description());
     String text = describe(group, activity, trail) + remark;
     // A leak holds up every handler that needs a connection.
-    String handler = trail.kind() == Kind.CONNECTION_LEAK ? "" : handler(lead);
+    String handler = trail.kind() == Kind.CONNECTION_LEAK ? "" : lead.handler();
     if (!handler.isEmpty()) {
-      Site site = site(lead.usual(thread -> thread.site().handler()));
+      Site site = lead.usual(thread -> thread.site().handler()).site();
       boolean isNamed =
           !trail.movesOn()
               && (site.entry().equals(site.label()) || site.entry().equals(site.caller()));
@@ -371,7 +330,7 @@ final class RequestTime {
   private static String describe(Group group, String activity, Trail trail) {
     Threads lead = lead(group);
     String waiting = threadsWere(lead.count()) + " " + activity + trail.text();
-    Threads usual = lead.usual(RequestTime::method);
+    Threads usual = lead.inUsualMethod();
     if (lead.any().activity() == Activity.LOGGING) {
       return "in " + trail.site().orElseThrow().label() + ", " + waiting;
     }
@@ -385,124 +344,16 @@ final class RequestTime {
     if (activities.size() > 1 && trail.text().isEmpty()) {
       waiting =
           threadsWere(activities.stream().mapToDouble(Threads::count).sum())
-              + activities.stream().map(RequestTime::activity).collect(joining(" or ", " ", ""));
+              + activities.stream().map(Threads::description).collect(joining(" or ", " ", ""));
     }
     Threads sameCaller = usual.usual(thread -> thread.site().caller());
-    String caller = isMost(sameCaller, usual) ? sameCaller.any().site().caller() : "";
+    String caller = sameCaller.isMostOf(usual) ? sameCaller.any().site().caller() : "";
     return "in %s%s, %s"
-        .formatted(site(usual).label(), caller.isEmpty() ? "" : ", called from " + caller, waiting);
-  }
-
-  /** Finds who holds what threads of one activity wait for, and notes their methods as named. */
-  private Trail follow(Threads waiting, Set<String> named) {
-    Activity activity = waiting.any().activity();
-    String resource = waiting.usual(SampledThread::resource).any().resource();
-    Threads own = waiting.usual(RequestTime::method);
-    if (activity == Activity.POOL && borrowers < Math.max(NOTABLE, connectionsInUse / 2)) {
-      return withoutHolders(resource);
-    }
-    Trail here = new Trail("", activity.cause(), resource, Optional.of(site(own)), false);
-    if (activity == Activity.THREAD) {
-      return workersFor(waiting.count(), method(own.any()))
-          .filter(pool -> !named.contains(pool.pool()))
-          .map(pool -> follow(pool, named))
-          .orElse(here);
-    }
-    Threads blockers = waiting.blockers();
-    if (blockers.count() < NOTABLE * waiting.count()) {
-      return here;
-    }
-    Trail next =
-        switch (activity) {
-          case POOL -> holders("its connections were held", blockers, true, named);
-          case CARRIER -> holders("the carriers were held", blockers, false, named);
-          case LOGGING -> follow(blockers, named);
-          default -> holders("its owner was", blockers, false, named);
-        };
-    boolean movesOn = !next.site().map(Site::method).equals(here.site().map(Site::method));
-    return new Trail(next.text(), activity.cause(), resource, next.site(), movesOn);
-  }
-
-  private Trail follow(Workers pool, Set<String> named) {
-    named.add(pool.pool());
-    Trail next = holders(pool.subject(), pool.threads(), false, named);
-    return pool.fullSize() > 0
-        ? new Trail(next.text(), Kind.THREAD_POOL, pool.pool(), next.site(), true)
-        : next;
-  }
-
-  private Trail holders(String subject, Threads holders, boolean ofConnections, Set<String> named) {
-    Threads inMethod = holders.usual(RequestTime::method);
-    Threads usual = inMethod.usual(SampledThread::activity);
-    named.add(method(usual.any()));
-    String place =
-        "; %s in %s%s, "
-            .formatted(
-                subject,
-                isMost(inMethod, holders) ? "" : "several methods, most often in ",
-                site(usual).label());
-    if (ofConnections && usual.any().activity() == Activity.POOL) {
-      String text = place + "waiting for a second connection";
-      return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(site(usual)), true);
-    }
-    Trail next = follow(usual, named);
-    String outside = ofConnections && !isInRequest(usual) ? ", outside any request" : "";
-    String text = place + activity(usual) + outside + next.text();
-    return new Trail(text, next.kind(), next.resource(), next.site(), true);
-  }
-
-  private boolean isInRequest(Threads holders) {
-    List<Frame> frames = holders.any().frames();
-    return slow.only(thread -> thread.frames().equals(frames)).count() > 0;
-  }
-
-  /** A request can hold a connection outside of a transaction, as in an open session in view. */
-  private Trail withoutHolders(String pool) {
-    Optional<Site> possible =
-        slow
-            .only(
-                thread ->
-                    thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
-            .ranked(RequestTime::method)
-            .stream()
-            .filter(others -> others.count() >= Math.max(1, connectionsInUse / 2))
-            .findFirst()
-            .map(RequestTime::site);
-    if (possible.isPresent()) {
-      String text =
-          "; its connections may be held in " + possible.get().label() + ", or have leaked";
-      return new Trail(text, Kind.CONNECTION_POOL, pool, possible, true);
-    }
-    String text =
-        borrowers < NOTABLE
-            ? "; no thread was seen to use one, so they may have leaked"
-            : "; threads were seen to use only a few, so the others may have leaked";
-    return new Trail(text, Kind.CONNECTION_LEAK, pool, possible, true);
-  }
-
-  /** Returns the handler of most of the threads; empty if there is none. */
-  private static String handler(Threads threads) {
-    Threads usual = threads.usual(thread -> thread.site().handler());
-    return isMost(usual, threads) ? usual.any().site().handler() : "";
+        .formatted(
+            usual.site().label(), caller.isEmpty() ? "" : ", called from " + caller, waiting);
   }
 
   private static String entry(SampledThread thread) {
     return thread.site().entry();
-  }
-
-  private static boolean isMost(Threads part, Threads all) {
-    return part.count() > all.count() / 2;
-  }
-
-  private static String method(SampledThread thread) {
-    return thread.site().method();
-  }
-
-  private static Site site(Threads threads) {
-    return threads.usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
-  }
-
-  private static String activity(Threads threads) {
-    return threads.usual(SampledThread::description).any().description();
   }
 }

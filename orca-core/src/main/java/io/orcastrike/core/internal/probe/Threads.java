@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -58,6 +59,30 @@ final class Threads {
   /** Returns the largest group with the same key; there must be one. */
   Threads usual(Function<SampledThread, ?> key) {
     return ranked(key).getFirst();
+  }
+
+  Threads inUsualMethod() {
+    return usual(thread -> thread.site().method());
+  }
+
+  boolean isMostOf(Threads all) {
+    return count > all.count / 2;
+  }
+
+  /** Returns their most frequent site. */
+  Site site() {
+    return usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
+  }
+
+  /** Returns their most frequent description. */
+  String description() {
+    return usual(SampledThread::description).any().description();
+  }
+
+  /** Returns the handler of most of them; empty if there is none. */
+  String handler() {
+    Threads usual = usual(thread -> thread.site().handler());
+    return usual.isMostOf(this) ? usual.any().site().handler() : "";
   }
 
   /** Returns their blockers, each counted as often as it blocks. */

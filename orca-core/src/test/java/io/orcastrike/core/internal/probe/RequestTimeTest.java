@@ -372,8 +372,13 @@ class RequestTimeTest {
   }
 
   @Test
+  void namesOtherProcessesIfMoreThreadsGotNoMoreOfFullMachine() {
+    assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU_CONTENTION, CPU);
+  }
+
+  @Test
   void doesNotBlameMachineThatIsBusyAnyway() {
-    assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU);
+    assertThat(besideOthers(target, s -> s < 15 ? 0.9 : 0.7, HASH, 200)).containsExactly(CPU);
     assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.8, RESERVE, 200))
         .containsExactly(Finding.Kind.NETWORK_IO);
   }

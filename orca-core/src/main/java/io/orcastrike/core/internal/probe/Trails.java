@@ -1,0 +1,169 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
+
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.Profile.Frame;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
+final class Trails {
+  private final Threads slow;
+  private final double connectionsInUse;
+  private final List<Workers> workers = new ArrayList<>();
+
+  /** How many threads held a connection while others waited for one, in the JVM with the most. */
+  private double borrowers;
+
+  /**
+   * Where a wait leads.
+   *
+   * @param text the clauses that say so; empty if it leads to no other thread
+   * @param site the place to blame
+   * @param movesOn whether that is not the waiting threads' own method
+   */
+  record Trail(String text, Kind kind, String resource, Optional<Site> site, boolean movesOn) {}
+
+  /**
+   * Begins without dumps.
+   *
+   * @param slow the request threads of the slow seconds
+   * @param connectionsInUse of a database's pool in those seconds; 0 if that is unknown
+   */
+  Trails(Threads slow, double connectionsInUse) {
+    this.slow = slow;
+    this.connectionsInUse = connectionsInUse;
+  }
+
+  /** Adds a JVM's dumps of the slow seconds, and those to compare them with. */
+  void add(String source, List<ThreadDump> dumps, List<ThreadDump> usual) {
+    workers.addAll(Workers.of(source, dumps, usual));
+    borrowers = Math.max(borrowers, borrowers(dumps));
+  }
+
+  private static double borrowers(List<ThreadDump> dumps) {
+    return dumps.stream()
+        .filter(
+            dump ->
+                waitsForConnection(dump.threads())
+                    || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
+        .mapToInt(ThreadDump::borrowers)
+        .average()
+        .orElse(0);
+  }
+
+  private static boolean waitsForConnection(Map<SampledThread, Integer> threads) {
+    return threads.keySet().stream().anyMatch(thread -> thread.activity() == Activity.POOL);
+  }
+
+  /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
+  Optional<Workers> workersFor(double requests, String method) {
+    return workers.stream()
+        .filter(pool -> pool.couldHoldUp(requests))
+        .max(
+            Comparator.comparing(
+                    (Workers pool) -> !method.isEmpty() && pool.threads().handler().equals(method))
+                .thenComparing(pool -> !pool.passesOn())
+                .thenComparingDouble(pool -> pool.threads().count()));
+  }
+
+  /** Finds who holds what threads of one activity wait for, and notes their methods as named. */
+  Trail follow(Threads waiting, Set<String> named) {
+    Activity activity = waiting.any().activity();
+    String resource = waiting.usual(SampledThread::resource).any().resource();
+    Threads own = waiting.inUsualMethod();
+    if (activity == Activity.POOL && borrowers < Math.max(NOTABLE, connectionsInUse / 2)) {
+      return withoutHolders(resource);
+    }
+    Trail here = new Trail("", activity.cause(), resource, Optional.of(own.site()), false);
+    if (activity == Activity.THREAD) {
+      return workersFor(waiting.count(), own.site().method())
+          .filter(pool -> !named.contains(pool.pool()))
+          .map(pool -> follow(pool, named))
+          .orElse(here);
+    }
+    Threads blockers = waiting.blockers();
+    if (blockers.count() < NOTABLE * waiting.count()) {
+      return here;
+    }
+    Trail next =
+        switch (activity) {
+          case POOL -> holders("its connections were held", blockers, true, named);
+          case CARRIER -> holders("the carriers were held", blockers, false, named);
+          case LOGGING -> follow(blockers, named);
+          default -> holders("its owner was", blockers, false, named);
+        };
+    boolean movesOn = !next.site().map(Site::method).equals(here.site().map(Site::method));
+    return new Trail(next.text(), activity.cause(), resource, next.site(), movesOn);
+  }
+
+  /** The same for the busy threads of a pool. */
+  Trail follow(Workers pool, Set<String> named) {
+    named.add(pool.pool());
+    Trail next = holders(pool.subject(), pool.threads(), false, named);
+    boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
+    return pool.fullSize() > 0 && !isVictim
+        ? new Trail(next.text(), Kind.THREAD_POOL, pool.pool(), next.site(), true)
+        : next;
+  }
+
+  private Trail holders(String subject, Threads holders, boolean ofConnections, Set<String> named) {
+    Threads inMethod = holders.inUsualMethod();
+    Threads usual = inMethod.usual(SampledThread::activity);
+    named.add(usual.site().method());
+    String place =
+        "; %s in %s%s, "
+            .formatted(
+                subject,
+                inMethod.isMostOf(holders) ? "" : "several methods, most often in ",
+                usual.site().label());
+    if (ofConnections && usual.any().activity() == Activity.POOL) {
+      String text = place + "waiting for a second connection";
+      return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(usual.site()), true);
+    }
+    Trail next = follow(usual, named);
+    String outside = ofConnections && isOutsideRequests(usual) ? ", outside any request" : "";
+    String text = place + usual.description() + outside + next.text();
+    return new Trail(text, next.kind(), next.resource(), next.site(), true);
+  }
+
+  /** Where only workers ask for connections, they do so on behalf of requests. */
+  private boolean isOutsideRequests(Threads holders) {
+    List<Frame> frames = holders.any().frames();
+    return slow.only(thread -> thread.activity() == Activity.POOL).count() > 0
+        && slow.only(thread -> thread.frames().equals(frames)).count() == 0;
+  }
+
+  /** A request can hold a connection outside of a transaction, as in an open session in view. */
+  private Trail withoutHolders(String pool) {
+    Optional<Site> possible =
+        slow
+            .only(
+                thread ->
+                    thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
+            .ranked(thread -> thread.site().method())
+            .stream()
+            .filter(others -> others.count() >= Math.max(1, connectionsInUse / 2))
+            .findFirst()
+            .map(Threads::site);
+    if (possible.isPresent()) {
+      String text =
+          "; its connections may be held in " + possible.get().label() + ", or have leaked";
+      return new Trail(text, Kind.CONNECTION_POOL, pool, possible, true);
+    }
+    String text =
+        borrowers < NOTABLE
+            ? "; no thread was seen to use one, so they may have leaked"
+            : "; threads were seen to use only a few, so the others may have leaked";
+    return new Trail(text, Kind.CONNECTION_LEAK, pool, possible, true);
+  }
+}
