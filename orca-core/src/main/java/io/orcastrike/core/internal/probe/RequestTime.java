@@ -232,7 +232,7 @@ final class RequestTime {
       return Optional.empty();
     }
     return trails
-        .workersFor(unseen, "")
+        .poolFor(unseen, "")
         .filter(pool -> !named.contains(pool.pool()))
         .map(
             pool -> {

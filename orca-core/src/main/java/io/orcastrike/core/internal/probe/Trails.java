@@ -19,7 +19,7 @@ import java.util.Set;
 final class Trails {
   private final Threads slow;
   private final double connectionsInUse;
-  private final List<Workers> workers = new ArrayList<>();
+  private final List<BusyPool> pools = new ArrayList<>();
 
   /** How many threads held a connection while others waited for one, in the JVM with the most. */
   private double borrowers;
@@ -46,7 +46,7 @@ final class Trails {
 
   /** Adds a JVM's dumps of the slow seconds, and those to compare them with. */
   void add(String source, List<ThreadDump> dumps, List<ThreadDump> usual) {
-    workers.addAll(Workers.of(source, dumps, usual));
+    pools.addAll(BusyPool.of(source, dumps, usual));
     borrowers = Math.max(borrowers, borrowers(dumps));
   }
 
@@ -66,12 +66,12 @@ final class Trails {
   }
 
   /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
-  Optional<Workers> workersFor(double requests, String method) {
-    return workers.stream()
+  Optional<BusyPool> poolFor(double requests, String method) {
+    return pools.stream()
         .filter(pool -> pool.couldHoldUp(requests))
         .max(
             Comparator.comparing(
-                    (Workers pool) -> !method.isEmpty() && pool.threads().handler().equals(method))
+                    (BusyPool pool) -> !method.isEmpty() && pool.threads().handler().equals(method))
                 .thenComparing(pool -> !pool.passesOn())
                 .thenComparingDouble(pool -> pool.threads().count()));
   }
@@ -86,7 +86,7 @@ final class Trails {
     }
     Trail here = new Trail("", activity.cause(), resource, Optional.of(own.site()), false);
     if (activity == Activity.THREAD) {
-      return workersFor(waiting.count(), own.site().method())
+      return poolFor(waiting.count(), own.site().method())
           .filter(pool -> !named.contains(pool.pool()))
           .map(pool -> follow(pool, named))
           .orElse(here);
@@ -107,7 +107,7 @@ final class Trails {
   }
 
   /** The same for the busy threads of a pool. */
-  Trail follow(Workers pool, Set<String> named) {
+  Trail follow(BusyPool pool, Set<String> named) {
     named.add(pool.pool());
     Trail next = holders(pool.subject(), pool.threads(), false, named);
     boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *
  * @param fullSize the pool's size if it filled up; else 0
  */
-record Workers(String source, String pool, int fullSize, Threads threads) {
+record BusyPool(String source, String pool, int fullSize, Threads threads) {
   /** In this share of the slow dumps, a full pool has no idle thread. */
   private static final double MOSTLY = 2 / 3.0;
 
@@ -28,12 +28,12 @@ record Workers(String source, String pool, int fullSize, Threads threads) {
    *
    * @param usual the dumps to compare with; without any, a batch job would look the same
    */
-  static List<Workers> of(String source, List<ThreadDump> slow, List<ThreadDump> usual) {
+  static List<BusyPool> of(String source, List<ThreadDump> slow, List<ThreadDump> usual) {
     if (usual.isEmpty()) {
       return List.of();
     }
     Map<String, List<Pool>> before = byName(usual);
-    List<Workers> found = new ArrayList<>();
+    List<BusyPool> found = new ArrayList<>();
     byName(slow)
         .forEach(
             (name, now) -> {
@@ -44,7 +44,7 @@ record Workers(String source, String pool, int fullSize, Threads threads) {
               Threads threads = average(now, slow.size());
               if (now.size() >= MIN_SAMPLES
                   && (size > 0 || threads.count() >= 2 * average(then, usual.size()).count())) {
-                found.add(new Workers(source, name, size, threads));
+                found.add(new BusyPool(source, name, size, threads));
               }
             });
     return found;
