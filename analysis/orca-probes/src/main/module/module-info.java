@@ -3,6 +3,7 @@ module io.orcastrike.probes {
   requires transitive io.orcastrike.core;
   requires java.net.http;
   requires java.management.rmi;
+  requires java.sql;
   requires jdk.attach;
   requires jdk.management;
   requires jdk.management.jfr;

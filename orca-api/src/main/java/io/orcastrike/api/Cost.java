@@ -5,11 +5,15 @@ import java.util.stream.Stream;
 
 /**
  * A well-known cost of an iteration to the system under test, which a probe measures without
- * configuration. It covers the whole process, so other traffic and background work count too.
+ * configuration. It covers the whole process or database, so other traffic and background work count too.
  *
  * @see Metric#perIteration(Cost)
  */
 public enum Cost {
+  /** The statements that a database ran, without utility statements. Needs the PostgreSQL probe. */
+  DATABASE_STATEMENTS("databaseStatements"),
+  /** The blocks that those statements read, cached or not. Needs the PostgreSQL probe. */
+  DATABASE_BLOCKS("databaseBlocks"),
   /** The bytes that the target's threads allocated on the heap. Needs the JVM probe. */
   ALLOCATED_BYTES("allocatedBytes"),
   /**

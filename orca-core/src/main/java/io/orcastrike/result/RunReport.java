@@ -95,6 +95,12 @@ public interface RunReport {
   /** Returns what an iteration cost the target: well-known costs, then counters by name. */
   List<CostResult> costs();
 
+  /**
+   * Returns the 200 heaviest statements of the target's databases, those that took the most time
+   * first, and then the sum of any others.
+   */
+  List<StatementResult> statements();
+
   /** Returns what the probes measured of the system under test; at most 300 points each. */
   List<TargetSeries> targetSeries();
 

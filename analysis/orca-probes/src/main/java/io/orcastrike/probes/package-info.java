@@ -1,4 +1,4 @@
-/** Probes that watch the system under test: its Prometheus metrics and its Flight Recorder. */
+/** Probes that watch the system under test: its Prometheus metrics, its JVM and its database. */
 @NullMarked
 package io.orcastrike.probes;
 

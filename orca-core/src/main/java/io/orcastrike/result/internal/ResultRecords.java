@@ -26,6 +26,7 @@ public final class ResultRecords {
           SeriesStatsData.class,
           SlowIterationData.class,
           SlowStepData.class,
+          StatementResultData.class,
           SwarmIntervalData.class,
           ThresholdResultData.class);
 

@@ -19,6 +19,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
@@ -59,6 +60,7 @@ public record RunReportData(
     List<TimeSeries> timeSeries,
     List<ProbeResult> probes,
     List<CostResult> costs,
+    List<StatementResult> statements,
     List<TargetSeries> targetSeries,
     List<Finding> findings,
     List<Profile> profiles,
@@ -86,6 +88,7 @@ public record RunReportData(
     timeSeries = List.copyOf(timeSeries);
     probes = List.copyOf(probes);
     costs = List.copyOf(costs);
+    statements = List.copyOf(statements);
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
     profiles = List.copyOf(profiles);

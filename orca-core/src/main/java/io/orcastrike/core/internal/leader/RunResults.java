@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.ProbeTotals;
+import io.orcastrike.core.internal.probe.Statements;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
@@ -235,6 +236,7 @@ public final class RunResults {
         .timeSeries(order.timeSeries(aggregation.timeSeries()))
         .probes(probed.probes())
         .costs(run.costs())
+        .statements(Statements.of(probed, costs))
         .targetSeries(target.thinned())
         .findings(diagnosis.findings())
         .profiles(diagnosis.profiles())

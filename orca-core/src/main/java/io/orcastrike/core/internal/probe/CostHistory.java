@@ -138,6 +138,13 @@ public final class CostHistory {
     return results;
   }
 
+  /** Returns the second of the run at which the counting of a cost ended. */
+  double countedUntil(String name) {
+    return costs.getOrDefault(name, Map.of()).values().stream()
+        .mapToDouble(ratio -> ratio.to)
+        .reduce(0, Math::max);
+  }
+
   /** Says so if a cost is unknown because too many iterations were only partly done. */
   public Optional<String> warning() {
     return costs.values().stream().flatMap(each -> each.values().stream()).anyMatch(this::isInDoubt)

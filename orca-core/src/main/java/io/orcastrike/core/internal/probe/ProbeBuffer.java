@@ -4,6 +4,7 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
+import io.orcastrike.core.internal.profile.DatabaseRecorder;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.core.internal.profile.MethodWeights;
@@ -61,6 +62,7 @@ final class ProbeBuffer {
   private final Map<Cost, MethodWeights> methods = new EnumMap<>(Cost.class);
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, DumpHistory> dumps = new LinkedHashMap<>();
+  private final Map<String, DatabaseHistory> databases = new LinkedHashMap<>();
   private @Nullable Instant start;
 
   /** What is needed to notice that a metric has changed. */
@@ -99,8 +101,10 @@ final class ProbeBuffer {
         new ProbeTotals(
             probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
             dumps.values().stream().filter(DumpHistory::sawLoad).toList(),
+            List.copyOf(databases.values()),
             largest);
     dumps.clear();
+    databases.clear();
     methods.clear();
     return taken;
   }
@@ -115,7 +119,7 @@ final class ProbeBuffer {
     return probes.getLast();
   }
 
-  private final class OfProbe implements Probe.Recorder, DumpRecorder {
+  private final class OfProbe implements Probe.Recorder, DumpRecorder, DatabaseRecorder {
     private final String probe;
     private final String type;
     private final Set<List<String>> counters = new HashSet<>();
@@ -200,6 +204,39 @@ final class ProbeBuffer {
           history(source).addPause(pause);
         }
       }
+    }
+
+    @Override
+    public void executed(String source, Instant from, Instant to, Map<String, Usage> statements) {
+      Usage all = statements.values().stream().reduce(Usage.NONE, Usage::plus);
+      count(source, Cost.DATABASE_STATEMENTS.id(), from, to, (double) all.calls());
+      count(source, Cost.DATABASE_BLOCKS.id(), from, to, (double) all.blocks());
+      synchronized (ProbeBuffer.this) {
+        // From the same reading on as the costs.
+        if (start != null && seconds(start, measuredFrom == 0 ? to : from) > measuredFrom) {
+          database(source).add(seconds(start, from), seconds(start, to), statements);
+        }
+      }
+    }
+
+    @Override
+    public void observed(String source, Instant time, Map<Session, Integer> sessions) {
+      synchronized (ProbeBuffer.this) {
+        if (start != null && !time.isBefore(start)) {
+          database(source).add((int) seconds(start, time), sessions);
+        }
+      }
+    }
+
+    @Override
+    public void sized(String source, Map<String, Long> tables) {
+      synchronized (ProbeBuffer.this) {
+        database(source).setTables(tables);
+      }
+    }
+
+    private DatabaseHistory database(String source) {
+      return databases.computeIfAbsent(source, any -> new DatabaseHistory(source, mask));
     }
 
     private void record(

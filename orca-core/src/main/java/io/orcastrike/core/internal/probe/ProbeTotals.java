@@ -15,9 +15,10 @@ import java.util.Map;
 public record ProbeTotals(
     List<ProbeResult> probes,
     List<DumpHistory> dumps,
+    List<DatabaseHistory> databases,
     Map<String, List<CostResult.Method>> methods) {
   /** Of a run without probes, or one that was recovered from its journal. */
-  public static final ProbeTotals NONE = new ProbeTotals(List.of(), List.of(), Map.of());
+  public static final ProbeTotals NONE = new ProbeTotals(List.of(), List.of(), List.of(), Map.of());
 
   /** Tells whether only some probes of a type have data, so that sums would be too low. */
   boolean lacksProcess() {

@@ -25,6 +25,13 @@ public final class TextClipper {
     return new String(encoded, StandardCharsets.UTF_8);
   }
 
+  /** Clips an SQL statement. Its columns go first, since its tables and conditions say more. */
+  public static String statement(String sql, int maxLength) {
+    return clip(
+        sql.length() <= maxLength ? sql : sql.replaceFirst("(?i)^(select) .+? (from) ", "$1 … $2 "),
+        maxLength);
+  }
+
   /**
    * Returns the text if it fits, or else its start and an ellipsis. Never splits a surrogate pair.
    *

@@ -12,6 +12,8 @@ public record CostFormat(String name) {
 
   private static String title(Cost cost) {
     return switch (cost) {
+      case DATABASE_STATEMENTS -> "database statements";
+      case DATABASE_BLOCKS -> "database blocks";
       case ALLOCATED_BYTES -> "allocation";
       case PROCESSOR_MILLIS -> "processor time";
       case SQL_STATEMENTS -> "SQL statements";
@@ -24,6 +26,11 @@ public record CostFormat(String name) {
   /** Tells whether it is a number of events, rather than bytes or time. */
   public boolean isCounter() {
     return !is(Cost.ALLOCATED_BYTES) && !is(Cost.PROCESSOR_MILLIS);
+  }
+
+  /** Tells whether it is a sum over a run's statements. */
+  public boolean isOfDatabase() {
+    return is(Cost.DATABASE_STATEMENTS) || is(Cost.DATABASE_BLOCKS);
   }
 
   /** Tells whether it is that well-known cost. */

@@ -1,0 +1,161 @@
+package io.orcastrike.probes.internal.postgres;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.core.internal.profile.DatabaseRecorder;
+import io.orcastrike.spi.Probe.Recorder;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Reads one database during one run: its sessions twice a second, and its statements once. */
+public final class Poller implements AutoCloseable {
+  /** How long a run waits for the first reading, and for the last. */
+  private static final Duration PATIENCE = Duration.ofSeconds(6);
+
+  private static final String NO_ANSWER = "no answer in time";
+
+  private final DatabaseAddress address;
+  private final Recorder recorder;
+  private final DatabaseRecorder database;
+  private final CountDownLatch tried = new CountDownLatch(1);
+  private final CountDownLatch closing = new CountDownLatch(1);
+
+  /** Virtual, so that an interrupt ends a read from a server that hangs. */
+  private final Thread thread = Thread.ofVirtual().name("orca-database").unstarted(this::run);
+
+  // Used by that thread only.
+  private final StatementReader statements;
+  private final SessionReader sessions;
+  private Optional<String> obstacle = Optional.empty();
+  private int readings;
+  private int failures;
+  private int resets;
+  private String failure = NO_ANSWER;
+
+  private Poller(DatabaseAddress address, Recorder recorder, DatabaseRecorder database) {
+    this.address = address;
+    this.recorder = recorder;
+    this.database = database;
+    statements = new StatementReader(address.source(), database);
+    sessions = new SessionReader(address.source(), database, statements);
+  }
+
+  /** Starts reading, and waits briefly for the first reading, from which statements count. */
+  public static Poller start(DatabaseAddress address, Recorder recorder)
+      throws InterruptedException {
+    if (!(recorder instanceof DatabaseRecorder database)) {
+      throw new IllegalArgumentException("recorder must be that of a run");
+    }
+    Poller poller = new Poller(address, recorder, database);
+    poller.thread.start();
+    try {
+      poller.tried.await(PATIENCE.toMillis(), MILLISECONDS);
+    } catch (InterruptedException e) {
+      poller.thread.interrupt();
+      throw e;
+    }
+    return poller;
+  }
+
+  /** Reads once more, to cover the end of the load, and reports what was missed. */
+  @Override
+  public void close() {
+    closing.countDown();
+    try {
+      if (!thread.join(PATIENCE)) {
+        thread.interrupt();
+        thread.join(PATIENCE.dividedBy(2));
+      }
+    } catch (InterruptedException e) {
+      thread.interrupt();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void run() {
+    try {
+      boolean mayRetry;
+      do {
+        mayRetry = connectAndPoll();
+        tried.countDown();
+      } while (mayRetry && !closing.await(1_000, MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      sessions.flush();
+      warn();
+    }
+  }
+
+  /** Returns false if the login was rejected, since more attempts could lock the account. */
+  private boolean connectAndPoll() throws InterruptedException {
+    try (Statistics statistics = new Statistics(address.connect())) {
+      database.sized(address.source(), statistics.tables());
+      readStatements(statistics);
+      tried.countDown();
+      // At random times, so as not to fall in step with a steady load.
+      for (int tick = 1;
+          !closing.await(ThreadLocalRandom.current().nextLong(250, 750), MILLISECONDS);
+          tick++) {
+        sessions.read(statistics);
+        if (tick % 2 == 0) {
+          readStatements(statistics);
+        }
+      }
+      readStatements(statistics);
+      database.sized(address.source(), statistics.tables());
+      return true;
+    } catch (SQLException e) {
+      String state = Objects.requireNonNullElse(e.getSQLState(), "");
+      failure = explain(e, state);
+      // A test may start its database late, and stop it after the load.
+      failures += readings > 0 && closing.getCount() > 0 ? 1 : 0;
+      return !state.startsWith("28");
+    }
+  }
+
+  private void readStatements(Statistics statistics) throws SQLException {
+    obstacle = statistics.obstacle();
+    if (obstacle.isEmpty() && !statements.read(statistics)) {
+      resets++;
+    }
+    readings++;
+  }
+
+  private void warn() {
+    obstacle.ifPresent(reason -> recorder.warn("no statements: " + reason));
+    if (readings == 0) {
+      recorder.warn("no data: " + failure);
+    } else if (failures > 0) {
+      recorder.warn("%s failed: %s".formatted(Formats.plural(failures, "reading"), failure));
+    }
+    if (resets > 0) {
+      recorder.warn(
+          "left out %s of %s, because pg_stat_statements was reset or evicted statements in use; if it is full, raise pg_stat_statements.max"
+              .formatted(Formats.count(resets), Formats.plural(readings, "reading")));
+    }
+  }
+
+  /** The states are in appendix A of PostgreSQL's manual. */
+  private static String explain(SQLException error, String state) {
+    Optional<ConnectionError> connection = ConnectionError.of(error);
+    if (connection.isPresent()) {
+      return connection.get().text() + "; check that the leader can reach the database";
+    }
+    return String.valueOf(error.getMessage()).lines().findFirst().orElse(state)
+        + switch (state) {
+          case "28000", "28P01", "08004" ->
+              "; give the login in ORCA_DATABASE_USER and ORCA_DATABASE_PASSWORD";
+          case "55000" -> "; add it there, and restart the server";
+          case "42703" ->
+              "; use PostgreSQL 13 or newer, and run ALTER EXTENSION pg_stat_statements UPDATE";
+          default -> "";
+        };
+  }
+}

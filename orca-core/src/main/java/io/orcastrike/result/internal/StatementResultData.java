@@ -1,0 +1,22 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.StatementResult;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The implementation of {@link StatementResult}. */
+public record StatementResultData(
+    String text,
+    long calls,
+    long rows,
+    long blocks,
+    double millis,
+    double iterations,
+    Map<String, Long> tables)
+    implements StatementResult {
+  /** Copies the tables. */
+  public StatementResultData {
+    tables = Collections.unmodifiableMap(new TreeMap<>(tables));
+  }
+}
