@@ -95,12 +95,43 @@ public interface Comparison {
     double explained();
 
     /**
+     * Returns at most three statements that account for an increase in a database's cost, the
+     * largest first.
+     */
+    List<StatementChange> statements();
+
+    /**
      * Returns the change as a sentence.
      *
-     * @param quote formats the names that come from the target: methods, and counters that are not
-     *     well known
+     * @param quote formats the names that come from the target: methods, statements, and counters
+     *     that are not well known
      */
     String describe(UnaryOperator<String> quote);
+  }
+
+  /** How an SQL statement became more expensive. */
+  interface StatementChange {
+    /** Returns the statement's text, as in the later run's result. */
+    String text();
+
+    /** Returns what changed, which determines the unit. */
+    Kind kind();
+
+    /** Returns the median of the earlier runs. */
+    double before();
+
+    /** Returns the later value. */
+    double after();
+
+    /** What changed. Later versions may add kinds. */
+    enum Kind {
+      /** No earlier run has the statement. The values are calls per iteration. */
+      NEW,
+      /** It runs more often. The values are calls per iteration. */
+      MORE_CALLS,
+      /** It reads more. The values are blocks per call. */
+      MORE_BLOCKS
+    }
   }
 
   /** How a figure of a series changed. */

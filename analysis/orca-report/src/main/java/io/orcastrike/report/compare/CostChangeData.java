@@ -11,7 +11,8 @@ record CostChangeData(
     double smallest,
     Comparison.Outcome outcome,
     List<String> methods,
-    double explained)
+    double explained,
+    List<Comparison.StatementChange> statements)
     implements Comparison.CostChange {
   @Override
   public String describe(UnaryOperator<String> quote) {

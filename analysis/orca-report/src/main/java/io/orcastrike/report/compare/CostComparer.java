@@ -3,6 +3,7 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.Cost;
 import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
@@ -80,6 +81,13 @@ final class CostComparer {
     } else {
       names.forEach(this::compare);
     }
+    if (changes.stream().noneMatch(change -> change.name().equals(Cost.DATABASE_BLOCKS.id()))) {
+      // A lost index may well overload the target.
+      List<StatementChange> heavier = new GrownStatements(recent, after.getLast()).readingPerCall();
+      if (!heavier.isEmpty()) {
+        notes.add("In the database, %s.".formatted(CostSummary.statements(heavier, text -> text)));
+      }
+    }
   }
 
   List<CostChange> changes() {
@@ -116,7 +124,7 @@ final class CostComparer {
     List<CostResult> was = figures(before, name);
     List<CostResult> is = figures(after, name);
     if (is.isEmpty()
-        && !(cost.isCounter() && after.stream().allMatch(run -> isAbsent(run, name)))) {
+        && !(cost.isCounter() && !cost.isOfDatabase() && after.stream().allMatch(run -> isAbsent(run, name)))) {
       doubts.add(
           "the later run measured %s for less than half of its iterations; check its probes"
               .formatted(title));
@@ -183,8 +191,27 @@ final class CostComparer {
       omit(cost.title(), "At a higher load, only the rise of a counter can be judged.");
       return;
     }
+    List<StatementChange> statements = List.of();
+    if (cost.is(Cost.DATABASE_STATEMENTS) && outcome == Outcome.WORSE) {
+      statements = grown(earlier, later).calling(is - was);
+    } else if (cost.is(Cost.DATABASE_BLOCKS) && outcome != Outcome.NOISE) {
+      List<StatementChange> heavier =
+          (is > was ? grown(earlier, later) : grown(later, earlier))
+              .reading(minIncreaseOfCounter(Math.min(was, is)));
+      if (heavier.isEmpty() && was > 0) {
+        notes.add(
+            "Database blocks went from %s to %s per iteration, but no statement changed by more than the size of its tables may explain."
+                .formatted(cost.amount(was), cost.amount(is)));
+        return;
+      }
+      statements = is > was ? heavier : List.of();
+    }
+    // A busier database slows down all code that shares its processors or waits for it.
+    boolean isSideEffect = isTime && changes.stream().anyMatch(CostComparer::readsMore);
     GrownMethods methods =
-        outcome == Outcome.WORSE ? GrownMethods.of(earlier, later, is - was) : GrownMethods.NONE;
+        outcome == Outcome.WORSE && !isSideEffect
+            ? GrownMethods.of(earlier, later, is - was)
+            : GrownMethods.NONE;
     changes.add(
         new CostChangeData(
             cost.name(),
@@ -193,13 +220,29 @@ final class CostComparer {
             smallest.applyAsDouble(was),
             outcome,
             methods.labels(),
-            Math.min(1, methods.explained())));
+            Math.min(1, methods.explained()),
+            statements));
     knowsSpread &= spread.isPresent() || was == 0;
     double suspicious =
         Math.max(minIncrease(cost, was), spread.isPresent() ? RunComparer.SUSPICIOUS * was : 0);
     if (outcome == Outcome.NOISE && (Double.isInfinite(margin) || is - was > suspicious)) {
       unjudged.add(cost.title());
     }
+  }
+
+  private GrownStatements grown(List<CostResult> from, List<CostResult> to) {
+    return new GrownStatements(runsWith(from), runsWith(to).getLast());
+  }
+
+  private List<RunReport> runsWith(List<CostResult> figures) {
+    return Stream.concat(before.stream(), after.stream())
+        .filter(run -> figures.stream().anyMatch(its -> run.cost(its.name()).orElse(null) == its))
+        .toList();
+  }
+
+  private static boolean readsMore(CostChange change) {
+    return change.statements().stream()
+        .anyMatch(statement -> statement.kind() == StatementChange.Kind.MORE_BLOCKS);
   }
 
   private List<CostResult> figures(List<RunReport> runs, String name) {
@@ -220,6 +263,7 @@ final class CostComparer {
   private boolean isZeroBefore(String name) {
     return Cost.withId(name).isPresent()
         && new CostFormat(name).isCounter()
+        && !new CostFormat(name).isOfDatabase()
         && before.stream().anyMatch(run -> hasProbes(run) && isAbsent(run, name));
   }
 

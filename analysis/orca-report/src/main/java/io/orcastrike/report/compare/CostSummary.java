@@ -2,9 +2,11 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +18,8 @@ import java.util.function.UnaryOperator;
 
 /** Describes changes of costs, and those that would not have been noticed, in whole sentences. */
 final class CostSummary {
+  private static final int MAX_STATEMENT = 200;
+
   private CostSummary() {}
 
   static String change(CostChange change, UnaryOperator<String> quote) {
@@ -31,8 +35,13 @@ final class CostSummary {
     if (cost.isCounter()) {
       DoubleFunction<String> amount =
           cost.amount(was).equals(cost.amount(is)) ? Formats::number : cost::amount;
-      return "%s %s from %s to %s per iteration."
-          .formatted(subject, verb, amount.apply(was), amount.apply(is));
+      return "%s %s from %s to %s per iteration%s."
+          .formatted(
+              subject,
+              verb,
+              amount.apply(was),
+              amount.apply(is),
+              change.statements().isEmpty() ? "" : ": " + statements(change.statements(), quote));
     }
     String where =
         change.methods().isEmpty()
@@ -49,6 +58,23 @@ final class CostSummary {
             cost.amount(was),
             cost.amount(is),
             where);
+  }
+
+  /** Returns a clause for each statement. */
+  static String statements(List<StatementChange> changes, UnaryOperator<String> quote) {
+    List<String> clauses = new ArrayList<>();
+    for (StatementChange change : changes) {
+      String text = quote.apply(TextClipper.statement(change.text(), MAX_STATEMENT));
+      String was = Formats.number(change.before());
+      String is = Formats.number(change.after());
+      clauses.add(
+          switch (change.kind()) {
+            case NEW -> "%s is new (calls: %s)".formatted(text, is);
+            case MORE_CALLS -> "%s runs more often (calls: %s to %s)".formatted(text, was, is);
+            case MORE_BLOCKS -> "%s reads more (blocks per call: %s to %s)".formatted(text, was, is);
+          });
+    }
+    return String.join("; ", clauses);
   }
 
   /**

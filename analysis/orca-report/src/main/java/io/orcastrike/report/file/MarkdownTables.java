@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 
+import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
@@ -25,6 +26,7 @@ record MarkdownTables(RunReport report) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_STEPS = 200;
   private static final int MAX_SLOWEST = 5;
+  private static final int MAX_STATEMENT = 200;
   private static final int MAX_CONNECTIONS = 10;
 
   String thresholds() {
@@ -61,7 +63,8 @@ record MarkdownTables(RunReport report) {
   }
 
   String costs() {
-    return table(CostTables.of(report.costs()));
+    return table(CostTables.of(report.costs()))
+        + table(CostTables.statements(report.statements(), MAX_SLOWEST, MAX_STATEMENT));
   }
 
   String slowest() {
@@ -109,6 +112,9 @@ record MarkdownTables(RunReport report) {
   }
 
   private static String cell(Cell cell) {
+    if (cell instanceof Cell.Code) {
+      return MarkdownFormatter.inlineCode(cell.text()).replace("|", "\\|");
+    }
     String text = plain(cell.text());
     return cell instanceof Cell.Share share && share.isHigh() ? "**" + text + "**" : text;
   }

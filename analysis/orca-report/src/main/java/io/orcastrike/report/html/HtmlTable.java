@@ -63,6 +63,8 @@ final class HtmlTable {
     switch (cell) {
       case Cell.Text(String text) ->
           html.element("td", text, "align", side, "dir", column.isNumeric() ? "" : "auto");
+      case Cell.Code(String text) ->
+          html.begin("td", "align", side).element("code", text, "dir", "ltr").end();
       case Cell.Figure(String text, double value) -> number(html, text, value, "");
       case Cell.Share(double value, boolean isHigh) ->
           number(html, Formats.percentNumber(value), value, isHigh ? "high" : "");

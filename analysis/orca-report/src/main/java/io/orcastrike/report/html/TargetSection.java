@@ -16,6 +16,8 @@ import io.orcastrike.result.RunReport;
  */
 final class TargetSection {
   private static final String HEADING = "Inside the target";
+  private static final int MAX_STATEMENTS = 20;
+  private static final int MAX_STATEMENT = 600;
 
   private TargetSection() {}
 
@@ -28,6 +30,13 @@ final class TargetSection {
     if (!report.costs().isEmpty()) {
       HtmlTable.write(
           html, "costs-table", "The target's cost per iteration", CostTables.of(report.costs()));
+    }
+    if (!report.statements().isEmpty()) {
+      HtmlTable.write(
+          html,
+          "statements-table",
+          "The heaviest statements",
+          CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
     }
     if (!lanes.all().isEmpty()) {
       StaticCharts charts = new StaticCharts(ChartTimeline.of(report));

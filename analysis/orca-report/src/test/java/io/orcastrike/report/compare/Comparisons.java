@@ -14,7 +14,9 @@ public final class Comparisons {
           Comparison.Change.class,
           ChangeData.class,
           Comparison.CostChange.class,
-          CostChangeData.class);
+          CostChangeData.class,
+          Comparison.StatementChange.class,
+          StatementChangeData.class);
 
   private Comparisons() {}
 

@@ -12,6 +12,9 @@ public sealed interface Cell {
   /** Words, which may come from a test or a target. */
   record Text(String text) implements Cell {}
 
+  /** Source code from a target, in which nothing may become a link. */
+  record Code(String text) implements Cell {}
+
   /** A formatted number, and the value by which it is sorted. */
   record Figure(String text, double value) implements Cell {}
 

@@ -1,9 +1,12 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.internal.CostResultData;
 import java.util.List;
 
@@ -24,6 +27,27 @@ public final class CostTables {
                 amount(
                     cost.name(),
                     CostResultData.coversRun(cost) ? cost.perIteration() : Double.NaN));
+  }
+
+  /**
+   * Returns the statements that took the most time. If their iterations are unknown, it has the
+   * amounts of the whole run.
+   *
+   * @param maxText the length to which a statement is clipped
+   */
+  public static Table<StatementResult> statements(
+      List<StatementResult> statements, int maxRows, int maxText) {
+    double iterations = statements.isEmpty() ? 0 : statements.getFirst().iterations();
+    double divisor = iterations > 0 ? iterations : 1;
+    return Table.first(maxRows, statements, "more statements")
+        .number("calls", each -> each.calls() / divisor, Formats::number)
+        .number("rows", each -> each.rows() / divisor, Formats::number)
+        .number("blocks", each -> each.blocks() / divisor, Formats::number)
+        .number("ms", each -> each.millis() / divisor, Formats::number)
+        .column(
+            iterations > 0 ? "per iteration, of the statement" : "in total, of the statement",
+            Kind.TEXT,
+            each -> new Cell.Code(TextClipper.statement(each.text(), maxText)));
   }
 
   /** Returns how each cost changed. */

@@ -19,6 +19,8 @@ import java.util.List;
 /** A run's result as text. */
 public record RunText(RunReport report) implements Summary {
   private static final int MAX_NAME = 60;
+  private static final int MAX_STATEMENTS = 5;
+  private static final int MAX_STATEMENT = 70;
 
   @Override
   public void addOutcome(TextPage page) {
@@ -43,6 +45,12 @@ public record RunText(RunReport report) implements Summary {
     page.paragraph(
         TextTable.layOut(
             CostTables.of(report.costs()), capabilities, MAX_NAME, row -> TextStyle.PLAIN));
+    page.paragraph(
+        TextTable.layOut(
+            CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT),
+            capabilities,
+            MAX_STATEMENT,
+            row -> TextStyle.PLAIN));
     page.section("errors", tables.errors());
     page.section("connections", tables.connections());
     page.section("why connections ended", tables.connectionEnds());
