@@ -144,6 +144,7 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <plexus-utils.version>3.7.0</plexus-utils.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <!-- Newer than Lettuce's version, which has known vulnerabilities. -->
     <reactor.version>3.9.1</reactor.version>
     <selenium.version>4.55.0</selenium.version>

@@ -82,6 +82,19 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-probes</artifactId>
     </dependency>
+    <!-- For the option that watches a database. An application that embeds Orca brings its own. -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.checkerframework</groupId>
+          <artifactId>checker-qual</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>

@@ -72,6 +72,14 @@ public @interface OrcaTest {
   /** Returns whether to take thread dumps of those JVMs, each of which pauses them briefly. */
   boolean jvmSampling() default true;
 
+  /**
+   * Returns JDBC URLs of the target's PostgreSQL databases, whose statements are read during the
+   * run. The driver must be on the class path. Credentials come from the environment as on the
+   * command line. If a port is known only at run time, give an {@link OrcaRunner} a run with a
+   * {@link io.orcastrike.probes.PostgresProbe}.
+   */
+  String[] database() default {};
+
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 

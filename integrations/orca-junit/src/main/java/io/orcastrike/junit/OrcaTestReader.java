@@ -2,6 +2,7 @@ package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.probes.JvmProbe;
+import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.util.Arrays;
 import java.util.Map;
@@ -41,6 +42,10 @@ final class OrcaTestReader {
       JvmProbe probe = JvmProbe.of(jvms[i]).credentials(environment, i + 1);
       probe = asked.jvmPackages().length == 0 ? probe : probe.packages(asked.jvmPackages());
       run.probe(asked.jvmSampling() ? probe : probe.withoutSampling());
+    }
+    String[] databases = asked.database();
+    for (int i = 0; i < databases.length; i++) {
+      run.probe(PostgresProbe.of(databases[i]).credentials(environment, i + 1));
     }
     return run;
   }

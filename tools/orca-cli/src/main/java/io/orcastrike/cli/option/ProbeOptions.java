@@ -6,6 +6,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.elasticsearch.TrustedCertificates;
 import io.orcastrike.probes.JvmProbe;
+import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
@@ -72,6 +73,15 @@ public final class ProbeOptions {
       description = "Take no thread dumps, each of which pauses the target briefly.")
   boolean noSampling;
 
+  @Option(
+      names = "--database",
+      paramLabel = "URL",
+      converter = DatabaseConverter.class,
+      description =
+          "Read the statements of the target's PostgreSQL, such as jdbc:postgresql://db/shop; may be"
+              + " repeated. Credentials come from ORCA_DATABASE_USER and ORCA_DATABASE_PASSWORD.")
+  List<String> databases = new ArrayList<>();
+
   /** Adds the probes to a run. */
   public void applyTo(Orca.Builder builder, Console console) throws CliException {
     if (metrics.isEmpty() && !series.isEmpty()) {
@@ -84,13 +94,16 @@ public final class ProbeOptions {
     for (int i = 0; i < metrics.size(); i++) {
       builder.probe(prometheus(metrics.get(i), i + 1, console));
     }
-    for (int i = 0; i < jvms.size(); i++) {
-      try {
+    try {
+      for (int i = 0; i < jvms.size(); i++) {
         builder.probe(
             configured(JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1)));
-      } catch (IllegalArgumentException e) {
-        throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
       }
+      for (int i = 0; i < databases.size(); i++) {
+        builder.probe(PostgresProbe.of(databases.get(i)).credentials(console.environment(), i + 1));
+      }
+    } catch (IllegalArgumentException e) {
+      throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
     }
     if (!jvms.isEmpty()) {
       limitDeserialization();
@@ -138,15 +151,34 @@ public final class ProbeOptions {
    * @throws CliException if a URL has a query, which the cluster would show to all its users
    */
   public List<String> words() throws CliException {
-    for (String url : metrics) {
+    rejectQueries(metrics, "--metrics", "ORCA_METRICS");
+    rejectQueries(databases, "--database", "ORCA_DATABASE");
+    return Flags.words(this, new ProbeOptions());
+  }
+
+  private static void rejectQueries(List<String> urls, String option, String variable)
+      throws CliException {
+    for (String url : urls) {
       if (!Addresses.shown(url).equals(url)) {
         throw LoadOptions.slip(
-            "--metrics %s may hold a token, which would be visible in the cluster"
-                .formatted(Addresses.rejected(url)),
-            "--secret NAME, with the URL under the key ORCA_METRICS");
+            "%s %s may hold a token, which would be visible in the cluster"
+                .formatted(option, Addresses.rejected(url)),
+            "--secret NAME, with the URL under the key " + variable);
       }
     }
-    return Flags.words(this, new ProbeOptions());
+  }
+
+  /** Rejects a malformed URL, which may hold a password, before anything can print it. */
+  static final class DatabaseConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String url) {
+      try {
+        PostgresProbe.of(url);
+        return url;
+      } catch (IllegalArgumentException | IllegalStateException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
   }
 
   /** Rejects an address with a password before anything can print it. */
