@@ -213,6 +213,7 @@ public final class RunResults {
             target.load(run.plan().measuredFrom()),
             target.series(0),
             probed.dumps(),
+            probed.databases(),
             parts.failed(evaluation.thresholds()));
     warnings.addAll(diagnosis.warnings());
     costs.warning().ifPresent(text -> warnings.add(Notice.of(Notice.Kind.TEST, text)));

@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +46,13 @@ public final class DatabaseHistory {
   DatabaseHistory(String source, UnaryOperator<String> mask) {
     this.source = mask.apply(source);
     this.mask = mask;
+  }
+
+  /** Returns the series of the sessions that are running or blocked. */
+  static TargetMetric metric(String source, State state) {
+    return state == State.BLOCKED
+        ? new TargetMetric(source, "database_lock_wait", Kind.NUMBER, "sessions waiting for a lock")
+        : new TargetMetric(source, "database_running", Kind.NUMBER, "sessions running a statement");
   }
 
   String source() {

@@ -221,6 +221,14 @@ final class ProbeBuffer {
 
     @Override
     public void observed(String source, Instant time, Map<Session, Integer> sessions) {
+      for (State state : List.of(State.RUNNING, State.BLOCKED)) {
+        int count =
+            sessions.entrySet().stream()
+                .filter(each -> each.getKey().state() == state)
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+        set(DatabaseHistory.metric(source, state), time, time, count);
+      }
       synchronized (ProbeBuffer.this) {
         if (start != null && !time.isBefore(start)) {
           database(source).add((int) seconds(start, time), sessions);

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.ThreadDump;
@@ -33,6 +34,7 @@ final class TargetModel {
   private final List<Request> requests = new ArrayList<>();
   private final List<TargetSeries> series = new ArrayList<>();
   private final List<DumpHistory> dumps = new ArrayList<>();
+  private final List<DatabaseHistory> databases = new ArrayList<>();
   private double timeout = Double.MAX_VALUE;
 
   private boolean hasJourneys;
@@ -126,12 +128,17 @@ final class TargetModel {
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
   }
 
+  /** Adds a sample of a database's sessions for each second, and a series that it always has. */
+  TargetModel sessions(IntFunction<Map<Session, Integer>> sessions) {
+    DatabaseHistory history = new DatabaseHistory("db", text -> text);
+    IntStream.range(0, SECONDS).forEach(s -> history.add(s, sessions.apply(s)));
+    databases.add(history);
+    return series("db", Kind.NUMBER, "sessions", s -> 1);
+  }
+
   Diagnosis diagnosis(boolean failed) {
     return Diagnosis.of(
-        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
-        series,
-        dumps,
-        failed ? Set.of(failedPart) : Set.of());
+        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, databases, failed ? Set.of(failedPart) : Set.of());
   }
 
   List<Finding> findings(boolean failed) {

@@ -1,0 +1,208 @@
+package io.orcastrike.core.internal.probe;
+
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.FindingDataBuilder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Names the statement that was running in the slow seconds, or waiting for a lock. If another
+ * finding has followed the requests as far as the database, the statement continues that one.
+ */
+final class DatabaseFindings {
+  /** Fewer samples may be chance. */
+  private static final int MIN_SAMPLES = 3;
+
+  private static final int MAX_STATEMENT = 200;
+
+  /**
+   * What sessions spent their time on.
+   *
+   * @param text the evidence, as a clause
+   * @param share of the waiting time that it could account for, 0 to 1
+   * @param fillsPool whether it occupied most connections, so that requests may queue for one
+   * @param isNotable whether it explains the slow seconds without other evidence
+   */
+  private record Cause(
+      String source,
+      State state,
+      String statement,
+      String text,
+      double share,
+      boolean fillsPool,
+      boolean isNotable) {}
+
+  private DatabaseFindings() {}
+
+  /** Returns the findings with what the databases add to them, the most important first. */
+  static List<Finding> addTo(
+      List<Finding> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
+    Optional<Cause> cause = cause(seconds, databases);
+    if (cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()) {
+      cause = cause(new SlowSeconds(seconds.slow(), List.of()), databases);
+    }
+    return cause.map(one -> addTo(others, one, seconds.when())).orElse(others);
+  }
+
+  private static List<Finding> addTo(List<Finding> others, Cause cause, String when) {
+    List<Finding> all = new ArrayList<>(others);
+    // Connections that are busy have not leaked.
+    all.removeIf(each -> each.kind() == Kind.CONNECTION_LEAK && cause.fillsPool);
+    Optional<Finding> start = all.stream().filter(each -> leadsTo(each, cause)).findFirst();
+    if (start.isEmpty() && !cause.isNotable) {
+      return others;
+    }
+    Finding finding =
+        start
+            .map(its -> FindingDataBuilder.builder((FindingData) its).text(its.text() + "; " + cause.text))
+            .orElseGet(
+                () ->
+                    FindingData.builder(
+                        when + ", " + cause.text,
+                        DatabaseHistory.metric(cause.source, cause.state),
+                        cause.share))
+            .kind(cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT)
+            .resource(Optional.of(cause.statement).filter(text -> !text.isEmpty()))
+            .build();
+    // The other process that takes the target's processors may well be the database.
+    Predicate<Finding> comesLater =
+        each ->
+            (cause.isNotable && each.kind() == Kind.CPU_CONTENTION)
+                || start.map(each::equals).orElse(each.share() < cause.share);
+    all.add((int) all.stream().takeWhile(comesLater.negate()).count(), finding);
+    start.ifPresent(all::remove);
+    return all;
+  }
+
+  private static boolean leadsTo(Finding finding, Cause cause) {
+    return switch (finding.kind()) {
+      case NETWORK_IO -> finding.resource().equals(Optional.of("PostgreSQL"));
+      case CONNECTION_POOL -> cause.fillsPool;
+      default -> false;
+    };
+  }
+
+  private static Optional<Cause> cause(SlowSeconds seconds, List<DatabaseHistory> databases) {
+    return databases.stream()
+        .flatMap(database -> cause(seconds, database).stream())
+        .max(comparingDouble(Cause::share));
+  }
+
+  /** Returns what accounts for most of the sessions that were busy in the slow seconds only. */
+  private static Optional<Cause> cause(SlowSeconds seconds, DatabaseHistory database) {
+    List<Map<Session, Integer>> samples = database.samples(seconds.isSlow());
+    Map<Session, Double> slow = mean(samples);
+    Map<Session, Double> fast = mean(database.samples(seconds.isFast()));
+    Map<Session, Double> before = by(fast, DatabaseFindings::group);
+    Map<Session, Double> during = by(slow, DatabaseFindings::group);
+    Map<Session, Double> more = new HashMap<>(during);
+    more.replaceAll((group, count) -> count - before.getOrDefault(group, 0.0));
+    more.entrySet().removeIf(each -> each.getValue() <= 0 || !isBusy(each.getKey()));
+    if (more.isEmpty()) {
+      return Optional.empty();
+    }
+    Session group = largest(more);
+    double excess = more.getOrDefault(group, 0.0);
+    double count = during.getOrDefault(group, 0.0);
+    if (excess < Math.max(sum(more), 1) / 2 || count * samples.size() < MIN_SAMPLES) {
+      return Optional.empty();
+    }
+    boolean hasDoubled = excess >= count / 2;
+    double ofConnections = count / sum(slow);
+    boolean fillsPool = hasDoubled && ofConnections > 0.5 && count > 1;
+    double ofWaiting = excess / seconds.moreWaiting();
+    // Far more sessions than requests that wait must be working for someone else.
+    boolean isNotable =
+        fillsPool
+            || (hasDoubled && excess >= Findings.MANY_THREADS)
+            || (ofWaiting >= 0.5 && excess <= 1.5 * seconds.waiting());
+    slow.keySet().removeIf(session -> !group(session).equals(group));
+    String statement = largest(by(slow, Session::statement));
+    return Optional.of(
+        new Cause(
+            database.source(),
+            group.state(),
+            statement,
+            describe(group.state(), statement, slow),
+            Math.min(1, Math.max(ofWaiting, fillsPool ? ofConnections : 0)),
+            fillsPool,
+            isNotable));
+  }
+
+  private static boolean isBusy(Session session) {
+    return session.state() == State.RUNNING || session.state() == State.BLOCKED;
+  }
+
+  /** One lock may hold up many statements, so all that are blocked form one group. */
+  private static Session group(Session session) {
+    return new Session(
+        session.state(), session.state() == State.RUNNING ? session.statement() : "", null);
+  }
+
+  private static String describe(State state, String statement, Map<Session, Double> sessions) {
+    String number = Formats.number(sum(sessions), sum(sessions) < 1 ? 1 : 2);
+    String subject =
+        "in the database, " + number + (number.equals("1") ? " session was" : " sessions were");
+    if (state == State.RUNNING) {
+      return subject + " running " + shown(statement);
+    }
+    String blocker = largest(by(sessions, DatabaseFindings::blocker));
+    return subject + " waiting for a lock in " + shown(statement) + blocker;
+  }
+
+  private static String blocker(Session session) {
+    Session blocker = session.blocker();
+    if (blocker == null) {
+      return "";
+    }
+    return "; the blocker was "
+        + switch (blocker.state()) {
+          case RUNNING -> "running " + shown(blocker.statement());
+          case BLOCKED -> "in a deadlock, in " + shown(blocker.statement());
+          case IDLE_IN_TRANSACTION -> "idle in a transaction after " + shown(blocker.statement());
+          case IDLE -> "idle outside a transaction, as with an advisory lock";
+          case MAINTAINING -> "a process of the server, such as autovacuum";
+        };
+  }
+
+  private static String shown(String statement) {
+    return statement.isEmpty()
+        ? "a statement whose text is unknown"
+        : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
+  }
+
+  private static Map<Session, Double> mean(List<Map<Session, Integer>> samples) {
+    Map<Session, Double> mean = new HashMap<>();
+    for (Map<Session, Integer> sample : samples) {
+      sample.forEach((session, count) -> mean.merge(session, 1.0 * count / samples.size(), Double::sum));
+    }
+    return mean;
+  }
+
+  private static <K> Map<K, Double> by(Map<Session, Double> sessions, Function<Session, K> key) {
+    Map<K, Double> groups = new HashMap<>();
+    sessions.forEach((session, count) -> groups.merge(key.apply(session), count, Double::sum));
+    return groups;
+  }
+
+  private static <K> K largest(Map<K, Double> counts) {
+    return counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
+  }
+
+  private static double sum(Map<Session, Double> counts) {
+    return counts.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+}

@@ -1,0 +1,106 @@
+package io.orcastrike.core.internal.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.FindingData;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DatabaseFindingsTest {
+  private static final Session IDLE = new Session(State.IDLE, "", null);
+  private static final Session SCAN = new Session(State.RUNNING, "select a from t", null);
+  private static final Session HOLDER = new Session(State.IDLE_IN_TRANSACTION, "LOCK …", null);
+  private static final Session WAITER = new Session(State.BLOCKED, "delete from t", HOLDER);
+
+  @Test
+  void namesStatementThatOccupiesSmallPool() {
+    assertThat(slowWhile(Map.of(SCAN, 3)))
+        .singleElement()
+        .returns(Kind.STATEMENT, Finding::kind)
+        .returns(Optional.of("select a from t"), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith(", in the database, 3 sessions were running \"select a from t\"");
+  }
+
+  @Test
+  void saysWhatTheBlockerWasDoing() {
+    assertThat(slowWhile(Map.of(WAITER, 9, HOLDER, 1)))
+        .singleElement()
+        .returns(Kind.DATABASE_LOCK, Finding::kind)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith(
+            "9 sessions were waiting for a lock in \"delete from t\"; the blocker was idle in a"
+                + " transaction after \"LOCK …\"");
+  }
+
+  @Test
+  void ignoresBackgroundJobAndIdleTransactions() {
+    assertThat(slowWhile(Map.of(SCAN, 1, IDLE, 10))).isEmpty();
+    assertThat(slowWhile(Map.of(HOLDER, 10))).isEmpty();
+  }
+
+  @Test
+  void ignoresStatementThatRunsAsMuchInFastSeconds() {
+    assertThat(spike().sessions(s -> Map.of(SCAN, 8)).findings(true)).isEmpty();
+  }
+
+  @Test
+  void continuesFindingThatEndsAtTheDatabase() {
+    Finding contention = finding(Kind.CPU_CONTENTION, "");
+
+    List<Finding> findings = join(Map.of(SCAN, 8), contention, finding(Kind.NETWORK_IO, "PostgreSQL"));
+
+    assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STATEMENT, contention.kind());
+    assertThat(findings.getFirst().method()).contains("Pets.find");
+    assertThat(findings.getFirst().text()).startsWith("threads waited; in the database, 8 sessions");
+  }
+
+  @Test
+  void explainsPoolOnlyIfItsConnectionsWereBusy() {
+    Finding pool = finding(Kind.CONNECTION_POOL, "main");
+
+    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool);
+    assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.DATABASE_LOCK);
+    assertThat(join(Map.of(SCAN, 10), finding(Kind.CONNECTION_LEAK, "main")))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.STATEMENT);
+  }
+
+  private static TargetModel spike() {
+    return new TargetModel(time -> time >= 15 && time < 25 ? 1 : 0.005);
+  }
+
+  private static List<Finding> slowWhile(Map<Session, Integer> sessions) {
+    return spike().sessions(s -> s >= 15 && s < 26 ? sessions : Map.of(IDLE, 3)).findings(true);
+  }
+
+  /** Adds the sessions to other findings, for a run in which 100 requests always waited. */
+  private static List<Finding> join(Map<Session, Integer> sessions, Finding... others) {
+    DatabaseHistory database = new DatabaseHistory("db", text -> text);
+    IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
+    LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
+    SlowSeconds seconds = new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of());
+    return DatabaseFindings.addTo(List.of(others), seconds, List.of(database));
+  }
+
+  private static Finding finding(Kind kind, String resource) {
+    TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
+    return FindingData.builder("threads waited", metric, 0.9)
+        .kind(kind)
+        .resource(Optional.of(resource))
+        .method(Optional.of("Pets.find"))
+        .build();
+  }
+}
