@@ -135,15 +135,23 @@ class SecretsTest {
     environment.put("ORCA_METRICS", server.url() + "/denied?token=" + Markers.of("metricsquery"));
     environment.put("ORCA_JVM_USER", "ann");
     environment.put("ORCA_JVM_PASSWORD", Markers.of("jvm"));
+    environment.put("ORCA_DATABASE_USER", "ann");
+    environment.put("ORCA_DATABASE_PASSWORD", Markers.of("database"));
     environment.put("ORCA_OTLP", server.url() + "/denied?token=" + Markers.of("otlpquery"));
 
     String printed =
         run(
             "run Planted.java --max-lag 1m --out out --http-log log --request-log requests --jvm"
-                + " 127.0.0.1:1");
+                + " 127.0.0.1:1 -v --database jdbc:postgresql://127.0.0.1:1/shop?password="
+                + Markers.of("databasequery"));
 
     Map<String, String> outputs = Markers.files(folder);
     outputs.put("run", printed);
+    for (String url : List.of("//ann:%s@db/shop", "//db/shop;password=%s", "//db/shop?password=%s")) {
+      String option = " --database jdbc:postgresql:" + url.formatted(Markers.of("databaseurl"));
+      outputs.put("database " + outputs.size(), run("run Planted.java --show-config" + option));
+    }
+    assertThat(printed).contains("--database jdbc:postgresql://127.0.0.1:1/shop");
     outputs.put("once", run("check Planted.java --once -v"));
     outputs.put("again", run("check Planted.java --from out --iteration load:1 -v"));
     Markers.assertNoneIn(outputs);

@@ -1,0 +1,148 @@
+package io.orcastrike.report.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.CostResult;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.internal.CostResultData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.StatementResultData;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StatementComparisonTest {
+  private static final RunReport PLAIN = new SimulatedRun(1).report();
+  private static final String PETS = "select a from pets";
+  private static final StatementResult OWNERS = statement("select a from owners", 1, 4, 1_000);
+
+  @Test
+  void namesStatementThatLostItsIndexAndNoMethod() {
+    RunReport before = withTime(run(OWNERS, statement(PETS, 2, 3, 50_000)), 2);
+    RunReport after = withTime(run(OWNERS, statement(PETS, 2, 381, 60_000)), 4);
+
+    Comparison comparison = judged(before, after);
+
+    assertThat(comparison.reasons())
+        .containsExactly(
+            "Database blocks rose from 10 to 766 per iteration: select a from pets reads more"
+                + " (blocks per call: 3 to 381).",
+            "Processor time per iteration rose by 100% (2 ms to 4 ms).");
+    assertThat(SummaryMarkdown.text(after, comparison)).contains(": `select a from pets` reads more");
+  }
+
+  @Test
+  void namesStatementThatLostItsIndexInOverloadedRun() {
+    RunReport after =
+        RunReportData.toBuilder(run(statement(PETS, 2, 381, 50_000))).complete(false).build();
+
+    assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).notes())
+        .contains("In the database, select a from pets reads more (blocks per call: 3 to 381).");
+  }
+
+  @Test
+  void namesStatementThatIsNewOrRunsMoreOften() {
+    RunReport after = run(OWNERS, statement(PETS, 14, 3, 100));
+
+    assertThat(judged(run(OWNERS), after).reasons())
+        .startsWith(
+            "Database statements rose from 1 to 15 per iteration: select a from pets is new"
+                + " (calls: 14).");
+    assertThat(judged(run(OWNERS, statement(PETS, 2, 3, 100)), after).reasons().getFirst())
+        .endsWith("select a from pets runs more often (calls: 2 to 14).");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "deeper index,        select a from pets,    2,   400,    3,     410,   NOISE",
+    "index replaces scan, select a from pets,    1,   100,    4,     100,   NOISE",
+    "scan of more rows,   select a from pets,    100, 10000,  3000,  200000, NOISE",
+    "scan of fewer rows,  select a from pets,    3000, 200000, 100,  10000, NOISE",
+    "one more column,     'select a, b from pets', 100, 10000, 300,  30000, NOISE",
+    "lost index,          select a from pets,    3,   10000,  1000,  100000, WORSE",
+    "lost with a column,  'select a, b from pets', 3, 10000,  100,   10000, WORSE",
+    "new index,           select a from pets,    100, 10000,  3,     10000, BETTER"
+  })
+  void allowsForGrowthOfTables(
+      String name, String text, int was, int rowsBefore, int is, int rowsAfter, Outcome outcome) {
+    RunReport before = run(statement(PETS, 1, was, rowsBefore));
+
+    assertThat(judged(before, run(statement(text, 1, is, rowsAfter))).outcome()).isEqualTo(outcome);
+  }
+
+  @Test
+  void raisesNoAlarmWhileEveryBuildAddsRows() {
+    List<RunReport> history = new ArrayList<>();
+    for (int build = 1; build <= 25; build++) {
+      // On average, half of a run's own rows are there when it scans.
+      RunReport run = run(statement(PETS, 1, 100 * build - 50, 10_000 * build));
+      if (build > 1) {
+        assertThat(RunComparer.history(history, Set.of(), run, CompareSettings.DEFAULT).outcome())
+            .isEqualTo(Outcome.NOISE);
+      }
+      history.add(run);
+    }
+  }
+
+  @Test
+  void doesNotTakeMissingExtensionForZero() {
+    RunReport without = RunReportData.toBuilder(run()).costs(List.of()).build();
+
+    assertThat(judged(without, run(OWNERS)).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(judged(run(OWNERS), without).outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+  }
+
+  @Test
+  void showsHostileStatementAsCode() {
+    RunReport run = run(statement("select a || \"`<img src=x>@all\u001b\" from pets", 2, 3, 1));
+
+    assertThat(SummaryMarkdown.text(run))
+        .contains("| 2 | 2 | 6 | 1 | `select a \\|\\| \"'<img src=x>@all \" from pets` |");
+    assertThat(ReportPage.of(run).html()).contains("&lt;img src=x").doesNotContain("<img src=x");
+    assertThat(TextSummary.of(run).text()).contains("from pets").doesNotContain("\u001b");
+  }
+
+  private static Comparison judged(RunReport before, RunReport after) {
+    return RunComparer.history(
+        Collections.nCopies(4, before), Set.of(), after, CompareSettings.DEFAULT);
+  }
+
+  /** Returns a statement of 1,000 iterations, whose last word is its table. */
+  private static StatementResult statement(String text, long calls, long blocks, long tableRows) {
+    Map<String, Long> tables = Map.of(text.substring(text.lastIndexOf(' ') + 1), tableRows);
+    long all = 1_000 * calls;
+    return new StatementResultData(text, all, all, all * blocks, all / 2.0, 1_000, tables);
+  }
+
+  private static RunReport run(StatementResult... statements) {
+    double calls = Stream.of(statements).mapToDouble(each -> each.calls() / 1e3).sum();
+    double blocks = Stream.of(statements).mapToDouble(each -> each.blocks() / 1e3).sum();
+    return RunReportData.toBuilder(PLAIN)
+        .probes(List.of(new ProbeResult("PostgresProbe", true)))
+        .costs(
+            List.of(
+                new CostResultData("databaseStatements", calls, 0, 1, List.of()),
+                new CostResultData("databaseBlocks", blocks, 0, 1, List.of())))
+        .statements(List.of(statements))
+        .build();
+  }
+
+  private static RunReport withTime(RunReport run, double millis) {
+    CostResult.Method templates = new CostResult.Method("org.thymeleaf", "org.thymeleaf", 0.6, 0.01);
+    List<CostResult> costs = new ArrayList<>(run.costs());
+    costs.add(new CostResultData("processorMillis", millis, 0, 1, List.of(templates)));
+    return RunReportData.toBuilder(run).costs(costs).build();
+  }
+}

@@ -1,0 +1,265 @@
+package io.orcastrike.cli;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario.Body;
+import io.orcastrike.core.Orca;
+import io.orcastrike.probes.PostgresProbe;
+import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.StatementResult;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The probe against a real server. The iterations stand in for the application. */
+@Tag("machine")
+@Timeout(120)
+class PostgresTest {
+  @TempDir static Path home;
+  private static PostgresServer server;
+  private static int databases;
+
+  @TempDir Path out;
+  private String database;
+
+  @BeforeAll
+  static void startServer() throws Exception {
+    server =
+        new PostgresServer(
+            home, "-c shared_preload_libraries=pg_stat_statements -c pg_stat_statements.track=all");
+    server.execute(
+        "postgres",
+        "create user monitor in role pg_monitor",
+        "create user nosy",
+        "create user guarded password '%s' in role pg_monitor".formatted(Markers.of("right")));
+  }
+
+  @AfterAll
+  static void stopServer() throws IOException {
+    server.close();
+  }
+
+  @BeforeEach
+  void createDatabase() throws SQLException {
+    database = "shop" + ++databases;
+    server.execute("postgres", "create database " + database);
+    server.execute(
+        database,
+        "create schema \"Stats\"",
+        "create extension pg_stat_statements schema \"Stats\"",
+        "grant usage on schema \"Stats\" to public",
+        "create table pets as select n id, n / 2 as owner, 'Rex' as name from generate_series(1, 20000) n",
+        "create index by_owner on pets (owner)",
+        "analyze pets");
+  }
+
+  @Test
+  void countsWhatTheServerLogsAndRevealsNoLiteral() throws Exception {
+    String secret = Markers.of("literal");
+    server.execute(
+        database,
+        "create function first_pet() returns int language plpgsql as 'begin return (select min(owner) from pets); end'");
+    RunReport report;
+    try (Connection shop = server.connect(database);
+        Connection other = server.connect("postgres");
+        PreparedStatement kept = shop.prepareStatement("select md5('" + secret + "') as kept")) {
+      for (int i = 0; i < 10; i++) {
+        kept.execute(); // until the driver prepares it on the server
+      }
+      execute(shop, "select \"Stats\".pg_stat_statements_reset()");
+      String url = server.url(database, "guarded") + "&password=" + Markers.of("right");
+      report =
+          run(
+              url,
+              3,
+              it -> {
+                synchronized (kept) {
+                  kept.execute();
+                }
+                String ids = "1" + ", 2".repeat(1 + (int) it.number() % 7);
+                for (int i = 0; i < it.number() % 3; i++) {
+                  execute(shop, "select name as listed from pets where owner in (" + ids + ")");
+                }
+                execute(shop, "select first_pet() /* trace='" + secret + it.number() + "' */");
+                execute(shop, "set application_name = '" + secret + "'");
+                execute(other, "select 1 as elsewhere");
+              });
+      assertThat(isTrue(shop, "select bool_or(query like '%md5(''Z%') from \"Stats\".pg_stat_statements"))
+          .as("PostgreSQL has kept a literal")
+          .isTrue();
+    }
+
+    assertThat(report.statements().stream().collect(Collectors.toMap(StatementResult::text, StatementResult::calls)))
+        .isEqualTo(
+            Map.of(
+                "select md5(?) as kept", server.logged(" as kept") - 10,
+                "select name as listed from pets where owner in (?)", server.logged(" as listed"),
+                "select first_pet()", server.logged("select first_pet()")));
+    assertThat(report.statements())
+        .allSatisfy(each -> assertThat(each.calls() / each.iterations()).isCloseTo(1, within(0.1)));
+    assertThat(ResultJson.read(out.resolve("result.json")).statements()).isEqualTo(report.statements());
+    Map<String, String> outputs = Markers.files(out);
+    outputs.put("terminal", TextSummary.of(report).text());
+    Markers.assertNoneIn(outputs);
+    assertThat(warnings(report)).doesNotContain("jdbc:");
+  }
+
+  @Test
+  void namesStatementWhoseIndexWasDropped() throws Exception {
+    try (Connection shop = server.connect(database)) {
+      Body body = it -> execute(shop, "select name from pets where owner = " + (it.number() + 1));
+      RunReport before = run(server.url(database, "monitor"), 3, body);
+      execute(shop, "drop index by_owner");
+      RunReport after = run(server.url(database, "monitor"), 3, body);
+
+      Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
+
+      assertThat(String.join(" ", comparison.reasons()) + comparison.notes())
+          .contains("select name from pets where owner = ? reads more");
+      assertThat(after.statements().getFirst().tables().get("pets"))
+          .isBetween(20_000L, 40_000L); // rows that were analyzed at once may count twice
+    }
+  }
+
+  @Test
+  void namesWaitingStatementAndIdleBlocker() throws Exception {
+    try (Connection blocker = server.connect(database)) {
+      blocker.setAutoCommit(false);
+      execute(blocker, "select name from pets where owner = 7 for update");
+
+      RunReport report =
+          run(
+              server.url(database, "monitor"),
+              5,
+              it -> {
+                if (it.number() == 45) {
+                  blocker.commit();
+                }
+                server.execute(database, "update pets set name = 'Tom' where owner = 7");
+              });
+
+      String update = "update pets set name = ? where owner = ?";
+      assertThat(report.findings())
+          .singleElement()
+          .returns(Finding.Kind.DATABASE_LOCK, Finding::kind)
+          .returns(Optional.of(update), Finding::resource)
+          .extracting(Finding::text)
+          .asString()
+          .endsWith(
+              "the blocker was idle in a transaction after \"select name from pets where owner = ? for update\"");
+    }
+  }
+
+  @Test
+  void goesOnAfterResetAndRestart() throws Exception {
+    RunReport report =
+        run(
+            server.url(database, "monitor"),
+            12,
+            it -> {
+              if (it.number() == 20) {
+                server.execute(database, "select \"Stats\".pg_stat_statements_reset()");
+              } else if (it.number() == 50) {
+                server.restart();
+              }
+              server.execute(database, "select name from pets where owner = " + it.number());
+              if (it.number() == 119) {
+                server.execute(database, "select id from pets where owner = 1");
+              }
+            });
+
+    assertThat(warnings(report)).contains("pg_stat_statements was reset", " failed: ");
+    assertThat(report.statements())
+        .allMatch(each -> each.calls() > 0 && each.calls() < 120)
+        .anyMatch(each -> each.text().startsWith("select id"));
+  }
+
+  @Test
+  void warnsOfWhatIsMissingWithTheRemedy(@TempDir Path second) throws Exception {
+    try (PostgresServer plain = new PostgresServer(second, "");
+        ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      RunReport report =
+          test(1, it -> {})
+              .probe(PostgresProbe.of(server.url("postgres", "monitor")))
+              .probe(PostgresProbe.of(server.url(database, "nosy")))
+              .probe(PostgresProbe.of(plain.url("postgres", "shop")))
+              .probe(PostgresProbe.of(server.url(database, "")).credentials("guarded", Markers.of("wrong")))
+              .probe(PostgresProbe.of("jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/a"))
+              .start()
+              .await();
+
+      assertThat(report.totals().succeeded()).isEqualTo(10);
+      assertThat(report.costs()).isEmpty();
+      assertThat(warnings(report))
+          .contains("the extension is missing; run CREATE EXTENSION pg_stat_statements")
+          .contains("GRANT pg_monitor", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
+          .contains("/a: no data: ");
+      assertThat(server.logged("FATAL:  password authentication failed")).isOne();
+      Markers.assertNoneIn(Markers.files(out));
+    }
+  }
+
+  private RunReport run(String url, int seconds, Body body) throws Exception {
+    return test(seconds, body).probe(PostgresProbe.of(url)).start().await();
+  }
+
+  /** Returns a run with ten iterations a second. */
+  private Orca.Builder test(int seconds, Body body) {
+    Plan plan =
+        Plan.named("shop")
+            .load("load", arrivalRate(perSecond(10)).hold(ofSeconds(seconds)))
+            .scenario("visit", body)
+            .threshold(p95().below(ofMillis(1_000)))
+            .build();
+    return Orca.test(() -> parameters -> plan).maxLag(ofMinutes(1)).sink(ResultFiles.in(out));
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static boolean isTrue(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      return rows.next() && rows.getBoolean(1);
+    }
+  }
+
+  private static String warnings(RunReport report) {
+    return report.warnings().stream().map(Notice::text).collect(Collectors.joining("\n"));
+  }
+}
