@@ -2,7 +2,7 @@ package io.orcastrike.probes;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.probes.internal.postgres.DatabaseAddress;
-import io.orcastrike.probes.internal.postgres.Poller;
+import io.orcastrike.probes.internal.postgres.DatabasePoller;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.spi.Probe;
 import java.util.Map;
@@ -75,6 +75,6 @@ public final class PostgresProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws InterruptedException {
-    return Poller.start(address, recorder);
+    return DatabasePoller.start(address, recorder);
   }
 }

@@ -8,6 +8,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario.Body;
@@ -146,7 +147,7 @@ class PostgresTest {
 
       Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
 
-      assertThat(String.join(" ", comparison.reasons()) + comparison.notes())
+      assertThat(String.join(" ", comparison.reasons()))
           .contains("select name from pets where owner = ? reads more");
       assertThat(after.statements().getFirst().tables().get("pets"))
           .isBetween(20_000L, 40_000L); // rows that were analyzed at once may count twice
@@ -156,6 +157,7 @@ class PostgresTest {
   @Test
   void namesWaitingStatementAndIdleBlocker() throws Exception {
     try (Connection blocker = server.connect(database)) {
+      assumeThat(blocker.getMetaData().getDatabaseMajorVersion()).isGreaterThan(13);
       blocker.setAutoCommit(false);
       execute(blocker, "select name from pets where owner = 7 for update");
 
@@ -229,6 +231,13 @@ class PostgresTest {
       assertThat(server.logged("FATAL:  password authentication failed")).isOne();
       Markers.assertNoneIn(Markers.files(out));
     }
+  }
+
+  @Test
+  void warnsOfDatabaseThatTheTargetDoesNotUse() throws Exception {
+    RunReport report = run(server.url(database, "monitor"), 1, it -> server.execute("postgres", "select 1"));
+
+    assertThat(warnings(report)).contains("check that the target uses this database");
   }
 
   private RunReport run(String url, int seconds, Body body) throws Exception {

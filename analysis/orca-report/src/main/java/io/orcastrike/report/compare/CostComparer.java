@@ -81,17 +81,20 @@ final class CostComparer {
     } else {
       names.forEach(this::compare);
     }
-    if (changes.stream().noneMatch(change -> change.name().equals(Cost.DATABASE_BLOCKS.id()))) {
-      // A lost index may well overload the target.
-      List<StatementChange> heavier = new GrownStatements(recent, after.getLast()).readingPerCall();
-      if (!heavier.isEmpty()) {
-        notes.add("In the database, %s.".formatted(CostSummary.statements(heavier, text -> text)));
-      }
-    }
   }
 
   List<CostChange> changes() {
     return changes;
+  }
+
+  /** Names the statements that read more in an overloaded run, as they do after a lost index. */
+  Optional<String> causeOfOverload() {
+    List<RunReport> recent = history == null ? before : history.sinceAccepted();
+    return Optional.of(after.getLast())
+        .filter(run -> load == Load.UNSOUND)
+        .map(run -> new GrownStatements(recent, run).readingPerCall())
+        .filter(statements -> !statements.isEmpty())
+        .map(statements -> "in the database, " + CostSummary.statements(statements, text -> text));
   }
 
   /** Returns the titles of the costs that could not be judged. */
@@ -210,7 +213,7 @@ final class CostComparer {
     boolean isSideEffect = isTime && changes.stream().anyMatch(CostComparer::readsMore);
     GrownMethods methods =
         outcome == Outcome.WORSE && !isSideEffect
-            ? GrownMethods.of(earlier, later, is - was)
+            ? GrownMethods.of(earlier, later, is - was, isTime ? is / was : 1)
             : GrownMethods.NONE;
     changes.add(
         new CostChangeData(

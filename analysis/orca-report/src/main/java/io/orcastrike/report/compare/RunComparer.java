@@ -178,6 +178,7 @@ public final class RunComparer {
         .filter(change -> change.outcome() != Outcome.NOISE)
         .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
         .forEach(change -> reasons.add(change.describe(name -> name)));
+    costs.causeOfOverload().ifPresent(reasons::add);
     reasons.addAll(ChangeSummary.of(changes));
 
     List<String> doubts =

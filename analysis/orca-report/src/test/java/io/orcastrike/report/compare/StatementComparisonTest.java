@@ -30,8 +30,8 @@ class StatementComparisonTest {
 
   @Test
   void namesStatementThatLostItsIndexAndNoMethod() {
-    RunReport before = withTime(run(OWNERS, statement(PETS, 2, 3, 50_000)), 2);
-    RunReport after = withTime(run(OWNERS, statement(PETS, 2, 381, 60_000)), 4);
+    RunReport before = withTime(run(OWNERS, statement(PETS, 2, 3, 50_000)), 2, 0.6);
+    RunReport after = withTime(run(OWNERS, statement(PETS, 2, 381, 60_000)), 4, 0.7);
 
     Comparison comparison = judged(before, after);
 
@@ -44,12 +44,21 @@ class StatementComparisonTest {
   }
 
   @Test
+  void blamesMethodForTimeOnlyIfItsShareGrew() {
+    RunReport before = withTime(run(), 2, 0.6);
+
+    assertThat(judged(before, withTime(run(), 4, 0.6)).reasons().getFirst()).endsWith("4 ms).");
+    assertThat(judged(before, withTime(run(), 4, 0.8)).reasons().getFirst())
+        .endsWith("mostly in org.thymeleaf.");
+  }
+
+  @Test
   void namesStatementThatLostItsIndexInOverloadedRun() {
     RunReport after =
         RunReportData.toBuilder(run(statement(PETS, 2, 381, 50_000))).complete(false).build();
 
-    assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).notes())
-        .contains("In the database, select a from pets reads more (blocks per call: 3 to 381).");
+    assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).reasons())
+        .contains("in the database, select a from pets reads more (blocks per call: 3 to 381)");
   }
 
   @Test
@@ -139,8 +148,8 @@ class StatementComparisonTest {
         .build();
   }
 
-  private static RunReport withTime(RunReport run, double millis) {
-    CostResult.Method templates = new CostResult.Method("org.thymeleaf", "org.thymeleaf", 0.6, 0.01);
+  private static RunReport withTime(RunReport run, double millis, double share) {
+    CostResult.Method templates = new CostResult.Method("org.thymeleaf", "org.thymeleaf", share, 0.01);
     List<CostResult> costs = new ArrayList<>(run.costs());
     costs.add(new CostResultData("processorMillis", millis, 0, 1, List.of(templates)));
     return RunReportData.toBuilder(run).costs(costs).build();

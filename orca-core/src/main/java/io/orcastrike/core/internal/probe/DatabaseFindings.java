@@ -52,7 +52,7 @@ final class DatabaseFindings {
       List<Finding> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
     Optional<Cause> cause = cause(seconds, databases);
     if (cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()) {
-      cause = cause(new SlowSeconds(seconds.slow(), List.of()), databases);
+      cause = cause(seconds.withoutFast(), databases);
     }
     return cause.map(one -> addTo(others, one, seconds.when())).orElse(others);
   }
@@ -77,11 +77,12 @@ final class DatabaseFindings {
             .kind(cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT)
             .resource(Optional.of(cause.statement).filter(text -> !text.isEmpty()))
             .build();
-    // The other process that takes the target's processors may well be the database.
+    // The other process that takes the target's processors may well be the database. But where
+    // dumps show the requests in a method, the statement may be someone else's.
     Predicate<Finding> comesLater =
         each ->
             (cause.isNotable && each.kind() == Kind.CPU_CONTENTION)
-                || start.map(each::equals).orElse(each.share() < cause.share);
+                || start.map(each::equals).orElse(each.method().isEmpty() && each.share() < cause.share);
     all.add((int) all.stream().takeWhile(comesLater.negate()).count(), finding);
     start.ifPresent(all::remove);
     return all;

@@ -11,6 +11,7 @@ import io.orcastrike.result.internal.FindingData;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +92,7 @@ class DatabaseFindingsTest {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
-    SlowSeconds seconds = new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of());
+    SlowSeconds seconds = new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
     return DatabaseFindings.addTo(List.of(others), seconds, List.of(database));
   }
 

@@ -31,6 +31,7 @@ final class StatementReader {
   private Map<Entry, Usage> totals = Map.of();
   private Set<Entry> lastUsed = Set.of();
   private @Nullable Instant lastTime;
+  private boolean sawAny;
 
   StatementReader(String source, DatabaseRecorder recorder) {
     this.source = source;
@@ -57,7 +58,9 @@ final class StatementReader {
         statistics.texts(
             used.keySet().stream().map(Entry::queryId).filter(id -> !texts.containsKey(id)).toList()));
     if (lastTime != null && isWhole) {
-      recorder.executed(source, lastTime, now, byText(used));
+      Map<String, Usage> statements = byText(used);
+      sawAny |= !statements.isEmpty();
+      recorder.executed(source, lastTime, now, statements);
     }
     lastUsed = used.keySet();
     totals = next;
@@ -75,6 +78,11 @@ final class StatementReader {
           }
         });
     return byText;
+  }
+
+  /** Tells whether a statement has been recorded. */
+  boolean sawAny() {
+    return sawAny;
   }
 
   /** Returns the text of a statement, which is known once the statement has completed. */

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Reads one database during one run: its sessions twice a second, and its statements once. */
-public final class Poller implements AutoCloseable {
+public final class DatabasePoller implements AutoCloseable {
   /** How long a run waits for the first reading, and for the last. */
   private static final Duration PATIENCE = Duration.ofSeconds(6);
 
@@ -38,7 +38,7 @@ public final class Poller implements AutoCloseable {
   private int resets;
   private String failure = NO_ANSWER;
 
-  private Poller(DatabaseAddress address, Recorder recorder, DatabaseRecorder database) {
+  private DatabasePoller(DatabaseAddress address, Recorder recorder, DatabaseRecorder database) {
     this.address = address;
     this.recorder = recorder;
     this.database = database;
@@ -47,12 +47,12 @@ public final class Poller implements AutoCloseable {
   }
 
   /** Starts reading, and waits briefly for the first reading, from which statements count. */
-  public static Poller start(DatabaseAddress address, Recorder recorder)
+  public static DatabasePoller start(DatabaseAddress address, Recorder recorder)
       throws InterruptedException {
     if (!(recorder instanceof DatabaseRecorder database)) {
       throw new IllegalArgumentException("recorder must be that of a run");
     }
-    Poller poller = new Poller(address, recorder, database);
+    DatabasePoller poller = new DatabasePoller(address, recorder, database);
     poller.thread.start();
     try {
       poller.tried.await(PATIENCE.toMillis(), MILLISECONDS);
@@ -134,6 +134,8 @@ public final class Poller implements AutoCloseable {
       recorder.warn("no data: " + failure);
     } else if (failures > 0) {
       recorder.warn("%s failed: %s".formatted(Formats.plural(failures, "reading"), failure));
+    } else if (obstacle.isEmpty() && !statements.sawAny()) {
+      recorder.warn("no statement completed; check that the target uses this database");
     }
     if (resets > 0) {
       recorder.warn(
