@@ -8,7 +8,6 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario.Body;
@@ -44,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The probe against a real server. The iterations stand in for the application. */
+/** The probe against a real server of version 14 or newer. The iterations stand in for the application. */
 @Tag("machine")
 @Timeout(120)
 class PostgresTest {
@@ -157,7 +156,6 @@ class PostgresTest {
   @Test
   void namesWaitingStatementAndIdleBlocker() throws Exception {
     try (Connection blocker = server.connect(database)) {
-      assumeThat(blocker.getMetaData().getDatabaseMajorVersion()).isGreaterThan(13);
       blocker.setAutoCommit(false);
       execute(blocker, "select name from pets where owner = 7 for update");
 

@@ -77,7 +77,7 @@ class StatementsTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY);
+          Distribution.EMPTY, Map.of());
       Map<String, Usage> used = new HashMap<>();
       used.put(LOG_IN, new Usage(9L * started, 0, 0, 90.0 * started));
       used.put(PAY, new Usage(ended, 0, 0, 10.0 * ended));
