@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * A well-known cost of an iteration to the system under test, which a probe measures without
- * configuration. It covers the whole process or database, so other traffic and background work count too.
+ * configuration. It covers the whole process or database, so other traffic and background work
+ * count too.
  *
  * @see Metric#perIteration(Cost)
  */

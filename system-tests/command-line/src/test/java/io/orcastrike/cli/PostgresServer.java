@@ -31,7 +31,8 @@ final class PostgresServer implements AutoCloseable {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     run("initdb", "-D", "data", "-U", "shop", "-A", "trust", "--no-locale", "--no-sync");
     Files.writeString(
-        folder.resolve("data/pg_hba.conf"), "host all guarded all password\nhost all all all trust\n");
+        folder.resolve("data/pg_hba.conf"),
+        "host all guarded all password\nhost all all all trust\n");
     String all = "-F -h 127.0.0.1 -k '' -p " + port + " -c log_statement=all " + options;
     run("pg_ctl", "start", "-D", "data", "-l", "log", "-o", all);
   }
@@ -56,7 +57,9 @@ final class PostgresServer implements AutoCloseable {
 
   /** Returns how many lines of the log contain a text. */
   long logged(String text) throws IOException {
-    return Files.readAllLines(folder.resolve("log")).stream().filter(line -> line.contains(text)).count();
+    return Files.readAllLines(folder.resolve("log")).stream()
+        .filter(line -> line.contains(text))
+        .count();
   }
 
   void restart() throws IOException {

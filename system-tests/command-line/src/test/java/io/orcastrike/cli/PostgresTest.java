@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The probe against a real server of version 14 or newer. The iterations stand in for the application. */
+/**
+ * The probe against a real server of version 14 or newer. The iterations stand in for the
+ * application.
+ */
 @Tag("machine")
 @Timeout(120)
 class PostgresTest {
@@ -80,7 +83,8 @@ class PostgresTest {
         "create schema \"Stats\"",
         "create extension pg_stat_statements schema \"Stats\"",
         "grant usage on schema \"Stats\" to public",
-        "create table pets as select n id, n / 2 as owner, 'Rex' as name from generate_series(1, 20000) n",
+        "create table pets as select n id, n / 2 as owner, 'Rex' as name from generate_series(1,"
+            + " 20000) n",
         "create index by_owner on pets (owner)",
         "analyze pets");
   }
@@ -90,7 +94,8 @@ class PostgresTest {
     String secret = Markers.of("literal");
     server.execute(
         database,
-        "create function first_pet() returns int language plpgsql as 'begin return (select min(owner) from pets); end'");
+        "create function first_pet() returns int language plpgsql as 'begin return (select"
+            + " min(owner) from pets); end'");
     RunReport report;
     try (Connection shop = server.connect(database);
         Connection other = server.connect("postgres");
@@ -116,12 +121,16 @@ class PostgresTest {
                 execute(shop, "set application_name = '" + secret + "'");
                 execute(other, "select 1 as elsewhere");
               });
-      assertThat(isTrue(shop, "select bool_or(query like '%md5(''Z%') from \"Stats\".pg_stat_statements"))
+      assertThat(
+              isTrue(
+                  shop, "select bool_or(query like '%md5(''Z%') from \"Stats\".pg_stat_statements"))
           .as("PostgreSQL has kept a literal")
           .isTrue();
     }
 
-    assertThat(report.statements().stream().collect(Collectors.toMap(StatementResult::text, StatementResult::calls)))
+    assertThat(
+            report.statements().stream()
+                .collect(Collectors.toMap(StatementResult::text, StatementResult::calls)))
         .isEqualTo(
             Map.of(
                 "select md5(?) as kept", server.logged(" as kept") - 10,
@@ -129,7 +138,8 @@ class PostgresTest {
                 "select first_pet()", server.logged("select first_pet()")));
     assertThat(report.statements())
         .allSatisfy(each -> assertThat(each.calls() / each.iterations()).isCloseTo(1, within(0.1)));
-    assertThat(ResultJson.read(out.resolve("result.json")).statements()).isEqualTo(report.statements());
+    assertThat(ResultJson.read(out.resolve("result.json")).statements())
+        .isEqualTo(report.statements());
     Map<String, String> outputs = Markers.files(out);
     outputs.put("terminal", TextSummary.of(report).text());
     Markers.assertNoneIn(outputs);
@@ -178,7 +188,8 @@ class PostgresTest {
           .extracting(Finding::text)
           .asString()
           .endsWith(
-              "the blocker was idle in a transaction after \"select name from pets where owner = ? for update\"");
+              "the blocker was idle in a transaction after \"select name from pets where owner = ?"
+                  + " for update\"");
     }
   }
 
@@ -215,8 +226,11 @@ class PostgresTest {
               .probe(PostgresProbe.of(server.url("postgres", "monitor")))
               .probe(PostgresProbe.of(server.url(database, "nosy")))
               .probe(PostgresProbe.of(plain.url("postgres", "shop")))
-              .probe(PostgresProbe.of(server.url(database, "")).credentials("guarded", Markers.of("wrong")))
-              .probe(PostgresProbe.of("jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/a"))
+              .probe(
+                  PostgresProbe.of(server.url(database, ""))
+                      .credentials("guarded", Markers.of("wrong")))
+              .probe(
+                  PostgresProbe.of("jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/a"))
               .start()
               .await();
 
@@ -233,7 +247,8 @@ class PostgresTest {
 
   @Test
   void warnsOfDatabaseThatTheTargetDoesNotUse() throws Exception {
-    RunReport report = run(server.url(database, "monitor"), 1, it -> server.execute("postgres", "select 1"));
+    RunReport report =
+        run(server.url(database, "monitor"), 1, it -> server.execute("postgres", "select 1"));
 
     assertThat(warnings(report)).contains("check that the target uses this database");
   }

@@ -147,7 +147,8 @@ class SecretsTest {
 
     Map<String, String> outputs = Markers.files(folder);
     outputs.put("run", printed);
-    for (String url : List.of("//ann:%s@db/shop", "//db/shop;password=%s", "//db/shop?password=%s")) {
+    for (String url :
+        List.of("//ann:%s@db/shop", "//db/shop;password=%s", "//db/shop?password=%s")) {
       String option = " --database jdbc:postgresql:" + url.formatted(Markers.of("databaseurl"));
       outputs.put("database " + outputs.size(), run("run Planted.java --show-config" + option));
     }

@@ -127,7 +127,9 @@ final class CostComparer {
     List<CostResult> was = figures(before, name);
     List<CostResult> is = figures(after, name);
     if (is.isEmpty()
-        && !(cost.isCounter() && !cost.isOfDatabase() && after.stream().allMatch(run -> isAbsent(run, name)))) {
+        && !(cost.isCounter()
+            && !cost.isOfDatabase()
+            && after.stream().allMatch(run -> isAbsent(run, name)))) {
       doubts.add(
           "the later run measured %s for less than half of its iterations; check its probes"
               .formatted(title));

@@ -71,7 +71,8 @@ final class CostSummary {
           switch (change.kind()) {
             case NEW -> "%s is new (calls: %s)".formatted(text, is);
             case MORE_CALLS -> "%s runs more often (calls: %s to %s)".formatted(text, was, is);
-            case MORE_BLOCKS -> "%s reads more (blocks per call: %s to %s)".formatted(text, was, is);
+            case MORE_BLOCKS ->
+                "%s reads more (blocks per call: %s to %s)".formatted(text, was, is);
           });
     }
     return String.join("; ", clauses);

@@ -32,7 +32,8 @@ record GrownMethods(List<String> labels, double explained) {
    *
    * @param common the factor by which all methods may have grown alike, as on a busier machine
    */
-  static GrownMethods of(List<CostResult> earlier, List<CostResult> later, double increase, double common) {
+  static GrownMethods of(
+      List<CostResult> earlier, List<CostResult> later, double increase, double common) {
     List<CostResult> before = earlier.stream().filter(run -> !run.methods().isEmpty()).toList();
     List<CostResult> after = later.stream().filter(run -> !run.methods().isEmpty()).toList();
     if (before.isEmpty()) {
@@ -48,7 +49,8 @@ record GrownMethods(List<String> labels, double explained) {
               double variance = Math.max(old.variance, is.variance * after.size() / before.size());
               double growth = is.mean - old.mean;
               if (growth >= MIN_SHARE * increase
-                  && is.mean - common * old.mean > RunSamples.SURE * Math.sqrt(is.variance + variance)) {
+                  && is.mean - common * old.mean
+                      > RunSamples.SURE * Math.sqrt(is.variance + variance)) {
                 grown.add(new Amount(is.label, growth, 0));
               }
             });

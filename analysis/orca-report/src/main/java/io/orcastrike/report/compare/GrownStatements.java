@@ -103,7 +103,9 @@ final class GrownStatements {
 
   /** Returns the statements that read more in each call, which does not depend on the load. */
   List<StatementChange> readingPerCall() {
-    return largest(pair -> pair.later.calls() >= MIN_CALLS && pair.readsMore(), pair -> pair.later.blocks())
+    return largest(
+            pair -> pair.later.calls() >= MIN_CALLS && pair.readsMore(),
+            pair -> pair.later.blocks())
         .map(Pair::ofBlocks)
         .toList();
   }
@@ -113,7 +115,8 @@ final class GrownStatements {
   }
 
   private Pair pair(StatementResult later) {
-    List<StatementResult> known = earlier.stream().flatMap(run -> match(later, run).stream()).toList();
+    List<StatementResult> known =
+        earlier.stream().flatMap(run -> match(later, run).stream()).toList();
     // A run that lists only its heaviest statements may have had this one.
     Set<String> possible = Set.of(later.text(), StatementResult.OTHER);
     return new Pair(
@@ -135,7 +138,9 @@ final class GrownStatements {
             () ->
                 run.statements().stream()
                     .filter(each -> !texts.contains(each.text()) && isAlike(each, later))
-                    .min(comparingDouble(each -> Math.abs(perIteration(each) - perIteration(later)))));
+                    .min(
+                        comparingDouble(
+                            each -> Math.abs(perIteration(each) - perIteration(later)))));
   }
 
   private static boolean isAlike(StatementResult one, StatementResult other) {
@@ -158,7 +163,12 @@ final class GrownStatements {
 
   private static double median(
       List<StatementResult> statements, ToDoubleFunction<StatementResult> value) {
-    return statements.stream().mapToDouble(value).sorted().skip(statements.size() / 2).findFirst().orElse(0);
+    return statements.stream()
+        .mapToDouble(value)
+        .sorted()
+        .skip(statements.size() / 2)
+        .findFirst()
+        .orElse(0);
   }
 
   private static double perIteration(StatementResult statement) {

@@ -40,7 +40,8 @@ class StatementComparisonTest {
             "Database blocks rose from 10 to 766 per iteration: select a from pets reads more"
                 + " (blocks per call: 3 to 381).",
             "Processor time per iteration rose by 100% (2 ms to 4 ms).");
-    assertThat(SummaryMarkdown.text(after, comparison)).contains(": `select a from pets` reads more");
+    assertThat(SummaryMarkdown.text(after, comparison))
+        .contains(": `select a from pets` reads more");
   }
 
   @Test
@@ -149,7 +150,8 @@ class StatementComparisonTest {
   }
 
   private static RunReport withTime(RunReport run, double millis, double share) {
-    CostResult.Method templates = new CostResult.Method("org.thymeleaf", "org.thymeleaf", share, 0.01);
+    CostResult.Method templates =
+        new CostResult.Method("org.thymeleaf", "org.thymeleaf", share, 0.01);
     List<CostResult> costs = new ArrayList<>(run.costs());
     costs.add(new CostResultData("processorMillis", millis, 0, 1, List.of(templates)));
     return RunReportData.toBuilder(run).costs(costs).build();

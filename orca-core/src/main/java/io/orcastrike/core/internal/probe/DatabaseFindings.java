@@ -67,7 +67,10 @@ final class DatabaseFindings {
     }
     Finding finding =
         start
-            .map(its -> FindingDataBuilder.builder((FindingData) its).text(its.text() + "; " + cause.text))
+            .map(
+                its ->
+                    FindingDataBuilder.builder((FindingData) its)
+                        .text(its.text() + "; " + cause.text))
             .orElseGet(
                 () ->
                     FindingData.builder(
@@ -82,7 +85,9 @@ final class DatabaseFindings {
     Predicate<Finding> comesLater =
         each ->
             (cause.isNotable && each.kind() == Kind.CPU_CONTENTION)
-                || start.map(each::equals).orElse(each.method().isEmpty() && each.share() < cause.share);
+                || start
+                    .map(each::equals)
+                    .orElse(each.method().isEmpty() && each.share() < cause.share);
     all.add((int) all.stream().takeWhile(comesLater.negate()).count(), finding);
     start.ifPresent(all::remove);
     return all;
@@ -188,7 +193,8 @@ final class DatabaseFindings {
   private static Map<Session, Double> mean(List<Map<Session, Integer>> samples) {
     Map<Session, Double> mean = new HashMap<>();
     for (Map<Session, Integer> sample : samples) {
-      sample.forEach((session, count) -> mean.merge(session, 1.0 * count / samples.size(), Double::sum));
+      sample.forEach(
+          (session, count) -> mean.merge(session, 1.0 * count / samples.size(), Double::sum));
     }
     return mean;
   }

@@ -124,13 +124,18 @@ public final class DatabaseHistory {
     Map<String, Usage> sums = new HashMap<>();
     periods.stream()
         .filter(period -> (period.from + period.to) / 2 < until)
-        .forEach(period -> period.statements.forEach((text, usage) -> sums.merge(text, usage, Usage::plus)));
+        .forEach(
+            period ->
+                period.statements.forEach((text, usage) -> sums.merge(text, usage, Usage::plus)));
     return sums;
   }
 
   /** Returns the samples of the selected seconds. */
   List<Map<Session, Integer>> samples(IntPredicate seconds) {
-    return samples.stream().filter(each -> seconds.test(each.second)).map(Sample::sessions).toList();
+    return samples.stream()
+        .filter(each -> seconds.test(each.second))
+        .map(Sample::sessions)
+        .toList();
   }
 
   private Session harmless(Session session) {

@@ -28,7 +28,11 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
    * @param failed the parts of the load in which a threshold on time or throughput failed
    */
   public static Diagnosis of(
-      List<LoadSlot> load, List<TargetSeries> series, List<DumpHistory> dumps, List<DatabaseHistory> databases, Set<Selector> failed) {
+      List<LoadSlot> load,
+      List<TargetSeries> series,
+      List<DumpHistory> dumps,
+      List<DatabaseHistory> databases,
+      Set<Selector> failed) {
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of());
     }
@@ -42,7 +46,10 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
             .flatMap(history -> RequestTime.deadlock(history).stream())
             .map(stuck -> stuck.finding(""));
     List<Finding> findings =
-        Stream.concat(deadlocks, DatabaseFindings.addTo(rules.find(), contrasted, databases).stream()).limit(MAX_FINDINGS).toList();
+        Stream.concat(
+                deadlocks, DatabaseFindings.addTo(rules.find(), contrasted, databases).stream())
+            .limit(MAX_FINDINGS)
+            .toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
     if (findings.isEmpty() && !contrasted.slow().isEmpty()) {
       warnings.add(rules.nothingStandsOut());

@@ -57,7 +57,8 @@ public final class Statements {
   }
 
   private static double largestShare(Usage part, Usage all) {
-    double ofCounts = Math.max(part.calls() / (all.calls() + 1.0), part.blocks() / (all.blocks() + 1.0));
+    double ofCounts =
+        Math.max(part.calls() / (all.calls() + 1.0), part.blocks() / (all.blocks() + 1.0));
     return Math.max(ofCounts, part.millis() / (all.millis() + 1));
   }
 

@@ -59,11 +59,15 @@ class DatabaseFindingsTest {
   void continuesFindingThatEndsAtTheDatabase() {
     Finding contention = finding(Kind.CPU_CONTENTION, "");
 
-    List<Finding> findings = join(Map.of(SCAN, 8), contention, finding(Kind.NETWORK_IO, "PostgreSQL"));
+    List<Finding> findings =
+        join(Map.of(SCAN, 8), contention, finding(Kind.NETWORK_IO, "PostgreSQL"));
 
-    assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STATEMENT, contention.kind());
+    assertThat(findings)
+        .extracting(Finding::kind)
+        .containsExactly(Kind.STATEMENT, contention.kind());
     assertThat(findings.getFirst().method()).contains("Pets.find");
-    assertThat(findings.getFirst().text()).startsWith("threads waited; in the database, 8 sessions");
+    assertThat(findings.getFirst().text())
+        .startsWith("threads waited; in the database, 8 sessions");
   }
 
   @Test
@@ -92,7 +96,8 @@ class DatabaseFindingsTest {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
-    SlowSeconds seconds = new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
+    SlowSeconds seconds =
+        new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
     return DatabaseFindings.addTo(List.of(others), seconds, List.of(database));
   }
 

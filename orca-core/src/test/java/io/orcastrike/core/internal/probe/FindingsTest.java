@@ -56,7 +56,10 @@ class FindingsTest {
 
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
-    assertThat(Diagnosis.of(List.of(), List.of(), List.of(), List.of(), Set.of(Selector.ALL)).findings()).isEmpty();
+    assertThat(
+            Diagnosis.of(List.of(), List.of(), List.of(), List.of(), Set.of(Selector.ALL))
+                .findings())
+        .isEmpty();
   }
 
   @Test

@@ -29,8 +29,10 @@ class StatementsTest {
   void knowsCallsOfEachStatementPerJourney(int warmUp, int seconds, int others) {
     List<StatementResult> statements = run(warmUp, seconds, others);
 
-    assertThat(statements.get(0).calls() / statements.get(0).iterations()).isCloseTo(9, within(0.1));
-    assertThat(statements.get(1).calls() / statements.get(1).iterations()).isCloseTo(1, within(0.02));
+    assertThat(statements.get(0).calls() / statements.get(0).iterations())
+        .isCloseTo(9, within(0.1));
+    assertThat(statements.get(1).calls() / statements.get(1).iterations())
+        .isCloseTo(1, within(0.02));
   }
 
   @Test
@@ -77,14 +79,16 @@ class StatementsTest {
               .requests(Distribution.EMPTY)
               .service(Distribution.EMPTY)
               .build(),
-          Distribution.EMPTY, Map.of());
+          Distribution.EMPTY,
+          Map.of());
       Map<String, Usage> used = new HashMap<>();
       used.put(LOG_IN, new Usage(9L * started, 0, 0, 90.0 * started));
       used.put(PAY, new Usage(ended, 0, 0, 10.0 * ended));
       for (int i = 0; i < others * started; i++) {
         used.put("select c" + i, new Usage(1, 0, 0, 0));
       }
-      recorder.executed("db", Instant.ofEpochSecond(second), Instant.ofEpochSecond(second + 1), used);
+      recorder.executed(
+          "db", Instant.ofEpochSecond(second), Instant.ofEpochSecond(second + 1), used);
       buffer.take().ifPresent(costs::add);
     }
     costs.end();

@@ -138,7 +138,11 @@ final class TargetModel {
 
   Diagnosis diagnosis(boolean failed) {
     return Diagnosis.of(
-        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, databases, failed ? Set.of(failedPart) : Set.of());
+        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(),
+        series,
+        dumps,
+        databases,
+        failed ? Set.of(failedPart) : Set.of());
   }
 
   List<Finding> findings(boolean failed) {

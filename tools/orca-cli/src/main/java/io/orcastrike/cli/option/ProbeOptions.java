@@ -78,8 +78,9 @@ public final class ProbeOptions {
       paramLabel = "URL",
       converter = DatabaseConverter.class,
       description =
-          "Read the statements of the target's PostgreSQL, such as jdbc:postgresql://db/shop; may be"
-              + " repeated. Credentials come from ORCA_DATABASE_USER and ORCA_DATABASE_PASSWORD.")
+          "Read the statements of the target's PostgreSQL, such as jdbc:postgresql://db/shop; may"
+              + " be repeated. Credentials come from ORCA_DATABASE_USER and"
+              + " ORCA_DATABASE_PASSWORD.")
   List<String> databases = new ArrayList<>();
 
   /** Adds the probes to a run. */

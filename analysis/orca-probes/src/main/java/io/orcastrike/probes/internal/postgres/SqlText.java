@@ -35,7 +35,8 @@ record SqlText(String text, boolean isQuery) {
   private static final Pattern ROWS =
       Pattern.compile("(\\([^()]*+(?:\\([^()]*+\\)[^()]*+)*+\\))(?:, ?\\1)++");
   private static final Pattern QUERY =
-      Pattern.compile("(?i)\\(*(select|insert|update|delete|merge|with|values|table|call|prepare)\\b");
+      Pattern.compile(
+          "(?i)\\(*(select|insert|update|delete|merge|with|values|table|call|prepare)\\b");
 
   static SqlText of(String sql) {
     String text = PADDING.matcher(withoutLiterals(sql).strip()).replaceAll("");

@@ -47,16 +47,22 @@ final class StatementReader {
     Map<Entry, Usage> next = statistics.totals();
     Instant now = Instant.now();
     Map<Entry, Usage> used = new HashMap<>();
-    next.forEach((entry, total) -> used.put(entry, total.minus(totals.getOrDefault(entry, Usage.NONE))));
+    next.forEach(
+        (entry, total) -> used.put(entry, total.minus(totals.getOrDefault(entry, Usage.NONE))));
     used.values().removeIf(usage -> usage.calls() == 0);
     // The probe's own entry is always in use, so that no reset goes unnoticed.
     boolean isWhole =
         next.keySet().containsAll(lastUsed)
             && used.values().stream().allMatch(usage -> usage.calls() > 0);
-    texts.keySet().retainAll(next.keySet().stream().map(Entry::queryId).collect(Collectors.toSet()));
+    texts
+        .keySet()
+        .retainAll(next.keySet().stream().map(Entry::queryId).collect(Collectors.toSet()));
     texts.putAll(
         statistics.texts(
-            used.keySet().stream().map(Entry::queryId).filter(id -> !texts.containsKey(id)).toList()));
+            used.keySet().stream()
+                .map(Entry::queryId)
+                .filter(id -> !texts.containsKey(id))
+                .toList()));
     if (lastTime != null && isWhole) {
       Map<String, Usage> statements = byText(used);
       sawAny |= !statements.isEmpty();

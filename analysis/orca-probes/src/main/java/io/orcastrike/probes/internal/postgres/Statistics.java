@@ -82,7 +82,8 @@ final class Statistics implements AutoCloseable {
       return Optional.of("pg_stat_statements.track is none; set it to top");
     }
     return schema.isEmpty()
-        ? Optional.of("the extension is missing; run CREATE EXTENSION pg_stat_statements in this database")
+        ? Optional.of(
+            "the extension is missing; run CREATE EXTENSION pg_stat_statements in this database")
         : Optional.empty();
   }
 

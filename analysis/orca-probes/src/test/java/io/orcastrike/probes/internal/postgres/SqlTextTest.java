@@ -46,6 +46,8 @@ class SqlTextTest {
         .isEqualTo("select a in (?)");
     assertThat(SqlText.of("values " + "(1, 'a'), ".repeat(5_000) + "(2, 'b')").text())
         .isEqualTo("values (?)");
-    assertThat(SqlText.of(wide + "b").text()).hasSize(8_000).isNotEqualTo(SqlText.of(wide + "c").text());
+    assertThat(SqlText.of(wide + "b").text())
+        .hasSize(8_000)
+        .isNotEqualTo(SqlText.of(wide + "c").text());
   }
 }
