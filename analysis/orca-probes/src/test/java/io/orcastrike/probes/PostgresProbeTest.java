@@ -23,6 +23,8 @@ class PostgresProbeTest {
         "postgres://ann:s3cret@db/shop",
         "jdbc:postgresql://ann:s3cret@db/shop",
         "jdbc:postgresql://db/shop;password=s3cret",
+        "jdbc:postgresql://db/shop?user=ann;password=s3cret",
+        "jdbc:postgresql://db/shop?sslmode=require?password=s3cret",
         "jdbc:postgresql://db/shop?password=s3cret%"
       })
   void rejectsMalformedUrlWithoutQuotingIt(String url) {

@@ -26,6 +26,9 @@ public final class DatabaseAddress {
               + "((?:(?:\\[[\\w:.%]++]|[\\w.-]++)(?::\\d{1,5})?,?)++/[^/?#@;&=\\s]*)"
               + "(?:\\?((?:[^%]|%\\p{XDigit}{2})*+))?");
 
+  /** As in {@code user=ann;password=…}. Errors of the driver and the server quote such values. */
+  private static final Pattern STRAY_PASSWORD = Pattern.compile("(?i)=[^&]*password=");
+
   /** Read-only, and with a time limit on either side. */
   private static final String OPTIONS =
       " -c default_transaction_read_only=on -c statement_timeout=3s";
@@ -43,7 +46,7 @@ public final class DatabaseAddress {
   /** Parses a JDBC URL. An error does not quote it, since it may hold a password anywhere. */
   public static DatabaseAddress parse(String url) {
     Matcher parts = URL.matcher(url);
-    if (!parts.matches()) {
+    if (!parts.matches() || STRAY_PASSWORD.matcher(url).find()) {
       throw new IllegalArgumentException(
           "a database's URL must have the form jdbc:postgresql://HOST:PORT/DATABASE, with an"
               + " optional percent-encoded query; put the login in ORCA_DATABASE_USER and"
