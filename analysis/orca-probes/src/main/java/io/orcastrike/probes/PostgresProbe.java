@@ -8,7 +8,7 @@ import io.orcastrike.spi.Probe;
 import java.util.Map;
 
 /**
- * Watches a database of PostgreSQL 13 or newer. From {@code pg_stat_statements} it takes the
+ * Watches a database of PostgreSQL 14 or newer. From {@code pg_stat_statements} it takes the
  * {@linkplain StatementResult statements} and their {@linkplain Cost costs}, and from {@code
  * pg_stat_activity} which of them are running or waiting for a lock.
  *
@@ -17,7 +17,7 @@ import java.util.Map;
  * }</pre>
  *
  * <p>It only reads, on one connection, and each of its queries may take 3 s. The user needs the
- * role {@code pg_monitor}. A missing extension or privilege costs a warning. Statements are
+ * role {@code pg_monitor}. A missing extension or privilege causes a warning. Statements are
  * recorded without literals and comments.
  *
  * <p>Immutable.

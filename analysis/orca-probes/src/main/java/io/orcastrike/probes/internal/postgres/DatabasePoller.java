@@ -156,7 +156,7 @@ public final class DatabasePoller implements AutoCloseable {
               "; give the login in ORCA_DATABASE_USER and ORCA_DATABASE_PASSWORD";
           case "55000" -> "; add it there, and restart the server";
           case "42703" ->
-              "; use PostgreSQL 13 or newer, and run ALTER EXTENSION pg_stat_statements UPDATE";
+              "; use PostgreSQL 14 or newer, and run ALTER EXTENSION pg_stat_statements UPDATE";
           default -> "";
         };
   }

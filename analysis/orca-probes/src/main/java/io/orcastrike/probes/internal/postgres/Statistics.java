@@ -47,8 +47,6 @@ final class Statistics implements AutoCloseable {
   /** The extension's schema, quoted; empty while the database lacks the extension. */
   private String schema = "";
 
-  private boolean knowsNesting;
-
   Statistics(Connection connection) {
     this.connection = connection;
   }
@@ -60,15 +58,13 @@ final class Statistics implements AutoCloseable {
           """
           select pg_has_role('pg_read_all_stats', 'usage'),
             coalesce(current_setting('pg_stat_statements.track', true), ''),
-            coalesce(max(extnamespace::regnamespace::text), ''),
-            max(string_to_array(extversion, '.')::int[]) >= '{1,9}'
+            coalesce(max(extnamespace::regnamespace::text), '')
           from pg_extension where extname = 'pg_stat_statements'
           """,
           row -> {
             isPrivileged = row.getBoolean(1);
             tracking = row.getString(2);
             schema = row.getString(3);
-            knowsNesting = row.getBoolean(4);
           });
     }
     if (!isPrivileged) {
@@ -104,7 +100,7 @@ final class Statistics implements AutoCloseable {
             + schema
             + ".pg_stat_statements(false)"
             + OF_DATABASE
-            + (knowsNesting ? " and toplevel" : ""),
+            + " and toplevel",
         row ->
             totals.put(
                 new Entry(row.getLong(1), row.getLong(2)),
@@ -143,10 +139,9 @@ final class Statistics implements AutoCloseable {
             when backend_type <> 'client backend' then 'MAINTAINING'
             when state = 'active' and wait_event is distinct from 'ClientRead' then 'RUNNING'
             when xact_start is not null then 'IDLE_IN_TRANSACTION' else 'IDLE' end,
-          %s, case when wait_event_type = 'Lock' then (pg_blocking_pids(pid))[1] end
+          query_id, case when wait_event_type = 'Lock' then (pg_blocking_pids(pid))[1] end
         from pg_stat_activity where pid <> pg_backend_pid()
-        """
-            .formatted(connection.getMetaData().getDatabaseMajorVersion() < 14 ? "0" : "query_id"),
+        """,
         row ->
             backends.put(
                 row.getInt(1),
