@@ -5,3 +5,5 @@ create table reservation (id serial primary key, event int, price int);
 -- Only faults use these.
 create table exchange_rate as select 1.1 as rate;
 create table sales as select 0 as total;
+create table audit (at timestamp default now());
+create unlogged table customer (email text) with (parallel_workers = 0);

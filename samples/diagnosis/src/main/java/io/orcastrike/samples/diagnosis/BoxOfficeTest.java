@@ -1,6 +1,7 @@
 package io.orcastrike.samples.diagnosis;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
@@ -9,6 +10,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
@@ -26,17 +28,35 @@ import org.jspecify.annotations.Nullable;
 
 /** Warms up the box office, lets its fault begin, and browses events and buys tickets. */
 public final class BoxOfficeTest implements LoadTest {
+  private static final int THINK_SECONDS = 10;
+
   private @Nullable Http http;
 
   @Override
   public Plan plan(Parameters parameters) {
     Duration duration = parameters.duration("duration", ofSeconds(30));
-    var load = arrivalRate(perSecond(Faults.RATE)).hold(duration).poisson().grace(ofSeconds(1));
-    return Plan.named("box-office")
-        .load("customers", load)
-        .scenario("browse", it -> user(it).step("browse").get("/events/{id}", event(it)))
-        .scenario("buy", it -> user(it).step("buy").post("/events/{id}/tickets", event(it)))
-        .threshold(p95().includingFailures().below(ofMillis(300)))
+    boolean thinking = parameters.flag("users", false);
+    LoadProfile load =
+        thinking
+            ? users(Faults.RATE * THINK_SECONDS).hold(duration)
+            : arrivalRate(perSecond(Faults.RATE)).hold(duration).poisson();
+    Plan.Builder plan =
+        Plan.named("box-office")
+            .load("customers", load.grace(ofSeconds(1)))
+            .scenario(
+                "browse",
+                it -> customer(it, thinking).step("browse").get("/events/{id}", event(it)))
+            .scenario(
+                "buy",
+                it -> customer(it, thinking).step("buy").post("/events/{id}/tickets", event(it)));
+    if (!parameters.flag("exports", false)) {
+      return plan.threshold(p95().includingFailures().below(ofMillis(300))).build();
+    }
+    return plan.load("managers", arrivalRate(perSecond(5)).hold(duration).grace(ofSeconds(2)))
+        .scenario("export", it -> user(it).step("export").get("/sales.csv"))
+        .threshold(p95("browse").includingFailures().below(ofMillis(300)))
+        .threshold(p95("buy").includingFailures().below(ofMillis(300)))
+        .threshold(p95("export").includingFailures().below(ofSeconds(5)))
         .build();
   }
 
@@ -76,6 +96,14 @@ public final class BoxOfficeTest implements LoadTest {
             .sharedConnections(1000)
             .firstByteTimeout(timeout)
             .open(drone);
+  }
+
+  /** Think times are exponential, so that the users send at the full rate from the start. */
+  private HttpUser customer(Iteration it, boolean thinking) throws InterruptedException {
+    if (thinking) {
+      it.pause(ofMillis(Math.round(1000 * THINK_SECONDS * it.random().nextExponential())));
+    }
+    return user(it);
   }
 
   private HttpUser user(Iteration it) {

@@ -1,16 +1,13 @@
 package io.orcastrike.samples.diagnosis.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.orcastrike.samples.diagnosis.faults.Faults;
 import io.orcastrike.samples.diagnosis.faults.Site;
 import java.util.Random;
-import java.util.UUID;
 import org.springframework.stereotype.Service;
 
 /** Seats, and the codes that admit to them. */
 @Service
-record Tickets(Faults faults) {
+record Tickets(Printer printer, Faults faults) {
   int findSeat(int event) {
     faults.pass(Site.FIND_SEAT);
     return new Random(event).ints(2000, 1, 50_000).min().orElseThrow();
@@ -18,6 +15,6 @@ record Tickets(Faults faults) {
 
   String issue(int reservation) {
     faults.pass(Site.ISSUE);
-    return UUID.nameUUIDFromBytes(("ticket " + reservation).getBytes(UTF_8)).toString();
+    return printer.print(reservation).join();
   }
 }

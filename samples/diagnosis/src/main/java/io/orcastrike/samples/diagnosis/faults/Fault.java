@@ -20,7 +20,25 @@ public enum Fault {
   COMPUTATION,
   DOWNSTREAM,
   BACKOFF,
-  PINNING;
+  PINNING,
+  BACKGROUND_JOB,
+  SECOND_CONNECTION,
+  FUTURE,
+  ASYNC,
+  BUSY_MACHINE,
+  SLOW_LOGGING,
+  MISSING_INDEX,
+  IDLE_TRANSACTION;
+
+  /** Returns where it is planted: at the chosen site, unless it belongs to another thread. */
+  public Site site(Site chosen) {
+    return switch (this) {
+      case BACKGROUND_JOB -> Site.SETTLE;
+      case FUTURE -> Site.RENDER;
+      case ASYNC -> Site.SEND;
+      default -> chosen;
+    };
+  }
 
   /** Returns its name on a command line, such as {@code row-lock}. */
   @Override

@@ -43,15 +43,27 @@ public final class Postgres implements AutoCloseable {
     }
     server.run("initdb", "-D", "data", "-U", "orca", "-A", "trust", "--no-locale", "--no-sync");
     String options = "-F -N 300 -h 127.0.0.1 -k '' -p " + server.port;
+    options += " -c shared_preload_libraries=pg_stat_statements";
     server.run("pg_ctl", "start", "-D", "data", "-l", "log", "-o", options);
+    server.execute("template1", "create extension pg_stat_statements");
+    server.execute("template1", "create user monitor in role pg_monitor");
     return server;
   }
 
   /** Creates an empty database, and returns its JDBC URL. */
   public synchronized String createDatabase() throws IOException {
     String name = "box_office_" + ++databases;
-    run("createdb", "-h", "127.0.0.1", "-p", port, "-U", "orca", name);
+    execute("postgres", "create database " + name);
     return "jdbc:postgresql://127.0.0.1:" + port + "/" + name + "?user=orca";
+  }
+
+  /** Returns a database's URL for the user {@code monitor}, who has only {@code pg_monitor}. */
+  public static String asMonitor(String url) {
+    return url.replace("?user=orca", "?user=monitor");
+  }
+
+  private void execute(String database, String sql) throws IOException {
+    run("psql", "-X", "-h", "127.0.0.1", "-p", port, "-U", "orca", "-d", database, "-c", sql);
   }
 
   private void run(String program, String... arguments) throws IOException {
