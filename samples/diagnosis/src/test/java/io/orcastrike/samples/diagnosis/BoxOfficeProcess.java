@@ -1,9 +1,12 @@
 package io.orcastrike.samples.diagnosis;
 
+import io.orcastrike.samples.diagnosis.Draw.Trait;
 import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -15,9 +18,14 @@ import org.springframework.util.FileSystemUtils;
 record BoxOfficeProcess(Process process, String url, Path folder) implements AutoCloseable {
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
-  static BoxOfficeProcess start(Draw draw, String database) throws Exception {
-    Path classes =
-        Path.of(BoxOffice.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+  /** Returns the folder of the application's classes. */
+  static Path classes() {
+    URL folder = BoxOffice.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(folder.toString()));
+  }
+
+  static BoxOfficeProcess start(Draw draw, String database) throws IOException {
+    Path classes = classes();
     Path folder = Files.createTempDirectory("orca-box-office");
     Process process =
         new ProcessBuilder(
@@ -36,8 +44,8 @@ record BoxOfficeProcess(Process process, String url, Path folder) implements Aut
                 BoxOffice.class.getName(),
                 "--server.port=0",
                 "--spring.main.register-shutdown-hook=false", // would wait for stuck requests
-                "--spring.threads.virtual.enabled=" + draw.virtual(),
-                "--decoy=" + draw.decoy(),
+                "--spring.threads.virtual.enabled=" + draw.has(Trait.VIRTUAL),
+                "--decoy=" + draw.has(Trait.DECOY),
                 "--fault.kind=" + draw.fault(),
                 "--fault.method=" + draw.site(),
                 "--fault.share=" + draw.share())

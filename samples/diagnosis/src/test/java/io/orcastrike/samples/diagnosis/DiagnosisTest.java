@@ -1,20 +1,33 @@
 package io.orcastrike.samples.diagnosis;
 
-import static io.orcastrike.samples.diagnosis.Outcome.INNOCENT;
-import static io.orcastrike.samples.diagnosis.Outcome.MISSED;
+import static io.orcastrike.samples.diagnosis.Draw.Trait.DECOY;
+import static io.orcastrike.samples.diagnosis.Draw.Trait.EXPORTS;
+import static io.orcastrike.samples.diagnosis.Draw.Trait.TIMEOUT;
+import static io.orcastrike.samples.diagnosis.Draw.Trait.USERS;
+import static io.orcastrike.samples.diagnosis.Draw.Trait.VIRTUAL;
 import static io.orcastrike.samples.diagnosis.Outcome.NOT_PASSED;
 import static io.orcastrike.samples.diagnosis.Outcome.QUIET;
-import static io.orcastrike.samples.diagnosis.Outcome.RIGHT;
+import static io.orcastrike.samples.diagnosis.Outcome.TRUE;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import io.orcastrike.samples.diagnosis.faults.Fault;
 import io.orcastrike.samples.diagnosis.faults.Site;
+import java.io.IOException;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first finding names the fault that was planted. */
 @Timeout(600)
@@ -24,11 +37,12 @@ class DiagnosisTest {
   void namesFaultsInShortRuns() throws Exception {
     List<Draw> draws =
         List.of(
-            new Draw(1, Fault.SLOW_QUERY, Site.PRICE, 0, 0.5, false, false, true),
-            new Draw(2, Fault.MONITOR, Site.ISSUE, 0, 0.5, false, true, false),
-            new Draw(3, Fault.NONE, Site.PRICE, 0, 0.5, true, false, false));
+            new Draw(1, Fault.SLOW_QUERY, Site.PRICE, 0, 0.5, Set.of(DECOY)),
+            new Draw(2, Fault.MONITOR, Site.ISSUE, 0, 0.5, Set.of(TIMEOUT)),
+            new Draw(3, Fault.BACKGROUND_JOB, Site.PRICE, 0, 0.5, Set.of(EXPORTS)),
+            new Draw(4, Fault.NONE, Site.PRICE, 0, 0.5, Set.of(VIRTUAL, EXPORTS, USERS)));
     List<Outcome> outcomes = Judge.judge(draws, ofSeconds(6), 1);
-    assertThat(outcomes).startsWith(RIGHT, RIGHT);
+    assertThat(outcomes).startsWith(TRUE, TRUE, TRUE);
     // On a busy machine, even the healthy target is slow.
     assertThat(outcomes.getLast()).isIn(QUIET, NOT_PASSED);
   }
@@ -36,24 +50,89 @@ class DiagnosisTest {
   @Test
   @Tag("long")
   void namesDrawnFaults() throws Exception {
-    List<Draw> draws = LongStream.of(0, 3, 8, 9, 10, 13).mapToObj(Draw::faulty).toList();
-    assertThat(Judge.judge(draws, ofSeconds(30), 1)).containsOnly(RIGHT);
+    List<Draw> draws =
+        Stream.of(
+                Fault.N_PLUS_ONE,
+                Fault.ROW_LOCK,
+                Fault.DEADLOCK,
+                Fault.FULL_HEAP,
+                Fault.FULL_THREAD_POOL,
+                Fault.DOWNSTREAM,
+                Fault.SECOND_CONNECTION,
+                Fault.ASYNC,
+                Fault.MISSING_INDEX)
+            .map(fault -> Draw.of(fault.ordinal(), fault))
+            .toList();
+    assertThat(Judge.judge(draws, ofSeconds(20), 1)).containsOnly(TRUE);
   }
 
-  @Test
-  void judgesTheFirstMethodOrTheResource() {
-    String pool = "23 threads were waiting for a connection from HikariPool-1 (size 10)";
-    assertThat(outcome(Fault.BACKOFF, "in Billing.reserve, called from BoxOffice.buy"))
-        .isSameAs(RIGHT);
-    assertThat(outcome(Fault.BACKOFF, "in Catalog.price, and Billing.reserve")).isSameAs(INNOCENT);
-    assertThat(outcome(Fault.BACKOFF, "running SearchIndexer.score")).isSameAs(INNOCENT);
-    assertThat(outcome(Fault.BACKOFF, "")).isSameAs(MISSED);
-    assertThat(outcome(Fault.SMALL_POOL, pool)).isSameAs(RIGHT);
-    assertThat(outcome(Fault.ROW_LOCK, pool)).isSameAs(MISSED);
-    assertThat(outcome(Fault.ROW_LOCK, pool + "; held in Billing.reserve")).isSameAs(RIGHT);
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # fault,        kind,            method,             line, resource,      handler,       outcome
+          BACKOFF,        SLEEP,           Billing.reserve,    14, ,              BoxOffice.buy,    TRUE
+          BACKOFF,        SLEEP,           Billing.reserve,    19, ,              ,                 MISLEADING
+          BACKOFF,        SLEEP,           Billing.reserve,    14, ,              BoxOffice.export, MISLEADING
+          BACKOFF,        SLEEP,           Catalog.price,      ,   ,              ,                 MISLEADING
+          BACKOFF,        SLEEP,           BoxOffice.buy,      ,   ,              ,                 ABSENT
+          BACKOFF,        HEAP,            ,                   ,   ,              ,                 MISLEADING
+          SMALL_POOL,     CONNECTION_POOL, ,                   ,   HikariPool-1,  ,                 TRUE
+          BACKGROUND_JOB, CONNECTION_POOL, Accounting.settle,  ,   HikariPool-1,  ,                 TRUE
+          BACKGROUND_JOB, CONNECTION_POOL, ,                   ,   HikariPool-1,  ,                 ABSENT
+          BACKGROUND_JOB, CONNECTION_LEAK, ,                   ,   HikariPool-1,  ,                 MISLEADING
+          FUTURE,         THREAD_POOL,     Printer.render,     ,   ,              ,                 TRUE
+          FUTURE,         FUTURE,          Tickets.issue,      ,   ,              ,                 ABSENT
+          FUTURE,         THREAD_POOL,     ,                   ,   mail,          ,                 MISLEADING
+          SLOW_LOGGING,   LOCK,            Billing.reserve,    ,   ,              ,                 ABSENT
+          BUSY_MACHINE,   CPU,             Billing.reserve,    ,   ,              ,                 MISLEADING
+          ROW_LOCK,       DATABASE_LOCK,   ,                   ,   update sales,  ,                 TRUE
+          MISSING_INDEX,  STATEMENT,       ,                   ,   select name,   ,                 MISLEADING
+          """)
+  void judgesFindingsByTheirFields(
+      Fault fault,
+      Finding.Kind kind,
+      @Nullable String method,
+      @Nullable Long line,
+      @Nullable String resource,
+      @Nullable String handler,
+      Outcome expected)
+      throws IOException {
+    var finding =
+        new Fields(
+            kind,
+            inApplication(method),
+            line == null ? OptionalLong.empty() : OptionalLong.of(line),
+            Optional.ofNullable(resource),
+            inApplication(handler));
+    assertThat(Outcome.of(fault, fault.site(Site.RESERVE), finding)).isSameAs(expected);
   }
 
-  private static Outcome outcome(Fault fault, String finding) {
-    return Outcome.of(new Draw(0, fault, Site.RESERVE, 0, 0.5, false, false, false), finding);
+  private static Optional<String> inApplication(@Nullable String method) {
+    return Optional.ofNullable(method).map(name -> BoxOffice.class.getPackageName() + "." + name);
+  }
+
+  /** A finding that has only what the judge may read. */
+  private record Fields(
+      Kind kind,
+      Optional<String> method,
+      OptionalLong line,
+      Optional<String> resource,
+      Optional<String> handler)
+      implements Finding {
+    @Override
+    public String text() {
+      throw new AssertionError("the judge read the text");
+    }
+
+    @Override
+    public TargetMetric metric() {
+      throw new AssertionError("the judge read the metric");
+    }
+
+    @Override
+    public double share() {
+      throw new AssertionError("the judge read the share");
+    }
   }
 }

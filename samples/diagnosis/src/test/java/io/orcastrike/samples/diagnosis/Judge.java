@@ -1,33 +1,34 @@
 package io.orcastrike.samples.diagnosis;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
-
 import io.orcastrike.api.Parameters;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.junit.LoadTestRunner;
 import io.orcastrike.probes.JvmProbe;
+import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.samples.diagnosis.Draw.Trait;
 import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import io.orcastrike.samples.diagnosis.faults.Fault;
 import io.orcastrike.samples.diagnosis.faults.Faults;
 import io.orcastrike.samples.diagnosis.faults.Postgres;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** Runs draws, each against a new process and database, and judges their first findings. */
 final class Judge {
@@ -42,17 +43,19 @@ final class Judge {
     }
     Parameters given = Parameters.of(values);
     long seed = Long.parseLong(given.text("seed"));
-    List<String> kinds = List.of(given.text("kinds", "").split(","));
-    boolean anyKind = kinds.getFirst().isEmpty();
+    String named = given.text("kinds", "");
+    List<Fault> kinds =
+        named.isEmpty()
+            ? Draw.faults()
+            : Stream.of(named.split(",")).map(kind -> Faults.named(kind, Fault.values())).toList();
     List<Draw> draws = new ArrayList<>();
-    for (int i = 0; i < given.integer("faulty", anyKind ? 40 : kinds.size()); i++, seed++) {
-      String kind = kinds.get(i % kinds.size());
-      draws.add(anyKind ? Draw.faulty(seed) : Draw.of(seed, Faults.named(kind, Fault.values())));
+    for (int i = 0; i < given.integer("faulty", kinds.size()); i++, seed++) {
+      draws.add(Draw.of(seed, kinds.get(i % kinds.size())));
     }
-    for (int i = 0; i < given.integer("healthy", anyKind ? 10 : 0); i++, seed++) {
+    for (int i = 0; i < given.integer("healthy", named.isEmpty() ? 6 : 0); i++, seed++) {
       draws.add(Draw.of(seed, Fault.NONE));
     }
-    Duration duration = given.duration("duration", Duration.ofSeconds(30));
+    Duration duration = given.duration("duration", Duration.ofSeconds(15));
     int parallel = given.integer("parallel", 1);
     if (!given.asked().containsAll(values.keySet())) {
       throw new IllegalArgumentException("unknown argument; use " + given.asked());
@@ -71,52 +74,76 @@ final class Judge {
         outcomes.add(outcome.get());
       }
     }
-    var totals = outcomes.stream().collect(groupingBy(each -> each, TreeMap::new, counting()));
-    System.out.println(draws.size() + " draws: " + totals);
+    List<String> totals =
+        Stream.of(Outcome.values())
+            .map(it -> Collections.frequency(outcomes, it) + " " + it)
+            .toList();
+    System.out.println(draws.size() + " draws: " + String.join(", ", totals));
     return outcomes;
   }
 
   private static RunReport run(Draw draw, Duration duration, Postgres postgres) throws Exception {
-    try (BoxOfficeProcess target = BoxOfficeProcess.start(draw, postgres.createDatabase())) {
+    String database = postgres.createDatabase();
+    try (BoxOfficeProcess target = BoxOfficeProcess.start(draw, database)) {
       return LoadTestRunner.run(
           Orca.test(BoxOfficeTest::new)
               .seed(draw.seed())
               .parameter("server", target.url())
               .parameter("duration", duration.toString())
               .parameter("onset", Math.round(duration.toMillis() * draw.onset()) + "ms")
-              .parameters(draw.timeout() ? Map.of("timeout", "2s") : Map.of())
+              .parameters(draw.has(Trait.TIMEOUT) ? Map.of("timeout", "2s") : Map.of())
+              .parameter("exports", String.valueOf(draw.has(Trait.EXPORTS)))
+              .parameter("users", String.valueOf(draw.has(Trait.USERS)))
               .maxLag(Duration.ofSeconds(5))
               .jvmWarmUp(JvmWarmUp.NONE)
+              .probe(PostgresProbe.of(Postgres.asMonitor(database)))
               .probe(PrometheusProbe.of(target.url() + "/actuator/prometheus"))
               .probe(
                   JvmProbe.of(target.process().pid()).packages(BoxOffice.class.getPackageName())));
     }
   }
 
-  private static Outcome judge(Draw draw, RunReport report) {
-    Optional<String> finding = report.findings().stream().map(Finding::text).findFirst();
-    Optional<ThresholdResult> p95 =
+  private static Outcome judge(Draw draw, RunReport report) throws IOException {
+    Optional<Finding> finding = report.findings().stream().findFirst();
+    List<ThresholdResult> p95 =
         report.thresholds().stream()
             .filter(threshold -> threshold.origin() == ThresholdResult.Origin.PLAN)
-            .findFirst();
+            .toList();
+    Fault fault = draw.fault();
     Outcome outcome;
-    if (draw.fault() != Fault.NONE) {
-      boolean slow = p95.filter(it -> it.state() == ThresholdResult.State.FAILED).isPresent();
-      outcome = slow ? Outcome.of(draw, finding.orElse("")) : Outcome.NOT_SLOW;
-    } else if (report.verdict() != Verdict.PASSED) {
+    if (fault == Fault.NONE && report.verdict() != Verdict.PASSED) {
       outcome = Outcome.NOT_PASSED;
-    } else {
+    } else if (fault == Fault.NONE) {
       outcome = finding.isEmpty() ? Outcome.QUIET : Outcome.FALSE_ALARM;
+    } else if (p95.stream().noneMatch(it -> it.state() == ThresholdResult.State.FAILED)) {
+      outcome = Outcome.NOT_SLOW;
+    } else if (finding.isEmpty()) {
+      outcome = Outcome.ABSENT;
+    } else {
+      outcome = Outcome.of(fault, fault.site(draw.site()), finding.get());
     }
     System.out.println(
         String.join(
             " | ",
+            outcome.name(),
             "seed " + draw.seed(),
             draw.toString(),
             report.verdict()
-                + p95.map(it -> ", p95 " + it.observedText()).orElse(" " + report.reasons()),
-            outcome.name(),
-            finding.orElse("no finding; warnings: " + report.warnings())));
+                + (p95.isEmpty()
+                    ? " " + report.reasons()
+                    : ", p95 " + p95.stream().map(ThresholdResult::observedText).toList()),
+            finding.map(Judge::describe).orElse("no finding; warnings: " + report.warnings())));
     return outcome;
+  }
+
+  private static String describe(Finding finding) {
+    return String.format(
+        "%s, method %s:%s, resource %s, handler %s%n    %s",
+        finding.kind(),
+        finding.method().orElse("-"),
+        finding.line().isPresent() ? finding.line().getAsLong() : "-",
+        finding.resource().orElse("-"),
+        finding.handler().orElse("-"),
+        finding.text());
   }
 }

@@ -1,41 +1,138 @@
 package io.orcastrike.samples.diagnosis;
 
+import static io.orcastrike.result.Finding.Kind.CARRIER_THREAD;
+import static io.orcastrike.result.Finding.Kind.CONNECTION_LEAK;
+import static io.orcastrike.result.Finding.Kind.CONNECTION_POOL;
+import static io.orcastrike.result.Finding.Kind.CPU;
+import static io.orcastrike.result.Finding.Kind.CPU_CONTENTION;
+import static io.orcastrike.result.Finding.Kind.DATABASE_LOCK;
+import static io.orcastrike.result.Finding.Kind.DEADLOCK;
+import static io.orcastrike.result.Finding.Kind.FUTURE;
+import static io.orcastrike.result.Finding.Kind.GARBAGE_COLLECTION;
+import static io.orcastrike.result.Finding.Kind.HEAP;
+import static io.orcastrike.result.Finding.Kind.HTTP_CALL;
+import static io.orcastrike.result.Finding.Kind.LOCK;
+import static io.orcastrike.result.Finding.Kind.LOGGING;
+import static io.orcastrike.result.Finding.Kind.NETWORK_IO;
+import static io.orcastrike.result.Finding.Kind.SLEEP;
+import static io.orcastrike.result.Finding.Kind.STATEMENT;
+import static io.orcastrike.result.Finding.Kind.THREAD_POOL;
+
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.samples.diagnosis.app.BoxOffice;
+import io.orcastrike.samples.diagnosis.faults.Fault;
 import io.orcastrike.samples.diagnosis.faults.Site;
-import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /** How the findings of a run compare with what was planted. The README defines each. */
 enum Outcome {
-  RIGHT,
-  INNOCENT,
-  MISSED,
+  TRUE,
+  MISLEADING,
+  ABSENT,
   NOT_SLOW,
   QUIET,
   FALSE_ALARM,
   NOT_PASSED;
 
-  private static final Pattern METHOD = Pattern.compile("\\b[A-Z][\\w$]*\\.[a-z][\\w$]*");
-  private static final Pattern THREAD_POOL =
-      Pattern.compile("(?i)thread pool|all \\d+ (\\w+ )?threads");
+  private static final String APP = BoxOffice.class.getPackageName() + ".";
 
-  /** Judges the first finding of a slow run, which is empty if there is none. */
-  static Outcome of(Draw draw, String finding) {
-    Matcher methods = METHOD.matcher(finding);
-    String first = methods.find() ? methods.group() : "";
-    String planted = draw.site().toString();
-    boolean namesResource =
-        switch (draw.fault()) {
-          case SMALL_POOL, CONNECTION_LEAK -> finding.contains("HikariPool");
-          case ROW_LOCK -> finding.contains("HikariPool") && finding.contains(planted);
-          case FULL_THREAD_POOL -> THREAD_POOL.matcher(finding).find();
-          case FULL_HEAP -> finding.contains("heap");
+  /** Judges the first finding of a slow run by its fields. */
+  static Outcome of(Fault fault, Site site, Finding finding) throws IOException {
+    Optional<String> method = finding.method().filter(name -> name.startsWith(APP));
+    String export = APP + "BoxOffice.export";
+    if (finding.handler().equals(Optional.of(export)) || method.equals(Optional.of(export))) {
+      return MISLEADING;
+    }
+    Kind kind = finding.kind();
+    if (isSymptom(fault, kind, method.orElse(""))) {
+      return ABSENT;
+    }
+    boolean rightKind = kinds(fault).contains(kind);
+    // A handler only calls other methods, so naming it blames none of them.
+    if (method.isEmpty() || method.get().startsWith(APP + "BoxOffice.")) {
+      return rightKind ? withoutMethod(fault, finding) : MISLEADING;
+    }
+    if (!method.get().equals(APP + site) || !isPlantedLine(site, finding)) {
+      return MISLEADING;
+    }
+    if (rightKind) {
+      return TRUE;
+    }
+    return kind == CONNECTION_LEAK || fault == Fault.BUSY_MACHINE ? MISLEADING : ABSENT;
+  }
+
+  /** Returns the kinds that describe a fault correctly. */
+  private static Set<Kind> kinds(Fault fault) {
+    return switch (fault) {
+      case NONE -> Set.of();
+      case N_PLUS_ONE -> Set.of(NETWORK_IO, STATEMENT, CPU);
+      case SLOW_QUERY, MISSING_INDEX -> Set.of(NETWORK_IO, STATEMENT);
+      case LOCKED_TABLE, ROW_LOCK, IDLE_TRANSACTION ->
+          Set.of(NETWORK_IO, DATABASE_LOCK, CONNECTION_POOL);
+      case SMALL_POOL, BACKGROUND_JOB, SECOND_CONNECTION -> Set.of(CONNECTION_POOL);
+      case CONNECTION_LEAK -> Set.of(CONNECTION_LEAK);
+      case MONITOR, REENTRANT_LOCK -> Set.of(LOCK);
+      case DEADLOCK -> Set.of(DEADLOCK);
+      case FULL_HEAP -> Set.of(HEAP, GARBAGE_COLLECTION);
+      case FULL_THREAD_POOL -> Set.of(THREAD_POOL, HTTP_CALL);
+      case EXCEPTIONS, COMPUTATION -> Set.of(CPU);
+      case DOWNSTREAM -> Set.of(HTTP_CALL);
+      case BACKOFF -> Set.of(SLEEP);
+      case PINNING -> Set.of(CARRIER_THREAD, HTTP_CALL);
+      case FUTURE, ASYNC -> Set.of(THREAD_POOL, FUTURE);
+      case BUSY_MACHINE -> Set.of(CPU_CONTENTION);
+      case SLOW_LOGGING -> Set.of(LOGGING);
+    };
+  }
+
+  /** Returns whether a finding says correctly where requests wait, but not why. */
+  private static boolean isSymptom(Fault fault, Kind kind, String method) {
+    return switch (fault) {
+      case FUTURE -> kind == FUTURE && method.equals(APP + Site.ISSUE);
+      case CONNECTION_LEAK -> kind == CONNECTION_POOL && method.isEmpty();
+      default -> false;
+    };
+  }
+
+  /** Some faults are found without a method: by their kind, their pool or their statement. */
+  private static Outcome withoutMethod(Fault fault, Finding finding) {
+    String resource = finding.resource().orElse("").toLowerCase(Locale.ROOT);
+    boolean found =
+        switch (fault) {
+          case SMALL_POOL, CONNECTION_LEAK, FULL_HEAP, BUSY_MACHINE, SLOW_LOGGING -> true;
+          case FULL_THREAD_POOL -> finding.kind() == THREAD_POOL && !resource.contains("mail");
+          case ASYNC -> resource.contains("mail");
+          case N_PLUS_ONE -> resource.contains("select * from event");
+          case SLOW_QUERY -> resource.contains("pg_sleep");
+          case MISSING_INDEX -> resource.contains("from customer");
+          case LOCKED_TABLE -> resource.contains("exchange_rate");
+          case ROW_LOCK, IDLE_TRANSACTION -> resource.contains("sales");
           default -> false;
         };
-    if (first.equals(planted) || namesResource) {
-      return RIGHT;
+    if (found) {
+      return TRUE;
     }
-    boolean business = Arrays.stream(Site.values()).map(Site::toString).anyMatch(first::equals);
-    return business || first.startsWith("SearchIndexer.") ? INNOCENT : MISSED;
+    boolean anotherStatement = resource.matches("(?s)(select|insert|update) .*");
+    boolean anotherPool = resource.matches(".*(mail|tomcat|http-nio).*");
+    return anotherStatement || anotherPool ? MISLEADING : ABSENT;
+  }
+
+  /** Looks the line up in the source. Any line of the job holds its connection. */
+  private static boolean isPlantedLine(Site site, Finding finding) throws IOException {
+    if (finding.line().isEmpty() || site == Site.SETTLE) {
+      return true;
+    }
+    String type = APP + site.toString().substring(0, site.toString().indexOf('.'));
+    Path sources = BoxOfficeProcess.classes().resolve("../../src/main/java");
+    List<String> lines = Files.readAllLines(sources.resolve(type.replace('.', '/') + ".java"));
+    return finding.line().getAsLong()
+        == 1 + lines.indexOf("    faults.pass(Site." + site.name() + ");");
   }
 }
