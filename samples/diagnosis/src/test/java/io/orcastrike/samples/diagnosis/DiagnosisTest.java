@@ -70,24 +70,23 @@ class DiagnosisTest {
   @CsvSource(
       textBlock =
           """
-          # fault,        kind,            method,             line, resource,      handler,       outcome
-          BACKOFF,        SLEEP,           Billing.reserve,    14, ,              BoxOffice.buy,    TRUE
-          BACKOFF,        SLEEP,           Billing.reserve,    19, ,              ,                 MISLEADING
-          BACKOFF,        SLEEP,           Billing.reserve,    14, ,              BoxOffice.export, MISLEADING
-          BACKOFF,        SLEEP,           Catalog.price,      ,   ,              ,                 MISLEADING
-          BACKOFF,        SLEEP,           BoxOffice.buy,      ,   ,              ,                 ABSENT
-          BACKOFF,        HEAP,            ,                   ,   ,              ,                 MISLEADING
-          SMALL_POOL,     CONNECTION_POOL, ,                   ,   HikariPool-1,  ,                 TRUE
-          BACKGROUND_JOB, CONNECTION_POOL, Accounting.settle,  ,   HikariPool-1,  ,                 TRUE
-          BACKGROUND_JOB, CONNECTION_POOL, ,                   ,   HikariPool-1,  ,                 ABSENT
-          BACKGROUND_JOB, CONNECTION_LEAK, ,                   ,   HikariPool-1,  ,                 MISLEADING
-          FUTURE,         THREAD_POOL,     Printer.render,     ,   ,              ,                 TRUE
-          FUTURE,         FUTURE,          Tickets.issue,      ,   ,              ,                 ABSENT
-          FUTURE,         THREAD_POOL,     ,                   ,   mail,          ,                 MISLEADING
-          SLOW_LOGGING,   LOCK,            Billing.reserve,    ,   ,              ,                 ABSENT
-          BUSY_MACHINE,   CPU,             Billing.reserve,    ,   ,              ,                 MISLEADING
-          ROW_LOCK,       DATABASE_LOCK,   ,                   ,   update sales,  ,                 TRUE
-          MISSING_INDEX,  STATEMENT,       ,                   ,   select name,   ,                 MISLEADING
+          BACKOFF, SLEEP, Billing.reserve, 14, , BoxOffice.buy, TRUE
+          BACKOFF, SLEEP, Billing.reserve, 19, , , MISLEADING
+          BACKOFF, SLEEP, Billing.reserve, 14, , BoxOffice.export, MISLEADING
+          BACKOFF, SLEEP, Catalog.price, , , , MISLEADING
+          BACKOFF, SLEEP, BoxOffice.buy, , , , ABSENT
+          BACKOFF, HEAP, , , , , MISLEADING
+          SMALL_POOL, CONNECTION_POOL, , , HikariPool-1, , TRUE
+          BACKGROUND_JOB, CONNECTION_POOL, Accounting.settle, , HikariPool-1, , TRUE
+          BACKGROUND_JOB, CONNECTION_POOL, , , HikariPool-1, , ABSENT
+          BACKGROUND_JOB, CONNECTION_LEAK, , , HikariPool-1, , MISLEADING
+          FUTURE, THREAD_POOL, Printer.render, , , , TRUE
+          FUTURE, FUTURE, Tickets.issue, , , , ABSENT
+          FUTURE, THREAD_POOL, , , mail, , MISLEADING
+          SLOW_LOGGING, LOCK, Billing.reserve, , , , ABSENT
+          BUSY_MACHINE, CPU, Billing.reserve, , , , MISLEADING
+          ROW_LOCK, DATABASE_LOCK, , , update sales, , TRUE
+          MISSING_INDEX, STATEMENT, , , select name, , MISLEADING
           """)
   void judgesFindingsByTheirFields(
       Fault fault,

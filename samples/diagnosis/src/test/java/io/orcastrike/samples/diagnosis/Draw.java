@@ -85,7 +85,7 @@ record Draw(long seed, Fault fault, Site site, double onset, double share, Set<T
 
   @Override
   public String toString() {
-    String plant = "%s in %s, %.0f%% of requests, after %.0f%% of the run";
+    String plant = "%s in %s, share %.0f%%, after %.0f%% of the run";
     return (fault == Fault.NONE
             ? "healthy"
             : String.format(Locale.ROOT, plant, fault, fault.site(site), 100 * share, 100 * onset))
