@@ -35,7 +35,8 @@ public final class JvmProbe implements Probe {
    * Returns a probe for a JVM, without connecting to it yet.
    *
    * @param target its JMX port, as in {@code shop:9010} or {@code [::1]:9010}, or the id of a
-   *     process of the same user on this machine, which may be this process
+   *     process of the same user on this machine, which may be this process. The port may be
+   *     forwarded under any host and number
    * @throws IllegalArgumentException if it is neither
    */
   public static JvmProbe of(String target) {

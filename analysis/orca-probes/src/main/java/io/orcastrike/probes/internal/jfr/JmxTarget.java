@@ -6,11 +6,8 @@ import io.orcastrike.api.internal.Addresses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.rmi.ConnectIOException;
-import java.rmi.NotBoundException;
-import java.rmi.Remote;
-import java.rmi.registry.LocateRegistry;
-import java.security.GeneralSecurityException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +19,6 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import javax.management.remote.rmi.RMIConnector;
-import javax.management.remote.rmi.RMIServer;
-import javax.rmi.ssl.SslRMIClientSocketFactory;
 
 /**
  * A JVM's JMX port or process id, and the way to connect to it.
@@ -114,6 +109,10 @@ public final class JmxTarget {
         "name a running JVM of the same user that allows attaching (jcmd lists them),"
             + " or its JMX port as HOST:PORT");
     requireJvm();
+    if (hasOwnNetwork()) {
+      remedy.accept("give it a JMX port, publish that, and name it as HOST:PORT");
+      throw new IOException("the process has a network of its own, as in a container");
+    }
     try {
       VirtualMachine jvm = VirtualMachine.attach(Long.toString(portOrPid));
       try {
@@ -137,56 +136,38 @@ public final class JmxTarget {
     }
   }
 
+  /** The local agent listens in the target's network, and accepts connections only from there. */
+  private boolean hasOwnNetwork() {
+    try {
+      return !Files.isSameFile(
+          Path.of("/proc/self/ns/net"), Path.of("/proc/" + portOrPid + "/ns/net"));
+    } catch (IOException notLinuxOrAnotherUser) {
+      return false;
+    }
+  }
+
   private JMXConnector logIn(Map<String, Object> environment, Consumer<String> remedy)
       throws IOException {
     remedy.accept(
         "check that the target is running with -Dcom.sun.management.jmxremote.port=" + portOrPid);
-    if (!(lookUp() instanceof RMIServer server)) {
-      throw new IOException("not a JMX port");
+    JmxPort server = JmxPort.find(host, (int) portOrPid);
+    if (requiresTls && !server.usesTls()) {
+      remedy.accept(
+          "start the target with a key store and -Dcom.sun.management.jmxremote.ssl=true");
+      throw new IOException("TLS is required, but the port does not use it");
     }
-    remedy.accept(
-        ("the port answers, but refers to a second address: start the target with"
-                + " -Djava.rmi.server.hostname=%s -Dcom.sun.management.jmxremote.rmi.port=%s")
-            .formatted(host, portOrPid));
+    if (server.port() != portOrPid) {
+      remedy.accept(
+          ("the port answers, but refers to a second one, %s: give the target's"
+                  + " -Dcom.sun.management.jmxremote.rmi.port the value of its jmxremote.port%s")
+              .formatted(
+                  server.port(), server.usesTls() ? ", and set jmxremote.registry.ssl=true" : ""));
+    }
     if (!login.isEmpty()) {
       environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));
     }
-    // As in JConsole: before it calls a stub, the connector checks that the stub uses TLS.
-    environment.put("jmx.remote.x.check.stub", Boolean.toString(requiresTls));
     JMXConnector connector = new RMIConnector(server, environment);
-    try {
-      connector.connect();
-    } catch (SecurityException e) {
-      if (requiresTls && String.valueOf(e.getMessage()).startsWith("Expecting a ")) {
-        remedy.accept(
-            "start the target with a key store and -Dcom.sun.management.jmxremote.ssl=true");
-        throw new IOException("TLS is required, but the port does not use it");
-      }
-      throw e;
-    }
+    connector.connect();
     return connector;
-  }
-
-  /** Asks the registry directly, since JNDI would follow any reference that it returns. */
-  private Remote lookUp() throws IOException {
-    int port = (int) portOrPid;
-    try {
-      try {
-        return LocateRegistry.getRegistry(host, port).lookup("jmxrmi");
-      } catch (ConnectIOException plain) {
-        return lookUpWithTls(port, plain);
-      }
-    } catch (NotBoundException e) {
-      throw new IOException("not a JMX port");
-    }
-  }
-
-  private Remote lookUpWithTls(int port, IOException plain) throws IOException, NotBoundException {
-    try {
-      return LocateRegistry.getRegistry(host, port, new SslRMIClientSocketFactory())
-          .lookup("jmxrmi");
-    } catch (ConnectIOException e) {
-      throw Session.isCausedBy(e, GeneralSecurityException.class) ? e : plain;
-    }
   }
 }

@@ -229,7 +229,9 @@ public final class Session implements AutoCloseable {
               + " ORCA_JVM_PASSWORD";
     } else if (isCausedBy(failure, SSLException.class)
         || isCausedBy(failure, GeneralSecurityException.class)) {
-      advice = "the port uses TLS: name its certificate's store in -Djavax.net.ssl.trustStore";
+      advice =
+          "the port uses TLS: its certificate must name the host that Orca was given, and be in the"
+              + " store that -Djavax.net.ssl.trustStore names";
     } else if (isCausedBy(failure, LinkageError.class)) {
       advice = "run Orca on a JDK with the modules jdk.attach and jdk.management.jfr";
     } else if (isCausedBy(failure, InvalidClassException.class)) {

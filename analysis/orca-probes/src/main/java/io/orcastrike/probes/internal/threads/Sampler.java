@@ -161,7 +161,8 @@ public final class Sampler {
       command(server, "threadDumpToFile", "-overwrite", '"' + file.toString() + '"');
       if (!Files.exists(file)) {
         unseenVirtualThreads =
-            "it cannot write to Orca's folder; run both as one user on one machine";
+            "it cannot write to Orca's temporary folder; run both as one user on one machine, and"
+                + " mount Orca's java.io.tmpdir in a container under the same path";
       } else if (Files.size(file) > MAX_FILE_MEGABYTES << 20) {
         unseenVirtualThreads = "their dump exceeds " + MAX_FILE_MEGABYTES + " MB";
       } else {

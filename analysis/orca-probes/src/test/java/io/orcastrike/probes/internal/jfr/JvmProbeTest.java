@@ -322,7 +322,7 @@ class JvmProbeTest {
         jmx + "ssl=false",
         jmx + "password.file=" + passwords,
         jmx + "access.file=" + access,
-        "-Djava.rmi.server.hostname=127.0.0.1");
+        "-Djava.rmi.server.hostname=shop.invalid");
   }
 
   private Process shop(List<String> flags, String... arguments) throws IOException {

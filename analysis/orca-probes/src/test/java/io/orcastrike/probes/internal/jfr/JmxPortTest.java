@@ -1,0 +1,153 @@
+package io.orcastrike.probes.internal.jfr;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.probes.JvmProbe;
+import java.io.IOException;
+import java.io.ObjectInputFilter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real JVMs behind a forwarded port. */
+@Timeout(120)
+@DisabledOnOs(OS.WINDOWS)
+class JmxPortTest {
+  private static final String JMX = " -Dcom.sun.management.jmxremote.";
+  private static final String OPEN =
+      "java" + JMX + "port=9010" + JMX + "ssl=false" + JMX + "authenticate=false";
+
+  @TempDir Path folder;
+  private final List<Process> processes = new ArrayList<>();
+
+  @AfterEach
+  void endProcesses() throws InterruptedException {
+    for (Process process : processes) {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void runsDocumentedRecipeBehindForwardedPort() throws Exception {
+    String page = Files.readString(Checkout.file("docs/diagnosis.md"));
+    String[] parts = page.substring(page.indexOf("### A JMX port")).split("```", -1);
+    int port = FreePort.find();
+    Process shop = shop(parts[1].replace("\njava ", "\nexec java "), port);
+
+    try (Forwarder forwarder = new Forwarder(port)) {
+      String orca =
+          "orca() { exec java $ORCA_JAVA_OPTS '%s' $4; }".formatted(Leader.class.getName());
+      Process leader = shell(orca + parts[3].replace("shop:9010", "localhost:" + forwarder.port()));
+
+      assertThat(leader.inputReader(UTF_8).lines()).contains("pid " + shop.pid());
+    }
+  }
+
+  @Test
+  void connectsWithoutTlsBehindForwardedPort() throws Exception {
+    int port = FreePort.find();
+    Process shop = shop("exec " + OPEN + JMX + "rmi.port=9010 -jar shop.jar", port);
+
+    try (Forwarder forwarder = new Forwarder(port)) {
+      assertThat(pid(JmxTarget.parse("127.0.0.1:" + forwarder.port()))).isEqualTo(shop.pid());
+    }
+  }
+
+  @Test
+  void followsSecondPortOnTheGivenHost() throws Exception {
+    int port = FreePort.find();
+    Process shop = shop("exec " + OPEN + " -jar shop.jar", port);
+
+    assertThat(pid(JmxTarget.parse("127.0.0.1:" + port))).isEqualTo(shop.pid());
+  }
+
+  @Test
+  @Tag("machine")
+  @EnabledIf("mayUnshare")
+  void reportsProcessWithNetworkOfItsOwn() throws Exception {
+    Process shop = shop("exec unshare -n java -jar shop.jar", 0);
+
+    assertThatThrownBy(() -> JvmProbe.of(shop.pid()).start(new Totals()))
+        .hasMessageContainingAll("a network of its own", "HOST:PORT");
+  }
+
+  static boolean mayUnshare() throws Exception {
+    return new ProcessBuilder("sh", "-c", "unshare -n true").start().waitFor() == 0;
+  }
+
+  /** A process of its own, since a JVM has one trust store and one filter. */
+  static final class Leader {
+    public static void main(String[] arguments) throws Exception {
+      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
+      JmxTarget target =
+          JmxTarget.parse(arguments[0])
+              .withLogin(System.getenv("ORCA_JVM_USER"), System.getenv("ORCA_JVM_PASSWORD"))
+              .withTls();
+      var pid = new FutureTask<>(() -> pid(target));
+      Session.daemon().start(pid);
+      System.out.println("pid " + pid.get());
+    }
+  }
+
+  static final class Idle {
+    public static void main(String[] arguments) throws IOException {
+      System.out.println("started");
+      System.exit(System.in.read());
+    }
+  }
+
+  private static Object pid(JmxTarget target) throws Exception {
+    JmxTarget.Connection connection = target.connect(remedy -> {});
+    try {
+      return connection.server().getAttribute(new ObjectName("java.lang:type=Runtime"), "Pid");
+    } finally {
+      connection.connector().close();
+    }
+  }
+
+  /** Starts a JVM whose stubs name a host that does not exist. */
+  private Process shop(String script, int port) throws IOException {
+    String idle =
+        "%shost=127.0.0.1 -Djava.rmi.server.hostname=shop.invalid '%s'"
+            .formatted(JMX, Idle.class.getName());
+    Process shop = shell(script.replace("9010", "" + port).replace("-jar shop.jar", idle));
+    List<String> before =
+        shop.inputReader(UTF_8).lines().takeWhile(line -> !line.equals("started")).toList();
+    assertThat(before).noneMatch(line -> line.matches("(?i).*(error|exception).*"));
+    return shop;
+  }
+
+  private Process shell(String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script).directory(folder.toFile());
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "PATH",
+                Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"),
+                "CLASSPATH",
+                System.getProperty("java.class.path"),
+                "ORCA_JVM_PASSWORD",
+                "s3cret",
+                "STORE_PASSWORD",
+                "st0re-s3cret"));
+    processes.add(builder.redirectErrorStream(true).start());
+    return processes.getLast();
+  }
+}
