@@ -1,12 +1,18 @@
 package io.orcastrike.core.internal.probe;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -35,7 +41,10 @@ final class Leaks {
     this.length = length;
   }
 
-  /** Returns a warning for each leak, given the load after warm-up, which is not empty. */
+  /**
+   * Returns a warning for each leak and each heap that cannot be judged, given the load after
+   * warm-up, which is not empty.
+   */
   static List<String> of(List<LoadSlot> load, List<TargetSeries> series) {
     int from = load.getFirst().fromSecond();
     int to = end(load);
@@ -45,14 +54,61 @@ final class Leaks {
       return List.of(); // a rising load needs more of everything
     }
     List<String> warnings = new ArrayList<>();
+    Set<String> judgedHeaps = new HashSet<>();
     for (TargetSeries each : series) {
       // The old generation may be collected only once it has filled.
       int first = Math.max(from, each.points().getFirst().fromSecond());
-      if (to - first >= whole.length / PARTS) {
-        new Leaks(first, to - first).warning(each).ifPresent(warnings::add);
+      Leaks rest = new Leaks(first, to - first);
+      if (isRetained(each) && rest.length >= whole.length / PARTS && rest.isCoveredBy(each)) {
+        rest.warning(each).ifPresent(warnings::add);
+        if (each.metric().kind() == Kind.RETAINED_BYTES) {
+          judgedHeaps.add(each.metric().source());
+        }
       }
     }
+    heaps(series).stream()
+        .filter(heap -> !judgedHeaps.contains(heap.metric().source()) && !whole.isLevel(heap))
+        .forEach(heap -> warnings.add(unjudged(heap)));
     return List.copyOf(warnings);
+  }
+
+  private static boolean isRetained(TargetSeries series) {
+    Kind kind = series.metric().kind();
+    return kind == Kind.RETAINED_BYTES || kind == Kind.RETAINED_COUNT;
+  }
+
+  /** Returns the heaps in use, garbage included. A page of metrics may repeat a watched JVM's. */
+  private static List<TargetSeries> heaps(List<TargetSeries> series) {
+    Set<String> jvms =
+        series.stream()
+            .filter(Leaks::isRetained)
+            .map(one -> one.metric().source())
+            .collect(toSet());
+    return series.stream()
+        .filter(one -> one.metric().kind() == Kind.BYTES)
+        .filter(one -> one.metric().cause() == Finding.Kind.HEAP)
+        .filter(one -> jvms.isEmpty() || jvms.contains(one.metric().source()))
+        .toList();
+  }
+
+  /**
+   * A heap whose floor stays level after the first quarter does not leak. A rising floor proves
+   * nothing: garbage in the old generation looks the same until it is collected.
+   */
+  private boolean isLevel(TargetSeries heap) {
+    DoubleSummaryStatistics floors =
+        parts(heap).stream()
+            .skip(1)
+            .mapToDouble(part -> part.stream().mapToDouble(Point::mean).min().orElse(Double.NaN))
+            .summaryStatistics();
+    return floors.getMax() <= floors.getMin() * (1 + MIN_GROWTH / 2);
+  }
+
+  private static String unjudged(TargetSeries heap) {
+    return ("cannot tell whether %s leaks memory: its heap was not seen to level off, and too few"
+            + " collections of the old generation were seen; in a run with --jvm, give it a"
+            + " smaller heap, or run jcmd PID GC.run once a minute")
+        .formatted(heap.metric().source());
   }
 
   /** Returns the second from which the load only dies away, as the last journeys end. */
@@ -79,22 +135,22 @@ final class Leaks {
     return Math.floorDiv((long) (second - from) * PARTS, length);
   }
 
+  private List<List<Point>> parts(TargetSeries series) {
+    return IntStream.range(0, PARTS)
+        .mapToObj(
+            part -> series.points().stream().filter(at -> partOf(at.fromSecond()) == part).toList())
+        .toList();
+  }
+
+  private boolean isCoveredBy(TargetSeries series) {
+    List<List<Point>> parts = parts(series);
+    return parts.stream().noneMatch(List::isEmpty) && parts.getLast().size() >= 2;
+  }
+
   private Optional<String> warning(TargetSeries series) {
     Kind kind = series.metric().kind();
-    if (kind != Kind.RETAINED_BYTES && kind != Kind.RETAINED_COUNT) {
-      return Optional.empty();
-    }
-    List<Point> all =
-        series.points().stream()
-            .filter(at -> at.fromSecond() >= from && at.fromSecond() < from + length)
-            .toList();
-    List<List<Point>> parts =
-        IntStream.range(0, PARTS)
-            .mapToObj(part -> all.stream().filter(at -> partOf(at.fromSecond()) == part).toList())
-            .toList();
-    if (parts.stream().anyMatch(List::isEmpty) || parts.getLast().size() < 2) {
-      return Optional.empty();
-    }
+    List<List<Point>> parts = parts(series);
+    List<Point> all = parts.stream().flatMap(List::stream).toList();
     double[] levels = parts.stream().mapToDouble(part -> median(part, Point::mean)).toArray();
     double rate = rate(all);
     double least = Math.max(MIN_GROWTH * levels[0], kind == Kind.RETAINED_COUNT ? MIN_COUNT : 0);

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
@@ -23,6 +24,10 @@ class LeaksTest {
   private IntUnaryOperator inFlight = second -> 50;
 
   private List<String> warnings(Kind kind, IntToDoubleFunction value) {
+    return warnings(series("shop", kind, value));
+  }
+
+  private List<String> warnings(TargetSeries... series) {
     List<LoadSlot> load =
         IntStream.range(0, seconds)
             .mapToObj(
@@ -35,14 +40,22 @@ class LeaksTest {
                         .requests(rate.applyAsInt(s))
                         .build())
             .toList();
+    return Leaks.of(load, List.of(series));
+  }
+
+  private TargetSeries heap(String source, IntToDoubleFunction value) {
+    TargetSeries used = series(source, Kind.BYTES, value);
+    return new TargetSeries(used.metric().withCause(Finding.Kind.HEAP), used.points());
+  }
+
+  private TargetSeries series(String source, Kind kind, IntToDoubleFunction value) {
     List<Point> points =
         IntStream.range(0, seconds)
             .filter(s -> s % every == 0)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), 0))
             .filter(point -> !Double.isNaN(point.mean()))
             .toList();
-    return Leaks.of(
-        load, List.of(new TargetSeries(new TargetMetric("shop", "n", kind, "it"), points)));
+    return new TargetSeries(new TargetMetric(source, "n", kind, "it"), points);
   }
 
   @Test
@@ -83,6 +96,32 @@ class LeaksTest {
   void findsLeakFromLateCollections() {
     assertThat(warnings(Kind.RETAINED_BYTES, s -> s < 800 ? Double.NaN : s * MB)).hasSize(1);
     assertThat(warnings(Kind.RETAINED_BYTES, s -> s < 1_000 ? Double.NaN : s * MB)).isEmpty();
+  }
+
+  @Test
+  void admitsThatRisingHeapCannotBeJudgedWithoutOldCollections() {
+    seconds = 7_200;
+    TargetSeries rising = heap("shop", s -> (100 + 90.0 * s / seconds) * MB);
+    TargetSeries twice = series("shop", Kind.RETAINED_BYTES, s -> s % 4_000 == 0 ? MB : Double.NaN);
+
+    for (List<String> warnings : List.of(warnings(rising), warnings(rising, twice))) {
+      assertThat(warnings)
+          .singleElement()
+          .asString()
+          .contains("cannot tell whether shop", "GC.run");
+    }
+  }
+
+  @Test
+  void acceptsHeapWhoseFloorIsLevel() {
+    assertThat(warnings(heap("shop", s -> (Math.min(s, 100) + s % 50) * MB))).isEmpty();
+  }
+
+  @Test
+  void prefersLiveHeapToHeapInUse() {
+    TargetSeries live = series("shop", Kind.RETAINED_BYTES, s -> 50 * MB);
+
+    assertThat(warnings(live, heap("shop", s -> s * MB), heap("its page", s -> s * MB))).isEmpty();
   }
 
   @Test

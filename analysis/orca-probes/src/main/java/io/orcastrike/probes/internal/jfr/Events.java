@@ -291,8 +291,9 @@ final class Events {
 
   private void heap(RecordedEvent event) {
     if ("After GC".equals(event.getString("when"))) {
+      var used = new TargetMetric(source, "jfr_heap_after_gc", Kind.BYTES, "heap used after GC");
       new Round(time(event), time(event))
-          .set("jfr_heap_after_gc", Kind.BYTES, "heap used after GC", event.getDouble("heapUsed"));
+          .set(used.withCause(Finding.Kind.HEAP), event.getDouble("heapUsed"));
     }
   }
 
