@@ -35,6 +35,11 @@ public record TargetMetric(
      */
     WAITING,
     /**
+     * The average number of calls that wait, with or without a thread. The description follows "38
+     * calls were", as in {@code waiting for an HTTP response from billing}.
+     */
+    PENDING,
+    /**
      * The average number of threads on a processor. The description follows "2 threads were", as in
      * {@code running Argon2.hash}.
      */
@@ -64,7 +69,7 @@ public record TargetMetric(
 
     /** Tells whether it measures time that requests may have spent. */
     public boolean isDelay() {
-      return this == WAITING || this == RUNNING || this == PAUSED;
+      return this == WAITING || this == PENDING || this == RUNNING || this == PAUSED;
     }
   }
 

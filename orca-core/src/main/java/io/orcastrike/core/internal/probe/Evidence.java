@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
@@ -18,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  * What one series shows in the slow seconds and in the fast ones. Only seconds in which it has data
  * count, because an overloaded target often fails to answer a probe.
  *
- * @param slow its mean in the slow seconds; for a capacity, its median
+ * @param slow its mean in the slow seconds; for a capacity or HTTP calls, its median
  * @param fast its mean in the fast seconds; 0 without any
  * @param before its mean in the fast seconds; without any, its first value
  */
@@ -36,8 +37,14 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     ToDoubleFunction<Second> value = s -> values.getOrDefault(s.slot().fromSecond(), 0.0);
     double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
     // A capacity cannot exceed 100%, so one second that is only partly slow would hide a full one.
-    double level = series.metric().kind() == Kind.SHARE ? median(slow, value) : mean(slow, value);
+    // A long poll's whole time counts for the second in which it ends.
+    boolean isMedian = series.metric().kind() == Kind.SHARE || isHttpCalls(series.metric());
+    double level = isMedian ? median(slow, value) : mean(slow, value);
     return Optional.of(new Evidence(series.metric(), level, mean(fast, value), before));
+  }
+
+  static boolean isHttpCalls(TargetMetric metric) {
+    return metric.kind() == Kind.PENDING && metric.cause() == Finding.Kind.HTTP_CALL;
   }
 
   /** Returns by how much the slow seconds exceed the fast ones. */
@@ -58,6 +65,7 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     String description = metric.description();
     return switch (metric.kind()) {
       case WAITING, RUNNING -> Suspect.threadsWere(slow) + " " + description;
+      case PENDING -> Suspect.were(slow, "call") + " " + description;
       case PAUSED ->
           "the target was " + description + " for " + Formats.percent(slow) + " of the time";
       default -> description + " was at " + Formats.percent(slow);

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import static io.orcastrike.core.internal.probe.Evidence.isHttpCalls;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
@@ -72,11 +73,13 @@ final class Findings {
       threads().forEach(suspect -> all.add(suspect.times(awake)));
     }
     List<Suspect> ranked = distinct(all);
+    List<Suspect> calls = ranked.isEmpty() ? distinct(httpCalls()) : List.of();
     Optional<Evidence> contention = contention();
     contention.ifPresent(others -> addContention(others, ranked));
     if (ranked.isEmpty() && contention.isEmpty()) {
       fullCapacity().ifPresent(ranked::add);
     }
+    ranked.addAll(calls);
     // A full heap that causes no pauses may be harmless.
     fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
     return ranked.stream().map(one -> one.finding(seconds.when() + ", ")).toList();
@@ -116,6 +119,7 @@ final class Findings {
   /** What the dumps show, and what series of threads add to that. */
   private List<Suspect> threads() {
     List<Evidence> waits = new ArrayList<>(ofKind(Kind.WAITING));
+    ofKind(Kind.PENDING).stream().filter(one -> !isHttpCalls(one.metric())).forEach(waits::add);
     List<Suspect> sampled = requests.suspects(waits);
     Stream<Suspect> reported =
         Stream.concat(waits.stream(), ofKind(Kind.RUNNING).stream())
@@ -184,6 +188,23 @@ final class Findings {
     return among.stream()
         .filter(one -> one.metric().kind() == kind && one.metric().cause() == cause)
         .max(comparingDouble(Evidence::slow));
+  }
+
+  /**
+   * Calls to other services that account for most of the added waiting. They come last, because a
+   * target that is held up also reads its responses late.
+   */
+  private List<Suspect> httpCalls() {
+    // More requests make more calls, none of which need be slower.
+    double moreLoad = seconds.throughputRatio();
+    List<Suspect> suspects = new ArrayList<>();
+    for (Evidence calls : ofKind(Kind.PENDING)) {
+      double share = (calls.slow() - moreLoad * calls.fast()) / seconds.moreWaiting();
+      if (isHttpCalls(calls.metric()) && share >= 0.5 && holdsUpRequests(calls)) {
+        suspects.add(calls.suspect(share));
+      }
+    }
+    return suspects;
   }
 
   /** Takes the last value, since a JVM that is out of memory stops answering. */

@@ -158,6 +158,12 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
     return Math.max(waiting() - mean(fast, Second::waiting), Math.max(waiting() / 2, 0.01));
   }
 
+  /** Returns how many times more requests ended in a slow second than in a fast one; at least 1. */
+  double throughputRatio() {
+    ToDoubleFunction<Second> ended = second -> 1.0 * second.slot.requests() / second.slot.seconds();
+    return Math.max(1, mean(slow, ended) / Math.max(1, mean(fast, ended)));
+  }
+
   IntPredicate isSlow() {
     return contains(slow);
   }

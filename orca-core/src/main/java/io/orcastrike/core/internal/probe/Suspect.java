@@ -60,7 +60,11 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
 
   /** Returns {@code 1.5 threads were}. */
   static String threadsWere(double mean) {
+    return were(mean, "thread");
+  }
+
+  static String were(double mean, String noun) {
     String number = Formats.number(mean, mean >= 1 && mean < 3 ? 2 : 1);
-    return number + (number.equals("1") ? " thread was" : " threads were");
+    return number + " " + noun + (number.equals("1") ? " was" : "s were");
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.TargetMetric.Kind.PENDING;
 import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.RUNNING;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
@@ -91,6 +92,29 @@ class FindingsTest {
 
       assertThat(named(target)).isEmpty();
     }
+  }
+
+  @Test
+  void namesSlowHostButNotUsualCalls() {
+    for (TargetModel target : List.of(slowInSecondHalf(), slowThroughout(), overloaded())) {
+      target.calling("stock", s -> s == 0 ? 0 : 8).calling("feed", s -> s % 10 == 9 ? 3_000 : 0);
+      assertThat(named(target)).isEmpty();
+
+      target.calling("billing", s -> 0.9 * target.underWay(s));
+      assertThat(target.findings(true))
+          .singleElement()
+          .matches(finding -> finding.text().endsWith("calls were waiting for billing"));
+    }
+  }
+
+  @Test
+  void namesCallsOnlyAfterWhatDelaysTheirResponses() {
+    TargetModel target = slowInSecondHalf();
+    target.calling("billing", target::underWay).series("a", SHARE, "CPU", s -> s < 15 ? 0.2 : 1);
+    assertThat(named(target)).containsExactly("CPU", "waiting for billing");
+
+    target.series("a", PENDING, "pool", target::underWay);
+    assertThat(named(target)).containsExactly("pool");
   }
 
   @Test

@@ -87,6 +87,14 @@ final class TargetModel {
     return this;
   }
 
+  /** Adds the outgoing HTTP calls that are under way, by second. */
+  TargetModel calling(String host, IntToDoubleFunction calls) {
+    series("a", Kind.PENDING, "waiting for " + host, calls);
+    TargetSeries added = series.removeLast();
+    series.add(new TargetSeries(added.metric().withCause(Finding.Kind.HTTP_CALL), added.points()));
+    return this;
+  }
+
   /** Adds a dump for each second, and the series that a JVM always has. */
   TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
     return dumps(s -> dump(threads.apply(s), fullPool, false));
@@ -149,7 +157,7 @@ final class TargetModel {
     return diagnosis(failed).findings();
   }
 
-  private double underWay(int second) {
+  double underWay(int second) {
     return requests.stream()
         .mapToDouble(r -> Math.max(0, Math.min(r.end, second + 1) - Math.max(r.start, second)))
         .sum();

@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Finding;
@@ -24,6 +26,10 @@ final class Readings {
   private static final String HIKARI_PENDING = "hikaricp_connections_pending";
   private static final String HIKARI_ACTIVE = "hikaricp_connections_active";
   private static final String HIKARI_MAX = "hikaricp_connections_max";
+  private static final String R2DBC_PENDING = "r2dbc_pool_pending_connections";
+  private static final String R2DBC_ACQUIRED = "r2dbc_pool_acquired_connections";
+  private static final String R2DBC_MAX = "r2dbc_pool_max_allocated_connections";
+  private static final String HTTP_CALL_TIME = "http_client_requests_seconds_sum";
   private static final String TOMCAT_BUSY = "tomcat_threads_busy_threads";
   private static final String TOMCAT_MAX = "tomcat_threads_config_max_threads";
   private static final String EXECUTOR_QUEUED = "executor_queued_tasks";
@@ -43,6 +49,10 @@ final class Readings {
           HIKARI_PENDING,
           HIKARI_ACTIVE,
           HIKARI_MAX,
+          R2DBC_PENDING,
+          R2DBC_ACQUIRED,
+          R2DBC_MAX,
+          HTTP_CALL_TIME,
           TOMCAT_BUSY,
           TOMCAT_MAX,
           EXECUTOR_QUEUED,
@@ -69,6 +79,9 @@ final class Readings {
   /** Enough to tell the series of a sum apart, with the digest of a clipped name. */
   private static final int MAX_KEY = 64;
 
+  /** Beyond this, the calls to all hosts are one series. */
+  private static final int MAX_HOSTS = 10;
+
   private final String source;
   private final MetricsPage page;
   private final Set<String> names = new HashSet<>();
@@ -86,7 +99,9 @@ final class Readings {
     Readings readings = new Readings(source, page);
     readings.addProcess();
     readings.addGcPauses();
-    readings.addConnectionPools();
+    readings.addConnectionPools(Kind.WAITING, "pool", HIKARI_PENDING, HIKARI_ACTIVE, HIKARI_MAX);
+    readings.addConnectionPools(Kind.PENDING, "name", R2DBC_PENDING, R2DBC_ACQUIRED, R2DBC_MAX);
+    readings.addHttpCalls();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
     COSTS.forEach((cost, counter) -> readings.addCost(cost.id(), counter));
@@ -130,7 +145,8 @@ final class Readings {
     }
     List<SeriesName> heap = page.series(HEAP);
     if (!heap.isEmpty()) {
-      add(HEAP.text(), Kind.BYTES, "heap used", values(heap).sum());
+      var used = new TargetMetric(source, HEAP.text(), Kind.BYTES, "heap used");
+      add(used.withCause(Finding.Kind.HEAP), values(heap).sum());
     }
   }
 
@@ -146,21 +162,46 @@ final class Readings {
     }
   }
 
-  private void addConnectionPools() {
-    for (SeriesName pending : page.series(HIKARI_PENDING)) {
-      String pool = pool(pending, "pool", HIKARI_MAX);
+  private void addConnectionPools(
+      Kind kind, String label, String waiting, String inUse, String max) {
+    for (SeriesName pending : page.series(waiting)) {
+      String pool = pool(pending, label, max);
       addKnown(
-          metric(pending, Kind.WAITING, "waiting for a connection from " + pool)
+          metric(pending, kind, "waiting for a connection from " + pool)
               .withCause(Finding.Kind.CONNECTION_POOL)
-              .withResource(poolName(pending, "pool")),
+              .withResource(poolName(pending, label)),
           page.value(pending));
-      SeriesName active = pending.sibling(HIKARI_ACTIVE);
+      SeriesName active = pending.sibling(inUse);
       addKnown(
           metric(active, Kind.NUMBER, "connections in use in " + pool)
               .withCause(Finding.Kind.CONNECTION_POOL)
-              .withResource(poolName(pending, "pool")),
+              .withResource(poolName(pending, label)),
           page.value(active));
     }
+  }
+
+  /** By Little's law, the seconds spent in calls per second are the calls under way. */
+  private void addHttpCalls() {
+    List<SeriesName> all = page.series(HTTP_CALL_TIME);
+    Map<String, List<SeriesName>> byHost = all.stream().collect(groupingBy(Readings::host));
+    (byHost.size() > MAX_HOSTS ? Map.of("", all) : byHost).forEach(this::addHttpCalls);
+  }
+
+  private void addHttpCalls(String host, List<SeriesName> times) {
+    var name =
+        new SeriesName("http_client_calls", host.isEmpty() ? Map.of() : Map.of("host", host));
+    String description = "waiting for an HTTP response" + (host.isEmpty() ? "" : " from " + host);
+    addRate(
+        metric(name, Kind.PENDING, description)
+            .withCause(Finding.Kind.HTTP_CALL)
+            .withResource(host),
+        times);
+  }
+
+  /** Quarkus and Spring Boot 2 use the second label. */
+  private static String host(SeriesName call) {
+    String host = call.labels().getOrDefault("client_name", call.label("clientName"));
+    return host.equals("none") ? "" : host;
   }
 
   private void addThreadPools() {

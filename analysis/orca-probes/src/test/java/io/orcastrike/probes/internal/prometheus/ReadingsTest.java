@@ -85,6 +85,42 @@ class ReadingsTest {
   }
 
   @Test
+  void readsR2dbcPool() {
+    String page =
+        """
+        r2dbc_pool_pending_connections{name="orders",} 23.0
+        r2dbc_pool_acquired_connections{name="orders",} 10.0
+        r2dbc_pool_max_allocated_connections{name="orders",} 10.0
+        """;
+    assertThat(read("", page))
+        .extracting(each -> each.metric().kind(), each -> each.metric().description(), Value::value)
+        .containsExactly(
+            tuple(Kind.PENDING, "waiting for a connection from orders (size 10)", 23.0),
+            tuple(Kind.NUMBER, "connections in use in orders (size 10)", 10.0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"client.name", "clientName"})
+  void derivesCallsUnderWayForEachHost(String label) {
+    String before = registry.scrape();
+    call(label, "billing", "/pay", 30);
+    call(label, "billing", "/refund", 10);
+    call(label, "stock", "/", 2);
+    assertThat(values(before, registry.scrape()))
+        .containsOnly(
+            Map.entry("http_client_calls{host=\"billing\"}", 10.0),
+            Map.entry("http_client_calls{host=\"stock\"}", 0.5));
+  }
+
+  @Test
+  void addsUpCallsToManyHosts() {
+    for (int host = 0; host < 12; host++) {
+      call("client.name", "host" + host, "/", 1);
+    }
+    assertThat(values("", registry.scrape())).containsOnly(Map.entry("http_client_calls", 3.0));
+  }
+
+  @Test
   @SuppressWarnings("FutureReturnValueIgnored")
   void countsQueueOfFullExecutorOnly() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
@@ -174,6 +210,12 @@ class ReadingsTest {
 
   private void gauge(String name, double value, String... tags) {
     Gauge.builder(name, () -> value).tags(tags).register(registry);
+  }
+
+  private void call(String label, String host, String uri, int seconds) {
+    registry
+        .timer("http.client.requests", label, host, "uri", uri)
+        .record(Duration.ofSeconds(seconds));
   }
 
   private void pause(String action, String gc, int millis) {

@@ -71,8 +71,11 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       if (description.isBlank()) {
         return metric().name();
       }
-      boolean isThreads = metric().kind() == Kind.WAITING || metric().kind() == Kind.RUNNING;
-      return isThreads ? "threads " + description : description;
+      return switch (metric().kind()) {
+        case WAITING, RUNNING -> "threads " + description;
+        case PENDING -> "calls " + description;
+        default -> description;
+      };
     }
 
     /** Tells whether its values are shown in percent. */
@@ -86,7 +89,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
         case PAUSED, SHARE, RETAINED_SHARE -> "%";
         case BYTES, RETAINED_BYTES -> BYTES.get(magnitude());
         case RATE -> "/s";
-        case WAITING, RUNNING, NUMBER, RETAINED_COUNT -> "";
+        case WAITING, PENDING, RUNNING, NUMBER, RETAINED_COUNT -> "";
       };
     }
 
@@ -99,7 +102,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       return switch (metric().kind()) {
         case PAUSED, SHARE, RETAINED_SHARE -> 100;
         case BYTES, RETAINED_BYTES -> Math.pow(1024, -magnitude());
-        case WAITING, RUNNING, RATE, NUMBER, RETAINED_COUNT -> 1;
+        case WAITING, PENDING, RUNNING, RATE, NUMBER, RETAINED_COUNT -> 1;
       };
     }
 
