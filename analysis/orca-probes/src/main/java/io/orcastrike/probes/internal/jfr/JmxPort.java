@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.jfr;
 
+import static java.io.ObjectStreamConstants.TC_STRING;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedOutputStream;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * 10 of the RMI specification describes. The form of a stub is that of {@link
  * java.rmi.server.RemoteObject}. All later calls are RMI's.
  *
+ * <p>Only the reply to the login is deserialized, so with TLS nothing is until the target has shown
+ * its certificate.
+ *
  * <p>Immutable.
  */
 final class JmxPort implements RMIServer {
@@ -45,6 +49,9 @@ final class JmxPort implements RMIServer {
 
   /** Precedes the address in a stub. A 2 follows if the stub may have a socket factory. */
   private static final String REFERENCE = "UnicastRef";
+
+  /** The headers of the stream and of a block, whether the call failed, and its UID. */
+  private static final int BYTES_BEFORE_RESULT = 4 + 2 + 1 + 14;
 
   private static final int ID_BYTES = 22;
   private static final int MAX_REPLY_BYTES = 100_000;
@@ -92,7 +99,7 @@ final class JmxPort implements RMIServer {
     }
   }
 
-  /** Returns what a stub refers to, but on this host. Nothing is deserialized. */
+  /** Returns what a stub refers to, but on this host. */
   private JmxPort stubIn(byte[] reply) throws IOException {
     int at = new String(reply, ISO_8859_1).indexOf(REFERENCE);
     if (at < 2) {
@@ -117,7 +124,12 @@ final class JmxPort implements RMIServer {
   @Override
   public String getVersion() throws RemoteException {
     try {
-      return result(call(BY_HASH, GET_VERSION), String.class);
+      var in = new DataInputStream(new ByteArrayInputStream(call(BY_HASH, GET_VERSION)));
+      in.skipNBytes(BYTES_BEFORE_RESULT);
+      if (in.readByte() != TC_STRING) {
+        throw new IOException("not a JMX port");
+      }
+      return in.readUTF();
     } catch (IOException e) {
       throw new RemoteException("no JMX server", e);
     }
@@ -126,7 +138,7 @@ final class JmxPort implements RMIServer {
   @Override
   public RMIConnection newClient(@Nullable Object credentials) throws IOException {
     byte[] reply = call(BY_HASH, NEW_CLIENT, credentials);
-    RMIConnection connection = result(reply, RMIConnection.class);
+    RMIConnection connection = connectionIn(reply);
     if (stubIn(reply).usesTls != usesTls) {
       throw new IOException("the port uses TLS for only a part of JMX");
     }
@@ -164,17 +176,15 @@ final class JmxPort implements RMIServer {
   }
 
   /** Deserializes as RMI would, under the JVM's filter. */
-  private <T> T result(byte[] reply, Class<T> type) throws IOException {
+  private RMIConnection connectionIn(byte[] reply) throws IOException {
     try (var in = new Redirecting(new ByteArrayInputStream(reply))) {
       in.readByte(); // whether it is an exception
       UID.read(in);
-      Object result = in.readObject();
-      if (!type.isInstance(result)) {
-        throw result instanceof Throwable e
-            ? new IOException(e)
-            : new IOException("not a JMX port");
-      }
-      return type.cast(result);
+      return switch (in.readObject()) {
+        case RMIConnection connection -> connection;
+        case Throwable e -> throw new IOException(e);
+        case null, default -> throw new IOException("not a JMX port");
+      };
     } catch (ClassNotFoundException e) {
       throw new IOException(e);
     }

@@ -162,6 +162,7 @@ public final class JmxTarget {
                   + " -Dcom.sun.management.jmxremote.rmi.port the value of its jmxremote.port%s")
               .formatted(
                   server.port(), server.usesTls() ? ", and set jmxremote.registry.ssl=true" : ""));
+      server.getVersion(); // behind a forwarded port, another program may have that number
     }
     if (!login.isEmpty()) {
       environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));

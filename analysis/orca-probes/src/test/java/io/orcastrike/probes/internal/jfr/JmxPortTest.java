@@ -9,13 +9,23 @@ import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.registry.LocateRegistry;
+import java.rmi.registry.Registry;
+import java.rmi.server.RMIServerSocketFactory;
+import java.rmi.server.UnicastRemoteObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.ObjectName;
+import javax.management.remote.rmi.RMIConnection;
+import javax.management.remote.rmi.RMIServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +88,26 @@ class JmxPortTest {
   }
 
   @Test
+  void neitherDeserializesNorLogsInUnlessSecondPortIsJmx() throws Exception {
+    int port = FreePort.find();
+    RMIServerSocketFactory loopback =
+        number -> new ServerSocket(number, 0, InetAddress.getLoopbackAddress());
+    Registry registry = LocateRegistry.createRegistry(port, null, loopback);
+    Impostor impostor = new Impostor();
+    try {
+      registry.bind("jmxrmi", UnicastRemoteObject.exportObject(impostor, 0, null, loopback));
+      JmxTarget target = JmxTarget.parse("127.0.0.1:" + port).withLogin("orca", "s3cret");
+
+      assertThatThrownBy(() -> pid(target)).hasRootCauseMessage("not a JMX port");
+      assertThat(impostor.logins).hasValue(0);
+      assertThat(Gadget.DESERIALIZED).hasValue(0);
+    } finally {
+      UnicastRemoteObject.unexportObject(impostor, true);
+      UnicastRemoteObject.unexportObject(registry, true);
+    }
+  }
+
+  @Test
   @Tag("machine")
   @EnabledIf("mayUnshare")
   void reportsProcessWithNetworkOfItsOwn() throws Exception {
@@ -102,6 +132,31 @@ class JmxPortTest {
       var pid = new FutureTask<>(() -> pid(target));
       Session.daemon().start(pid);
       System.out.println("pid " + pid.get());
+    }
+  }
+
+  private static final class Impostor implements RMIServer {
+    final AtomicInteger logins = new AtomicInteger();
+
+    @Override
+    public String getVersion() {
+      throw new Gadget();
+    }
+
+    @Override
+    public RMIConnection newClient(Object credentials) {
+      logins.incrementAndGet();
+      throw new Gadget();
+    }
+  }
+
+  private static final class Gadget extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    static final AtomicInteger DESERIALIZED = new AtomicInteger();
+
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+      in.defaultReadObject();
+      DESERIALIZED.incrementAndGet();
     }
   }
 
