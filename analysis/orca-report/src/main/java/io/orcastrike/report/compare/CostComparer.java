@@ -90,11 +90,13 @@ final class CostComparer {
   /** Names the statements that read more in an overloaded run, as they do after a lost index. */
   Optional<String> causeOfOverload() {
     List<RunReport> recent = history == null ? before : history.sinceAccepted();
-    return Optional.of(after.getLast())
-        .filter(run -> load == Load.UNSOUND)
-        .map(run -> new GrownStatements(recent, run).readingPerCall())
-        .filter(statements -> !statements.isEmpty())
-        .map(statements -> "in the database, " + CostSummary.statements(statements, text -> text));
+    List<StatementChange> statements =
+        load == Load.UNSOUND
+            ? new GrownStatements(recent, after.getLast()).readingPerCall()
+            : List.of();
+    return statements.isEmpty()
+        ? Optional.empty()
+        : Optional.of("in the database, " + CostSummary.statements(statements, text -> text));
   }
 
   /** Returns the titles of the costs that could not be judged. */
@@ -212,6 +214,7 @@ final class CostComparer {
       statements = is > was ? heavier : List.of();
     }
     // A busier database slows down all code that shares its processors or waits for it.
+    // Its costs come first in Cost, so they have been compared by now.
     boolean isSideEffect = isTime && changes.stream().anyMatch(CostComparer::readsMore);
     GrownMethods methods =
         outcome == Outcome.WORSE && !isSideEffect
@@ -241,7 +244,7 @@ final class CostComparer {
 
   private List<RunReport> runsWith(List<CostResult> figures) {
     return Stream.concat(before.stream(), after.stream())
-        .filter(run -> figures.stream().anyMatch(its -> run.cost(its.name()).orElse(null) == its))
+        .filter(run -> figures.stream().anyMatch(run.costs()::contains))
         .toList();
   }
 

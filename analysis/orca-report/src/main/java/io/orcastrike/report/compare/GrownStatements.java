@@ -47,7 +47,14 @@ final class GrownStatements {
   private record Pair(
       StatementResult later, boolean isNew, double calls, double blocks, double expected) {
     boolean readsMore() {
-      return calls > 0 && perCall(later) > FACTOR * expected + SPARE_BLOCKS;
+      return calls > 0
+          && later.calls() >= MIN_CALLS
+          && perCall(later) > FACTOR * expected + SPARE_BLOCKS;
+    }
+
+    /** A statement on a rare path may run twice as often by chance. */
+    boolean runsFarMoreOften() {
+      return later.calls() > FACTOR * calls * later.iterations() + MIN_CALLS;
     }
 
     double moreCalls() {
@@ -94,20 +101,13 @@ final class GrownStatements {
   /** Returns the statements that read more than is allowed, by at least so much per iteration. */
   List<StatementChange> reading(double blocks) {
     Predicate<Pair> isWorse =
-        pair ->
-            pair.later.calls() >= MIN_CALLS
-                && pair.moreBlocks() >= blocks
-                && (pair.readsMore() || perIteration(pair.later) > FACTOR * pair.calls);
+        pair -> pair.moreBlocks() >= blocks && (pair.readsMore() || pair.runsFarMoreOften());
     return largest(isWorse, Pair::moreBlocks).map(Pair::ofBlocks).toList();
   }
 
   /** Returns the statements that read more in each call, which does not depend on the load. */
   List<StatementChange> readingPerCall() {
-    return largest(
-            pair -> pair.later.calls() >= MIN_CALLS && pair.readsMore(),
-            pair -> pair.later.blocks())
-        .map(Pair::ofBlocks)
-        .toList();
+    return largest(Pair::readsMore, pair -> pair.later.blocks()).map(Pair::ofBlocks).toList();
   }
 
   private Stream<Pair> largest(Predicate<Pair> wanted, ToDoubleFunction<Pair> size) {

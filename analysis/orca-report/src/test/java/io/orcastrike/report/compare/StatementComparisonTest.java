@@ -107,6 +107,14 @@ class StatementComparisonTest {
   }
 
   @Test
+  void raisesNoAlarmIfRareStatementRanTwiceAsOftenByChance() {
+    StatementResult rare = new StatementResultData(PETS, 5, 5, 5_000, 1, 1_000, Map.of());
+    StatementResult twice = new StatementResultData(PETS, 12, 12, 12_000, 1, 1_000, Map.of());
+
+    assertThat(judged(run(OWNERS, rare), run(OWNERS, twice)).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
   void doesNotTakeMissingExtensionForZero() {
     RunReport without = RunReportData.toBuilder(run()).costs(List.of()).build();
 
