@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param library such as {@code org.hibernate}, or {@code the JDK}
  */
-record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, Optional<Log> log, String library) {
+record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
   private static final int MAX_NAME = 200;
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(\\w+)\\$.*");
   private static final Pattern LIBRARY =
@@ -50,7 +50,6 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, Optional<Log> log
             isOwn),
         roles,
         Peer.of(name),
-        Log.of(name),
         !roles.contains(Role.JDK) && library.lookingAt() ? library.group() : "the JDK");
   }
 

@@ -20,12 +20,11 @@ record Doing(Activity activity, String description, String resource) {
       return new Doing(Activity.DEADLOCK);
     }
     Doing doing = innermost(thread, hikariPool);
-    return thread.stack.log().map(doing::within).orElse(doing);
-  }
-
-  private Doing within(Log log) {
-    String detail = activity == Activity.RUNNING ? "" : ", " + description;
-    return new Doing(Activity.LOGGING, "logging with " + log.title() + detail, log.title());
+    if (!thread.stack.has(Role.LOGGER)) {
+      return doing;
+    }
+    String detail = doing.activity == Activity.RUNNING ? "" : ", " + doing.description;
+    return new Doing(Activity.LOGGING, "logging" + detail, "the log");
   }
 
   private static Doing innermost(DumpedThread thread, String hikariPool) {

@@ -71,7 +71,7 @@ final class RequestThreads {
     borrowers = borrowers();
     logging =
         requests.stream()
-            .filter(thread -> thread.stack.log().isPresent() && thread.awaited.isEmpty())
+            .filter(thread -> thread.stack.has(Role.LOGGER) && thread.awaited.isEmpty())
             .toList();
   }
 
@@ -82,8 +82,9 @@ final class RequestThreads {
   private List<DumpedThread> borrowers() {
     Set<Call> asking =
         all.stream()
-            .filter(thread -> waitsForConnection(thread) && asksDirectly(thread.stack))
-            .flatMap(thread -> thread.stack.ownCalls().stream().limit(1))
+            .filter(this::waitsForConnection)
+            .flatMap(thread -> thread.stack.outsideDataSource().calls().stream().limit(1))
+            .filter(Call::isApplication)
             .collect(toSet());
     return all.stream()
         .filter(
@@ -97,19 +98,16 @@ final class RequestThreads {
   private boolean showsConnection(DumpedThread thread) {
     Stack stack = thread.stack;
     if (waitsForConnection(thread)) {
-      return stack.outsideLibraries().has(Role.TRANSACTION)
-          && (asksDirectly(stack) || stack.has(Role.BEGINS_TRANSACTION));
+      Stack asking = stack.outsideDataSource();
+      Stack libraries = asking.insideLibraries();
+      return asking.outsideLibraries().has(Role.TRANSACTION)
+          && (libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION));
     }
     return stack.has(Role.BORROWED) || (stack.has(Role.DRIVER) && thread.handlesRequest());
   }
 
   private boolean waitsForConnection(DumpedThread thread) {
     return doing(thread).activity() == Activity.POOL;
-  }
-
-  private static boolean asksDirectly(Stack stack) {
-    List<Call> called = stack.insideLibraries().calls();
-    return !called.isEmpty() && called.getLast().is(Role.DATA_SOURCE);
   }
 
   private static boolean isUnmounted(DumpedThread thread) {

@@ -50,6 +50,9 @@ enum Role {
       "com\\.zaxxer\\.hikari\\.pool\\.(Hikari)?Proxy|io\\.agroal\\.pool\\.wrapper\\."
           + "|org\\.apache\\..*dbcp2?\\.Delegating"
           + "|org\\.springframework\\.(jdbc\\.core|transaction)\\.|io\\.quarkus\\.narayana\\."),
+  LOGGER(
+      "(ch\\.qos\\.logback\\.classic|org\\.jboss\\.logmanager|java\\.util\\.logging)\\.Logger\\."
+          + "|org\\.apache\\.(logging\\.log4j\\.spi\\.AbstractLogger|log4j\\.Category)\\."),
   TRANSACTION("org\\.springframework\\.transaction\\."),
   BEGINS_TRANSACTION("org\\.springframework\\..*TransactionManager\\.doBegin"),
   /** Above it, a thread runs a task that another has submitted. */

@@ -3,11 +3,11 @@ package io.orcastrike.probes.internal.threads;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A thread's stack, innermost frame first. */
@@ -44,15 +44,18 @@ record Stack(List<Call> calls) {
     return new Stack(calls.subList(insideLibraries().calls.size(), calls.size()));
   }
 
-  /** Returns the log that it writes to; one that passes entries on to another does not count. */
-  Optional<Log> log() {
-    return calls.stream().flatMap(call -> call.log().stream()).min(Comparator.naturalOrder());
+  /** Leaves out how it gets a connection, which may be through a data source of the application. */
+  Stack outsideDataSource() {
+    return outside(call -> call.frame().method().equals("getConnection"));
   }
 
   /** Leaves out what a logger has called, which may be an appender of the application. */
   Stack outsideLogger() {
-    return new Stack(
-        calls.reversed().stream().takeWhile(call -> call.log().isEmpty()).toList().reversed());
+    return outside(call -> call.is(Role.LOGGER));
+  }
+
+  private Stack outside(Predicate<Call> outermost) {
+    return new Stack(calls.reversed().stream().takeWhile(outermost.negate()).toList().reversed());
   }
 
   /** Returns the application's frames, without filters and aspects that only pass a request on. */

@@ -101,6 +101,9 @@ class RequestThreadsTest {
 
     assertThat(dump(thread("exec-1", begins + TOMCAT)).borrowers()).isZero();
     assertThat(dump(thread("exec-1", begins + interceptor + TOMCAT)).borrowers()).isOne();
+
+    String perTenant = begins.replace(DATA_SOURCE, DATA_SOURCE + "com.shop.Tenants.getConnection ");
+    assertThat(dump(thread("exec-1", perTenant + TOMCAT)).borrowers()).isZero();
   }
 
   @ParameterizedTest
@@ -131,7 +134,7 @@ class RequestThreadsTest {
             thread("exec-2", "com.shop.Appender.append" + logger + "com.shop.Pay.charge" + TOMCAT));
 
     assertThat(first(dump).description())
-        .isEqualTo("logging with Logback, waiting for a lock (ReentrantLock)");
+        .isEqualTo("logging, waiting for a lock (ReentrantLock)");
     assertThat(first(dump).root().site().method()).isEqualTo("com.shop.Pay.charge");
   }
 
