@@ -126,7 +126,24 @@ final class Findings {
             .filter(this::holdsUpRequests)
             .map(wait -> wait.suspect(wait.excess() / seconds.moreWaiting()))
             .filter(wait -> sampled.stream().noneMatch(wait::repeats));
-    return Stream.concat(sampled.stream(), reported).toList();
+    return Stream.concat(sampled.stream().filter(one -> !isStarved(one)), reported).toList();
+  }
+
+  /**
+   * A dump shows a thread that waits for a processor as running, wherever it happens to be. That
+   * says nothing about its method if a full machine gave the JVM less than half a processor.
+   */
+  private boolean isStarved(Suspect threads) {
+    TargetMetric metric = threads.metric();
+    return threads.blame().kind() == Finding.Kind.CPU
+        && isMachineFull(metric)
+        && cpu(metric, Kind.NUMBER)
+            .filter(used -> 2 * used.slow() < Math.min(1, threads.level()))
+            .isPresent();
+  }
+
+  private boolean isMachineFull(TargetMetric beside) {
+    return cpu(beside, Kind.SHARE).filter(all -> all.slow() >= FULL).isPresent();
   }
 
   /**
@@ -142,14 +159,14 @@ final class Findings {
   /** Returns the CPU of other processes, if it is mostly they who used up a machine's. */
   private Optional<Evidence> contention() {
     return highest(evidence, Kind.SHARE, Finding.Kind.CPU_CONTENTION)
-        .filter(others -> cpu(others, Kind.SHARE).filter(all -> all.slow() >= FULL).isPresent())
+        .filter(others -> isMachineFull(others.metric()))
         .filter(others -> others.slow() >= MOSTLY || grew(others));
   }
 
   private boolean grew(Evidence others) {
     return !seconds.fast().isEmpty()
         && others.excess() >= NOTABLE
-        && others.excess() >= MOSTLY * cpu(others, Kind.SHARE).orElseThrow().excess();
+        && others.excess() >= MOSTLY * cpu(others.metric(), Kind.SHARE).orElseThrow().excess();
   }
 
   /**
@@ -163,25 +180,22 @@ final class Findings {
             + Formats.percent(others.slow())
             + " of the CPU of the target's machine (including Orca, if it runs there)";
     double running = requests.mostlyRunning();
-    boolean isStarved =
-        cpu(others, Kind.NUMBER)
+    boolean gotNoMore =
+        cpu(others.metric(), Kind.NUMBER)
             .filter(used -> running > 2 * used.slow())
             .filter(used -> seconds.fast().isEmpty() || used.excess() < NOTABLE * used.fast())
             .isPresent();
-    if (isStarved || grew(others)) {
+    if (gotNoMore || grew(others)) {
       Suspect suspect = new Suspect(others.metric(), text, others.slow(), others.slow());
       ranked.add(running > 0 ? 0 : ranked.size(), suspect);
     }
   }
 
   /** Returns the share or the number of processors in use, from the same source. */
-  private Optional<Evidence> cpu(Evidence others, Kind kind) {
-    return highest(beside(others), kind, Finding.Kind.CPU);
-  }
-
-  private List<Evidence> beside(Evidence one) {
-    String source = one.metric().source();
-    return evidence.stream().filter(other -> other.metric().source().equals(source)).toList();
+  private Optional<Evidence> cpu(TargetMetric beside, Kind kind) {
+    List<Evidence> ofSource =
+        evidence.stream().filter(one -> one.metric().source().equals(beside.source())).toList();
+    return highest(ofSource, kind, Finding.Kind.CPU);
   }
 
   private static Optional<Evidence> highest(List<Evidence> among, Kind kind, Finding.Kind cause) {

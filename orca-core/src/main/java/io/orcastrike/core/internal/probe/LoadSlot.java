@@ -83,6 +83,11 @@ public record LoadSlot(
     return of.equals(Selector.ALL) ? new Part(latency, waited) : parts.getOrDefault(of, Part.NONE);
   }
 
+  /** Returns the highest latency of a part; 0 without parts. */
+  double slowestPart() {
+    return parts.values().stream().mapToDouble(Part::latency).max().orElse(0);
+  }
+
   int seconds() {
     return toSecond - fromSecond;
   }

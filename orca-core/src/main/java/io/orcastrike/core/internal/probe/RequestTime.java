@@ -178,7 +178,7 @@ final class RequestTime {
     double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
     if (explained >= NOTABLE || excess >= Findings.MANY_THREADS) {
       for (Group group : groups) {
-        if (group.excess() >= NOTABLE * excess && isNew(group, named)) {
+        if (group.excess() >= NOTABLE * excess && !isBystander(group) && isNew(group, named)) {
           double share = left * explained * group.excess() / excess;
           suspects.add(
               suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
@@ -187,6 +187,19 @@ final class RequestTime {
     }
     withoutThread(left, named).ifPresent(suspects::add);
     return List.copyOf(suspects);
+  }
+
+  /**
+   * If the failed steps waited without a thread, and the other requests account for the threads,
+   * these belong to pages that are slow by design. They can only have taken the processors.
+   */
+  private boolean isBystander(Group group) {
+    double failed = seconds.waitingInFailed();
+    return failed > 0
+        && bottleneck.isEmpty()
+        && seconds.waiting() - slow.count() >= (1 - NOTABLE) * failed
+        && slow.count() <= (1 + NOTABLE) * (seconds.waiting() - failed)
+        && !isRunning(group);
   }
 
   private static double excess(List<Group> groups) {
@@ -208,10 +221,11 @@ final class RequestTime {
     if (waiting == 0 || waiting > (1 - NOTABLE) * seconds.waiting() || !bottleneck.isEmpty()) {
       return List.of();
     }
-    // Requests also spend time outside of their handlers, and dumps are a sample.
+    // The requests that dumps do not show may belong to all handlers, or to none of them.
     double scale = Math.min(2, seconds.waiting() / slow.count());
     Set<String> entries =
         slow.ranked(RequestTime::entry).stream()
+            .filter(handler -> seconds.fitsFailed(handler.count()))
             .filter(handler -> seconds.fitsFailed(scale * handler.count()))
             .map(handler -> entry(handler.any()))
             .collect(toSet());

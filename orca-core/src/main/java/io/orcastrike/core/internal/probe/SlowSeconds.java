@@ -78,7 +78,9 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
             ? hasPeaks || 1 - shareOfWaiting(warm, all) > MUCH
             : hasPeaks && shareOfWaiting(peaks, warm) >= MUCH;
     if (best >= floor && !isExplained) {
-      return new SlowSeconds(atLeast(warm, best), List.of(), failed);
+      // A step that is this slow, and passed a threshold of its own, is slow by design.
+      boolean isByDesign = failed.isEmpty() && mean(warm, s -> s.slot.slowestPart()) >= best / 2;
+      return new SlowSeconds(isByDesign ? List.of() : atLeast(warm, best), List.of(), failed);
     }
     List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
     return new SlowSeconds(

@@ -145,25 +145,21 @@ final class Trails {
 
   /** A request can hold a connection outside of a transaction, as in an open session in view. */
   private Trail withoutHolders(String pool) {
-    Optional<Site> possible =
-        slow
-            .only(
-                thread ->
-                    thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL)
-            .ranked(thread -> thread.site().method())
-            .stream()
-            .filter(others -> others.count() >= Math.max(1, connectionsInUse / 2))
-            .findFirst()
-            .map(Threads::site);
-    if (possible.isPresent()) {
-      String text =
-          "; its connections may be held in " + possible.get().label() + ", or have leaked";
-      return new Trail(text, Kind.CONNECTION_POOL, pool, possible, true);
+    Threads others =
+        slow.only(
+            thread ->
+                thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL);
+    if (others.count() >= Math.max(1, connectionsInUse / 2)) {
+      Threads usual = others.inUsualMethod();
+      Optional<Site> site = Optional.of(usual.site()).filter(any -> usual.isMostOf(others));
+      String place = site.map(one -> "in " + one.label()).orElse("by other requests");
+      String text = "; its connections may be held " + place + ", or have leaked";
+      return new Trail(text, Kind.CONNECTION_POOL, pool, site, true);
     }
     String text =
         borrowers < NOTABLE
             ? "; no thread was seen to use one, so they may have leaked"
             : "; threads were seen to use only a few, so the others may have leaked";
-    return new Trail(text, Kind.CONNECTION_LEAK, pool, possible, true);
+    return new Trail(text, Kind.CONNECTION_LEAK, pool, Optional.empty(), true);
   }
 }

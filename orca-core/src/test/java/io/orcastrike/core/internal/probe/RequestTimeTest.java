@@ -266,6 +266,19 @@ class RequestTimeTest {
     assertThat(target.findings(true).getFirst().method()).isEmpty();
   }
 
+  @Test
+  void suggestsNoLeakIfRequestsInSeveralMethodsCouldHoldThePool() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    target
+        .dumps(whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
+        .series(inUse, "in use", second -> 10);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(tuple(Finding.Kind.CONNECTION_POOL, Optional.empty()));
+  }
+
   private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy, int size) {
     var pool = new ThreadDump.Pool("mailer", busy == size ? size : 0, Map.of(JOB, busy));
     return new ThreadDump(requests, 0, false, 0, busy == 0 ? List.of() : List.of(pool));
@@ -333,6 +346,25 @@ class RequestTimeTest {
         .containsExactly("Billing.reserve");
   }
 
+  /** The page that is slow by design has 50 threads, and 100 other requests wait without one. */
+  @Test
+  void doesNotBlamePageThatIsSlowByDesignForStepWithoutThreads() {
+    DoublePredicate isAsync = start -> Math.round(start * 100) % 2 == 0;
+    var mixed = new TargetModel(start -> isAsync.test(start) ? 2 : 1).failingIn("async", isAsync);
+
+    assertThat(methods(mixed.dumps(second -> Map.of(RESERVE, 50), 0))).isEmpty();
+  }
+
+  @Test
+  void findsNothingInSlowPageThatPassedItsOwnThreshold() {
+    DoublePredicate isExport = start -> Math.round(start * 100) % 5 == 0;
+    var mixed = new TargetModel(start -> isExport.test(start) ? 1.2 : 0.02);
+    mixed.dumps(second -> Map.of(RESERVE, 24), 0);
+
+    assertThat(mixed.findings(false)).isNotEmpty();
+    assertThat(mixed.failingIn("export", isExport).findings(false)).isEmpty();
+  }
+
   @Test
   void takesSlowSecondsFromTheStepThatFailed() {
     DoublePredicate isRare = start -> Math.round(start * 100) % 50 == 0;
@@ -366,14 +398,14 @@ class RequestTimeTest {
   @Test
   void namesOtherProcessesFirstIfTheyTookTheProcessor() {
     assertThat(besideOthers(target, s -> s < 15 ? 0.1 : 0.8, HASH, 200))
-        .containsExactly(CPU_CONTENTION, CPU);
+        .containsExactly(CPU_CONTENTION);
     assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.8, HASH, 200))
-        .containsExactly(CPU_CONTENTION, CPU);
+        .containsExactly(CPU_CONTENTION);
   }
 
   @Test
   void namesOtherProcessesIfMoreThreadsGotNoMoreOfFullMachine() {
-    assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU_CONTENTION, CPU);
+    assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU_CONTENTION);
   }
 
   @Test
@@ -381,6 +413,11 @@ class RequestTimeTest {
     assertThat(besideOthers(target, s -> s < 15 ? 0.9 : 0.7, HASH, 200)).containsExactly(CPU);
     assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.8, RESERVE, 200))
         .containsExactly(Finding.Kind.NETWORK_IO);
+  }
+
+  @Test
+  void doesNotBlameMethodInWhichThreadsWaitedForProcessor() {
+    assertThat(besideOthers(target, s -> s < 15 ? 0.95 : 0.8, HASH, 200)).isEmpty();
   }
 
   @Test
