@@ -74,7 +74,7 @@ class DiagnosisTest {
           BACKOFF, SLEEP, Billing.reserve, 19, , , MISLEADING
           BACKOFF, SLEEP, Billing.reserve, 14, , BoxOffice.export, MISLEADING
           BACKOFF, SLEEP, Catalog.price, , , , MISLEADING
-          BACKOFF, SLEEP, BoxOffice.buy, , , , ABSENT
+          BACKOFF, SLEEP, BoxOffice.buy, , , , MISLEADING
           BACKOFF, HEAP, , , , , MISLEADING
           SMALL_POOL, CONNECTION_POOL, , , HikariPool-1, , TRUE
           BACKGROUND_JOB, CONNECTION_POOL, Accounting.settle, , HikariPool-1, , TRUE

@@ -46,8 +46,7 @@ enum Outcome {
   /** Judges the first finding of a slow run by its fields. */
   static Outcome of(Fault fault, Site site, Finding finding) throws IOException {
     Optional<String> method = finding.method().filter(name -> name.startsWith(APP));
-    String export = APP + "BoxOffice.export";
-    if (finding.handler().equals(Optional.of(export)) || method.equals(Optional.of(export))) {
+    if (finding.handler().equals(Optional.of(APP + "BoxOffice.export"))) {
       return MISLEADING;
     }
     Kind kind = finding.kind();
@@ -55,8 +54,7 @@ enum Outcome {
       return ABSENT;
     }
     boolean rightKind = kinds(fault).contains(kind);
-    // A handler only calls other methods, so naming it blames none of them.
-    if (method.isEmpty() || method.get().startsWith(APP + "BoxOffice.")) {
+    if (method.isEmpty()) {
       return rightKind ? withoutMethod(fault, finding) : MISLEADING;
     }
     if (!method.get().equals(APP + site) || !isPlantedLine(site, finding)) {
