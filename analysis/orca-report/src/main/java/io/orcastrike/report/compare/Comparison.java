@@ -115,7 +115,7 @@ public interface Comparison {
     String text();
 
     /** Returns what changed, which determines the unit. */
-    Kind kind();
+    StatementChange.Kind kind();
 
     /** Returns the median of the earlier runs. */
     double before();
@@ -146,7 +146,7 @@ public interface Comparison {
      * Returns what was compared, which determines the unit: a share from 0 to 1 for errors and
      * checks, successes per second for throughput, milliseconds for latency, a factor for growth.
      */
-    Kind kind();
+    Change.Kind kind();
 
     /** Returns the figure's name as people read it, such as {@code p95} or {@code errors}. */
     String figure();

@@ -47,7 +47,7 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
                 found.add(new BusyPool(source, name, size, threads));
               }
             });
-    return found;
+    return List.copyOf(found);
   }
 
   private static Map<String, List<Pool>> byName(List<ThreadDump> dumps) {

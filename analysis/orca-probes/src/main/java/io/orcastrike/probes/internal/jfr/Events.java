@@ -241,9 +241,7 @@ final class Events {
       this.length = seconds(Duration.between(from, to));
     }
 
-    void set(String name, Kind kind, String description, double value) {
-      set(new TargetMetric(source, name, kind, description), value);
-    }
+    
 
     void set(TargetMetric metric, double value) {
       recorder.set(metric, from, to, value);
