@@ -100,8 +100,8 @@ final class RequestThreads {
     if (waitsForConnection(thread)) {
       Stack asking = stack.outsideDataSource();
       Stack libraries = asking.insideLibraries();
-      return asking.outsideLibraries().has(Role.TRANSACTION)
-          && (libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION));
+      return (libraries.calls().isEmpty() || libraries.has(Role.BEGINS_TRANSACTION))
+          && asking.outsideNewTransaction().has(Role.TRANSACTION);
     }
     return stack.has(Role.BORROWED) || (stack.has(Role.DRIVER) && thread.handlesRequest());
   }
@@ -213,18 +213,22 @@ final class RequestThreads {
   }
 
   /**
-   * A virtual thread whose wait has ended keeps its stack until it gets a carrier. Without its
-   * state, that is assumed while all carriers are busy.
+   * A virtual thread whose wait has ended keeps its stack until it gets a carrier. While all
+   * carriers are busy, that is assumed unless its state says otherwise. On a socket the state says
+   * nothing, because the JDK's pollers need a carrier too.
    */
   private Doing doing(DumpedThread thread) {
-    boolean isReady =
-        thread.state.equals("RUNNABLE") || (thread.state.isEmpty() && busyCarriers > 0);
     return activities.computeIfAbsent(
         thread,
         any ->
-            thread.stack.topIs(Role.UNMOUNTED) && isReady
+            thread.stack.topIs(Role.UNMOUNTED) && isReady(thread)
                 ? new Doing(Activity.CARRIER)
                 : Doing.of(thread, hikariPool));
+  }
+
+  private boolean isReady(DumpedThread thread) {
+    boolean isUnknown = thread.state.isEmpty() || thread.stack.insideJdk().has(Role.SOCKET);
+    return thread.state.equals("RUNNABLE") || (isUnknown && busyCarriers > 0);
   }
 
   private @Nullable DumpedThread blocker(DumpedThread thread, Activity activity) {

@@ -39,9 +39,13 @@ record Stack(List<Call> calls) {
             .toList());
   }
 
-  /** Returns the frames from the application's innermost one outwards. */
-  Stack outsideLibraries() {
-    return new Stack(calls.subList(insideLibraries().calls.size(), calls.size()));
+  /** Leaves out a transaction that is just beginning, up to the code that asked for it. */
+  Stack outsideNewTransaction() {
+    return new Stack(
+        outside(call -> call.is(Role.BEGINS_TRANSACTION)).calls.stream()
+            .dropWhile(
+                call -> !call.isApplication() && (call.is(Role.JDK) || call.is(Role.LIBRARY)))
+            .toList());
   }
 
   /** Leaves out how it gets a connection, which may be through a data source of the application. */

@@ -106,6 +106,21 @@ class RequestThreadsTest {
     assertThat(dump(thread("exec-1", perTenant + TOMCAT)).borrowers()).isZero();
   }
 
+  @Test
+  void findsNestedTransactionOutsideTheNamedPackages() {
+    packages = List.of("com.shop");
+    String template = " org.springframework.transaction.support.TransactionTemplate.execute ";
+    String begins =
+        DATA_SOURCE
+            + "org.springframework.jdbc.datasource.DataSourceTransactionManager.doBegin"
+            + template
+            + "com.vendor.Audit.record";
+    String caller = " com.shop.Orders.buy" + TOMCAT;
+
+    assertThat(dump(thread("exec-1", begins + caller)).borrowers()).isZero();
+    assertThat(dump(thread("exec-1", begins + template + caller)).borrowers()).isOne();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -133,8 +148,7 @@ class RequestThreadsTest {
                 + "\t- parking to wait for  <0x07> (a Sync)\n",
             thread("exec-2", "com.shop.Appender.append" + logger + "com.shop.Pay.charge" + TOMCAT));
 
-    assertThat(first(dump).description())
-        .isEqualTo("logging, waiting for a lock (ReentrantLock)");
+    assertThat(first(dump).description()).isEqualTo("logging, waiting for a lock (ReentrantLock)");
     assertThat(first(dump).root().site().method()).isEqualTo("com.shop.Pay.charge");
   }
 
@@ -256,6 +270,36 @@ class RequestThreadsTest {
     assertThat(new RequestThreads(parse(carrier), parse(virtual), 0).dump().threads().keySet())
         .extracting(SampledThread::activity)
         .containsExactly(Activity.RUNNING, Activity.SOCKET);
+  }
+
+  /** In Java 25, a thread whose data has arrived stays WAITING until a poller gets a carrier. */
+  @Test
+  void trustsStateOfVirtualThreadExceptOnSocketWhileCarriersAreBusy() {
+    String virtual =
+        """
+        #31 "" virtual RUNNABLE 2026-01-01T00:00:00Z
+            at com.shop.Hasher.hash(Hasher.java:3)
+            at jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
+
+        #32 "" virtual WAITING 2026-01-01T00:00:00Z
+            at java.base/java.lang.VirtualThread.park(VirtualThread.java:738)
+            at java.base/sun.nio.ch.Poller.poll(Poller.java:197)
+            at com.shop.Billing.reserve(Billing.java:88)
+            at jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
+
+        #33 "" virtual WAITING 2026-01-01T00:00:00Z
+            at java.base/java.lang.VirtualThread.park(VirtualThread.java:738)
+            at java.base/java.util.concurrent.locks.ReentrantLock.lock(ReentrantLock.java:323)
+            at com.shop.Rates.get(Rates.java:5)
+            at jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
+        """;
+
+    assertThat(new RequestThreads(List.of(), parse(virtual), 1).dump().threads().keySet())
+        .extracting(SampledThread::activity)
+        .containsExactly(Activity.RUNNING, Activity.CARRIER, Activity.LOCK);
+    assertThat(new RequestThreads(List.of(), parse(virtual), 0).dump().threads().keySet())
+        .extracting(SampledThread::activity)
+        .containsExactly(Activity.RUNNING, Activity.SOCKET, Activity.LOCK);
   }
 
   private static String thread(String name, String frames) {
