@@ -65,7 +65,7 @@ final class DatabaseFindings {
     if (start.isEmpty() && !cause.isNotable) {
       return others;
     }
-    Finding finding =
+    FindingDataBuilder builder =
         start
             .map(
                 its ->
@@ -76,10 +76,15 @@ final class DatabaseFindings {
                     FindingData.builder(
                         when + ", " + cause.text,
                         DatabaseHistory.metric(cause.source, cause.state),
-                        cause.share))
-            .kind(cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT)
-            .resource(Optional.of(cause.statement).filter(text -> !text.isEmpty()))
-            .build();
+                        cause.share));
+    // A pool that is too small is also full of running statements, so these do not take its blame.
+    boolean isPool = start.filter(its -> its.kind() == Kind.CONNECTION_POOL).isPresent();
+    if (!isPool || cause.state == State.BLOCKED) {
+      builder
+          .kind(cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT)
+          .resource(Optional.of(cause.statement).filter(text -> !text.isEmpty()));
+    }
+    Finding finding = builder.build();
     // The other process that takes the target's processors may well be the database. But where
     // dumps show the requests in a method, the statement may be someone else's.
     Predicate<Finding> comesLater =

@@ -83,6 +83,17 @@ class DatabaseFindingsTest {
         .containsExactly(Kind.STATEMENT);
   }
 
+  @Test
+  void keepsBlameOnPoolWhoseConnectionsRunStatement() {
+    assertThat(join(Map.of(SCAN, 2), finding(Kind.CONNECTION_POOL, "main")))
+        .singleElement()
+        .returns(Kind.CONNECTION_POOL, Finding::kind)
+        .returns(Optional.of("main"), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("2 sessions were running \"select a from t\"");
+  }
+
   private static TargetModel spike() {
     return new TargetModel(time -> time >= 15 && time < 25 ? 1 : 0.005);
   }
