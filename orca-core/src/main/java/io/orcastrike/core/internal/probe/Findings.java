@@ -14,6 +14,7 @@ import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +41,7 @@ final class Findings {
   private static final double FULL = 0.85;
 
   /** The part of the CPU, or of its growth, that must be due to other processes. */
-  private static final double MOSTLY = 2 / 3.0;
+  private static final double MOSTLY = 0.6;
 
   private static final int MAX_CAPACITIES = 4;
 
@@ -52,12 +53,25 @@ final class Findings {
   Findings(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
     this.seconds = seconds;
     this.series = series;
-    List<Evidence> all =
-        series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
-    double connections =
-        highest(all, Kind.NUMBER, Finding.Kind.CONNECTION_POOL).map(Evidence::slow).orElse(0.0);
-    this.requests = new RequestTime(dumps, seconds, connections);
-    this.evidence = all.stream().filter(one -> !requests.covers(one.metric())).toList();
+    this.requests = new RequestTime(dumps, seconds, mostConnectionsInUse(series, seconds));
+    this.evidence =
+        series.stream()
+            .filter(one -> !requests.covers(one.metric()))
+            .flatMap(one -> Evidence.of(one, seconds).stream())
+            .toList();
+  }
+
+  /** Threads wait only while a pool is at its peak, which may be in few of the slow seconds. */
+  private static double mostConnectionsInUse(List<TargetSeries> series, SlowSeconds seconds) {
+    IntPredicate isSlow = seconds.isSlow();
+    return series.stream()
+        .filter(one -> one.metric().kind() == Kind.NUMBER)
+        .filter(one -> one.metric().cause() == Finding.Kind.CONNECTION_POOL)
+        .flatMap(one -> one.points().stream())
+        .filter(point -> isSlow.test(point.fromSecond()))
+        .mapToDouble(TargetSeries.Point::max)
+        .max()
+        .orElse(0);
   }
 
   /** Returns the findings, the most important first; none if nothing stands out. */

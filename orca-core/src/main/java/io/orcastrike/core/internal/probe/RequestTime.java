@@ -13,7 +13,6 @@ import io.orcastrike.core.internal.probe.Trails.Trail;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
-import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.TargetMetric;
@@ -52,7 +51,8 @@ final class RequestTime {
   /**
    * Compares the dumps.
    *
-   * @param connectionsInUse of a database's pool in the slow seconds; 0 if that is unknown
+   * @param connectionsInUse the most that a database's pool lent in the slow seconds; 0 if that is
+   *     unknown
    */
   RequestTime(List<DumpHistory> histories, SlowSeconds seconds, double connectionsInUse) {
     this.trails = new Trails(slow, connectionsInUse);
@@ -321,15 +321,16 @@ final class RequestTime {
     Optional<Evidence> same = samePool(lead, reported);
     same.ifPresent(reported::remove);
     String activity = same.map(wait -> wait.metric().description()).orElse(lead.description());
-    String text = describe(group, activity, trail) + remark;
+    List<String> place = place(lead, trail);
+    String text =
+        (place.isEmpty() ? "" : "in " + String.join(", called from ", place) + ", ")
+            + describe(group, activity, trail)
+            + remark;
     // A leak holds up every handler that needs a connection.
     String handler = trail.kind() == Kind.CONNECTION_LEAK ? "" : lead.handler();
     if (!handler.isEmpty()) {
-      Site site = lead.usual(thread -> thread.site().handler()).site();
-      boolean isNamed =
-          !trail.movesOn()
-              && (site.entry().equals(site.label()) || site.entry().equals(site.caller()));
-      text += isNamed ? "" : "; the requests came through " + site.entry();
+      String entry = lead.usual(thread -> thread.site().handler()).site().entry();
+      text += place.contains(entry) ? "" : "; the requests came through " + entry;
     }
     String resource = same.map(wait -> wait.metric().resource()).orElse(trail.resource());
     return new Suspect(
@@ -340,31 +341,33 @@ final class RequestTime {
         new Blame(trail.kind(), resource, trail.site(), handler));
   }
 
-  /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
-  private static String describe(Group group, String activity, Trail trail) {
-    Threads lead = lead(group);
-    String waiting = threadsWere(lead.count()) + " " + activity + trail.text();
-    Threads usual = lead.inUsualMethod();
+  /**
+   * Returns the threads' own site, and its caller if that is the same for most of them. Returns
+   * nothing if they are victims of another method.
+   */
+  private static List<String> place(Threads lead, Trail trail) {
     if (lead.any().activity() == Activity.LOGGING) {
-      return "in " + trail.site().orElseThrow().label() + ", " + waiting;
+      return List.of(trail.site().orElseThrow().label());
     }
     if (trail.movesOn()) {
-      return waiting;
+      return List.of();
     }
+    Threads usual = lead.inUsualMethod();
+    Threads sameCaller = usual.usual(thread -> thread.site().caller());
+    String caller = sameCaller.isMostOf(lead) ? sameCaller.any().site().caller() : "";
+    return caller.isEmpty() ? List.of(usual.site().label()) : List.of(usual.site().label(), caller);
+  }
+
+  private static String describe(Group group, String activity, Trail trail) {
     List<Threads> activities =
         group.threads().ranked(SampledThread::activity).stream()
             .filter(each -> each.count() >= NOTABLE * group.threads().count())
             .toList();
     if (activities.size() > 1 && trail.text().isEmpty()) {
-      waiting =
-          threadsWere(activities.stream().mapToDouble(Threads::count).sum())
-              + activities.stream().map(Threads::description).collect(joining(" or ", " ", ""));
+      return threadsWere(activities.stream().mapToDouble(Threads::count).sum())
+          + activities.stream().map(Threads::description).collect(joining(" or ", " ", ""));
     }
-    Threads sameCaller = usual.usual(thread -> thread.site().caller());
-    String caller = sameCaller.isMostOf(usual) ? sameCaller.any().site().caller() : "";
-    return "in %s%s, %s"
-        .formatted(
-            usual.site().label(), caller.isEmpty() ? "" : ", called from " + caller, waiting);
+    return threadsWere(lead(group).count()) + " " + activity + trail.text();
   }
 
   private static String entry(SampledThread thread) {

@@ -24,6 +24,9 @@ final class Trails {
   /** How many threads held a connection while others waited for one, in the JVM with the most. */
   private double borrowers;
 
+  /** The same for the requests that did something else than wait, and so may have held one. */
+  private double possibleBorrowers;
+
   /**
    * Where a wait leads.
    *
@@ -37,7 +40,8 @@ final class Trails {
    * Begins without dumps.
    *
    * @param slow the request threads of the slow seconds
-   * @param connectionsInUse of a database's pool in those seconds; 0 if that is unknown
+   * @param connectionsInUse the most that a database's pool lent in those seconds; 0 if that is
+   *     unknown
    */
   Trails(Threads slow, double connectionsInUse) {
     this.slow = slow;
@@ -47,18 +51,21 @@ final class Trails {
   /** Adds a JVM's dumps of the slow seconds, and those to compare them with. */
   void add(String source, List<ThreadDump> dumps, List<ThreadDump> usual) {
     pools.addAll(BusyPool.of(source, dumps, usual));
-    borrowers = Math.max(borrowers, borrowers(dumps));
+    List<ThreadDump> starved = dumps.stream().filter(Trails::lacksConnections).toList();
+    borrowers =
+        Math.max(borrowers, starved.stream().mapToInt(ThreadDump::borrowers).average().orElse(0));
+    Threads requests = new Threads();
+    requests.add(starved);
+    Threads others =
+        requests.only(
+            thread ->
+                thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL);
+    possibleBorrowers = Math.max(possibleBorrowers, others.count());
   }
 
-  private static double borrowers(List<ThreadDump> dumps) {
-    return dumps.stream()
-        .filter(
-            dump ->
-                waitsForConnection(dump.threads())
-                    || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers())))
-        .mapToInt(ThreadDump::borrowers)
-        .average()
-        .orElse(0);
+  private static boolean lacksConnections(ThreadDump dump) {
+    return waitsForConnection(dump.threads())
+        || dump.pools().stream().anyMatch(pool -> waitsForConnection(pool.workers()));
   }
 
   private static boolean waitsForConnection(Map<SampledThread, Integer> threads) {
@@ -103,7 +110,12 @@ final class Trails {
           default -> holders("its owner was", blockers, false, named);
         };
     boolean movesOn = !next.site().map(Site::method).equals(here.site().map(Site::method));
-    return new Trail(next.text(), activity.cause(), resource, next.site(), movesOn);
+    // Carriers that compute are processors, and whatever else runs short then is a symptom.
+    boolean lacksCarrier =
+        activity == Activity.CARRIER
+            || blockers.only(thread -> thread.activity() == Activity.CARRIER).isMostOf(blockers);
+    Kind kind = lacksCarrier && next.kind() == Kind.CPU ? Kind.CPU : activity.cause();
+    return new Trail(next.text(), kind, resource, next.site(), movesOn);
   }
 
   /** The same for the busy threads of a pool. */
@@ -143,18 +155,14 @@ final class Trails {
         && slow.only(thread -> thread.frames().equals(frames)).count() == 0;
   }
 
-  /** A request can hold a connection outside of a transaction, as in an open session in view. */
+  /**
+   * A request can hold a connection outside of a transaction, as in an open session in view. Its
+   * stack does not show that, so no method is named.
+   */
   private Trail withoutHolders(String pool) {
-    Threads others =
-        slow.only(
-            thread ->
-                thread.activity() != Activity.POOL && thread.root().activity() != Activity.POOL);
-    if (others.count() >= Math.max(1, connectionsInUse / 2)) {
-      Threads usual = others.inUsualMethod();
-      Optional<Site> site = Optional.of(usual.site()).filter(any -> usual.isMostOf(others));
-      String place = site.map(one -> "in " + one.label()).orElse("by other requests");
-      String text = "; its connections may be held " + place + ", or have leaked";
-      return new Trail(text, Kind.CONNECTION_POOL, pool, site, true);
+    if (possibleBorrowers >= Math.max(1, connectionsInUse / 2)) {
+      String text = "; its connections may be held by other requests, or have leaked";
+      return new Trail(text, Kind.CONNECTION_POOL, pool, Optional.empty(), true);
     }
     String text =
         borrowers < NOTABLE

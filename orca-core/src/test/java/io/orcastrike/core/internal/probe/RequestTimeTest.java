@@ -169,11 +169,68 @@ class RequestTimeTest {
   }
 
   @Test
-  void namesPossibleHolderOutsideOfTransaction() {
+  void namesNoMethodThatWasNotSeenToHoldConnection() {
     target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
 
-    assertThat(texts().getFirst())
-        .contains("may be held in Billing.reserve (line 88), or have leaked");
+    assertThat(texts().getFirst()).contains("may be held by other requests, or have leaked");
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  @Test
+  void comparesPossibleHoldersWithThePoolWhileItWasEmpty() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    SampledThread waiter = thread("Orders.list", POOL, null);
+    IntFunction<Finding.Kind> besideOthers =
+        others ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s < 20 ? Map.of(JOB, 6) : Map.of(waiter, 600, JOB, others), 0)
+                .series(inUse, "in use", s -> s < 20 ? 1 : 20)
+                .findings(true)
+                .getFirst()
+                .kind();
+
+    assertThat(besideOthers.apply(6)).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(besideOthers.apply(15)).isEqualTo(Finding.Kind.CONNECTION_POOL);
+  }
+
+  @Test
+  void blamesComputationOnTheCarriersRatherThanWhatRunsShort() {
+    SampledThread ready = thread("Billing.reserve", Activity.CARRIER, HASH);
+    SampledThread waiter = thread("Orders.list", POOL, ready);
+    SampledThread behindPinned = thread("Billing.reserve", Activity.CARRIER, JOB);
+
+    assertThat(first(Map.of(ready, 200, HASH, 2)).kind()).isEqualTo(CPU);
+    assertThat(first(Map.of(waiter, 200, ready, 20, HASH, 2)))
+        .returns(CPU, Finding::kind)
+        .returns(Optional.of("Passwords.hash"), Finding::method);
+    assertThat(first(Map.of(behindPinned, 200, JOB, 2)).kind())
+        .isEqualTo(Finding.Kind.CARRIER_THREAD);
+  }
+
+  @Test
+  void namesTheSameHandlerInTextAndField() {
+    SampledThread holder = thread("Catalog.price", SOCKET, null);
+    Finding finding =
+        first(
+            Map.of(
+                calledFrom("Shop.buy", thread("Catalog.price", POOL, holder)), 90,
+                calledFrom("Shop.browse", thread("Catalog.price", POOL, holder)), 40,
+                calledFrom("Shop.browse", thread("Catalog.describe", POOL, holder)), 70));
+
+    assertThat(finding.handler()).contains("Shop.browse");
+    assertThat(finding.text()).contains("Shop.browse").doesNotContain("Shop.buy");
+  }
+
+  private static SampledThread calledFrom(String handler, SampledThread thread) {
+    Site site =
+        new Site(thread.site().method(), 88, thread.site().label(), handler, handler, handler);
+    return new SampledThread(
+        thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
+  }
+
+  private static Finding first(Map<SampledThread, Integer> threads) {
+    return new TargetModel(start -> 2.5).dumps(second -> threads, 0).findings(true).getFirst();
   }
 
   @Test
@@ -271,7 +328,8 @@ class RequestTimeTest {
     TargetMetric inUse =
         new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
     target
-        .dumps(whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
+        .dumps(
+            whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
         .series(inUse, "in use", second -> 10);
 
     assertThat(target.findings(true))
@@ -406,6 +464,14 @@ class RequestTimeTest {
   @Test
   void namesOtherProcessesIfMoreThreadsGotNoMoreOfFullMachine() {
     assertThat(besideOthers(target, s -> 0.8, HASH, 200)).containsExactly(CPU_CONTENTION);
+  }
+
+  @Test
+  void namesOtherProcessesOnlyIfTheyTookClearlyMoreThanTheTarget() {
+    assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.65, HASH, 200))
+        .containsExactly(CPU_CONTENTION, CPU);
+    assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.55, HASH, 200))
+        .containsExactly(CPU);
   }
 
   @Test
