@@ -19,7 +19,8 @@ class ProtocolVersionTest {
           entry(4, "0c93aca3a63165b2"),
           entry(5, "0e680bd3454025e6"),
           entry(6, "dea4a5ff793f3062"),
-          entry(7, "95de46dd51651609"));
+          entry(7, "95de46dd51651609"),
+          entry(8, "45ebd64ffb40ed7f"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
