@@ -65,6 +65,11 @@ final class ProbeBuffer {
   private final Map<String, DatabaseHistory> databases = new LinkedHashMap<>();
   private @Nullable Instant start;
 
+  /** The seconds between which iterations may have run. */
+  private double loadFrom;
+
+  private double loadTo = Double.POSITIVE_INFINITY;
+
   /** What is needed to notice that a metric has changed. */
   private record Series(int number, Kind kind, String description) {}
 
@@ -75,9 +80,21 @@ final class ProbeBuffer {
     this.mask = mask;
   }
 
-  /** Sets the start of the load. Nothing is recorded before this call. */
-  synchronized void begin(Instant t0) {
+  /**
+   * Sets the start of the load. Nothing is recorded before this call.
+   *
+   * @param now precedes the first iteration, even if {@code t0} has passed
+   */
+  synchronized void begin(Instant t0, Instant now) {
     start = t0;
+    loadFrom = seconds(t0, now);
+  }
+
+  /** Notes that the last iteration has ended. */
+  synchronized void end(Instant now) {
+    if (start != null) {
+      loadTo = seconds(start, now);
+    }
   }
 
   /** Removes and returns what was recorded, if anything. */
@@ -152,7 +169,7 @@ final class ProbeBuffer {
     public void count(String source, String name, Instant from, Instant to, double amount) {
       synchronized (ProbeBuffer.this) {
         if (start == null
-            || !to.isAfter(start)
+            || reading(start, to) <= 0
             || !to.isAfter(from)
             || !(Math.abs(amount) <= 1e18)) {
           return;
@@ -163,10 +180,10 @@ final class ProbeBuffer {
                 || counters.size() < (required.contains(name) ? 2 : 1) * MAX_METRICS;
         if (fits && increases.size() < MAX_INCREASES) {
           counters.add(key);
-          hasData |= seconds(start, to) > measuredFrom;
+          hasData |= reading(start, to) > measuredFrom;
           increases.add(
               new Increase(
-                  key.getFirst(), key.getLast(), seconds(start, from), seconds(start, to), amount));
+                  key.getFirst(), key.getLast(), reading(start, from), reading(start, to), amount));
         } else {
           warn("it has too many counters, so some costs are left out");
         }
@@ -213,8 +230,8 @@ final class ProbeBuffer {
       count(source, Cost.DATABASE_BLOCKS.id(), from, to, (double) all.blocks());
       synchronized (ProbeBuffer.this) {
         // From the same reading on as the costs.
-        if (start != null && seconds(start, measuredFrom == 0 ? to : from) > measuredFrom) {
-          database(source).add(seconds(start, from), seconds(start, to), statements);
+        if (start != null && reading(start, measuredFrom == 0 ? to : from) > measuredFrom) {
+          database(source).add(reading(start, from), reading(start, to), statements);
         }
       }
     }
@@ -361,6 +378,18 @@ final class ProbeBuffer {
   private static List<String> key(TargetMetric metric) {
     return List.of(
         TextClipper.name(metric.source(), MAX_TEXT), TextClipper.name(metric.name(), MAX_TEXT));
+  }
+
+  /**
+   * Returns the second of the run at which a counter was read. Iterations are known only by whole
+   * seconds, so a reading that precedes or follows them all is moved out of their first or last.
+   */
+  private double reading(Instant t0, Instant time) {
+    double second = seconds(t0, time);
+    if (second <= loadFrom) {
+      return Math.min(second, 0);
+    }
+    return second < loadTo ? second : Math.max(second, Math.ceil(loadTo));
   }
 
   private static double seconds(Instant from, Instant to) {

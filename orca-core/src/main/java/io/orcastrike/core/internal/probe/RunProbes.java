@@ -63,9 +63,9 @@ public final class RunProbes implements AutoCloseable {
     }
   }
 
-  /** Sets the start of the load, in nanoseconds of the wall clock. */
+  /** Sets the start of the load, in nanoseconds of the wall clock, before any drone begins. */
   public void begin(long t0) {
-    buffer.begin(Instant.EPOCH.plusNanos(t0));
+    buffer.begin(Instant.EPOCH.plusNanos(t0), now());
   }
 
   /** Removes and returns what the probes have recorded, if anything. */
@@ -84,6 +84,7 @@ public final class RunProbes implements AutoCloseable {
   }
 
   void stop(Duration within) throws InterruptedException {
+    buffer.end(now());
     close();
     long end = clock.nanos() + within.toNanos();
     for (Watch watch : watches) {
@@ -104,6 +105,10 @@ public final class RunProbes implements AutoCloseable {
   @Override
   public void close() {
     over.countDown();
+  }
+
+  private Instant now() {
+    return Instant.EPOCH.plusNanos(clock.wallNanos());
   }
 
   /** One probe, from its start to its end. */

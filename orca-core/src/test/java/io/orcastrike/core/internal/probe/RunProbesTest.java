@@ -83,7 +83,7 @@ class RunProbesTest {
                         "shop",
                         "sqlStatements",
                         Instant.EPOCH,
-                        Instant.now().plusSeconds(9),
+                        Instant.now(),
                         6 * 5.04));
 
     RunReport report =

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,30 @@ class StatementsTest {
         .isCloseTo(9, within(0.1));
     assertThat(statements.get(1).calls() / statements.get(1).iterations())
         .isCloseTo(1, within(0.02));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 3100", "-200, 2400"})
+  void countsExactlyIfLoadBeginsLateOrEndsWithinASecond(int firstMillis, int lastMillis) {
+    TargetHistory load = new TargetHistory(Set.of(), 0);
+    CostHistory costs = new CostHistory(load, 0);
+    ProbeBuffer buffer = new ProbeBuffer(Clock.system(), Set.of(), 0, text -> text);
+    DatabaseRecorder recorder = (DatabaseRecorder) buffer.recorder("db", "PostgresProbe");
+    Instant first = Instant.ofEpochMilli(firstMillis);
+    Instant middle = Instant.ofEpochMilli(1_500);
+    Instant last = Instant.ofEpochMilli(lastMillis);
+
+    buffer.begin(Instant.EPOCH, first.plusMillis(50));
+    recorder.executed("db", first, middle, Map.of(PAY, new Usage(5, 0, 0, 0)));
+    buffer.end(last.minusMillis(50));
+    recorder.executed("db", middle, last, Map.of(PAY, new Usage(4, 0, 0, 0)));
+    IntStream.range(0, 3).forEach(second -> add(load, second, 3, 3));
+    buffer.take().ifPresent(costs::add);
+    costs.end();
+
+    StatementResult pay = Statements.of(buffer.takeTotals(), costs).getFirst();
+    assertThat(pay.calls()).isEqualTo(9);
+    assertThat(pay.iterations()).isCloseTo(9, within(1e-9));
   }
 
   @Test
@@ -64,23 +89,12 @@ class StatementsTest {
     ProbeBuffer buffer =
         new ProbeBuffer(Clock.system(), Set.of(), warmUp, text -> text.replace("s3cret", "***"));
     DatabaseRecorder recorder = (DatabaseRecorder) buffer.recorder("db", "PostgresProbe");
-    buffer.begin(Instant.EPOCH);
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
     recorder.sized("db", Map.of("users", 1L, "Roles", 2L, "pets", 4L));
     for (int second = 0; second < seconds + LENGTH; second++) {
       int started = second < seconds ? 1 : 0;
       int ended = second >= LENGTH ? 1 : 0;
-      load.add(
-          IntervalDataBuilder.builder()
-              .fromSecond(second)
-              .toSecond(second + 1)
-              .started(started)
-              .succeeded(ended)
-              .response(Distribution.EMPTY)
-              .requests(Distribution.EMPTY)
-              .service(Distribution.EMPTY)
-              .build(),
-          Distribution.EMPTY,
-          Map.of());
+      add(load, second, started, ended);
       Map<String, Usage> used = new HashMap<>();
       used.put(LOG_IN, new Usage(9L * started, 0, 0, 90.0 * started));
       used.put(PAY, new Usage(ended, 0, 0, 10.0 * ended));
@@ -93,5 +107,20 @@ class StatementsTest {
     }
     costs.end();
     return Statements.of(buffer.takeTotals(), costs);
+  }
+
+  private static void add(TargetHistory load, int second, int started, int ended) {
+    load.add(
+        IntervalDataBuilder.builder()
+            .fromSecond(second)
+            .toSecond(second + 1)
+            .started(started)
+            .succeeded(ended)
+            .response(Distribution.EMPTY)
+            .requests(Distribution.EMPTY)
+            .service(Distribution.EMPTY)
+            .build(),
+        Distribution.EMPTY,
+        Map.of());
   }
 }

@@ -33,7 +33,7 @@ class TargetHistoryTest {
   private final TargetHistory history = new TargetHistory(Set.of("queue"), 61);
 
   TargetHistoryTest() {
-    buffer.begin(T0);
+    buffer.begin(T0, T0);
   }
 
   @Test
