@@ -22,7 +22,7 @@ final class ComparisonSection {
             ? comparison.runsBefore() + " earlier runs"
             : "run " + earlier.info().runId();
     html.section("comparison", "Compared with " + others);
-    writeOutcome(html, "", comparison);
+    writeOutcome(html, "", comparison, ComparisonTables.unjudged(comparison));
     html.begin("ul");
     comparison.reasons().forEach(reason -> html.element("li", reason, "dir", "auto"));
     html.end();
@@ -51,16 +51,11 @@ final class ComparisonSection {
     html.end();
   }
 
-  static void writeOutcome(HtmlWriter html, String prefix, Comparison comparison) {
+  static void writeOutcome(HtmlWriter html, String prefix, Comparison comparison, String suffix) {
     StatusStyle tone = tone(comparison.outcome());
     html.begin("p", "class", "said " + tone.styled());
     tone.write(html, 22);
-    html.element(
-            "strong",
-            prefix
-                + ComparisonTables.words(comparison.outcome())
-                + ComparisonTables.unjudged(comparison))
-        .end();
+    html.element("strong", prefix + ComparisonTables.words(comparison.outcome()) + suffix).end();
   }
 
   private static void changes(

@@ -70,7 +70,7 @@ final class HeaderSection {
     html.element("p", verdictText());
     TextList.write(html, report.reasons().stream().map(Notice::toString).toList());
     if (comparison != null && comparison.outcome().exitCode() != 0) {
-      ComparisonSection.writeOutcome(html, "Comparison: ", comparison);
+      ComparisonSection.writeOutcome(html, "Comparison: ", comparison, "");
     }
     html.end();
   }

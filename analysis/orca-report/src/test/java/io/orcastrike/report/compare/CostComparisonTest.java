@@ -61,6 +61,16 @@ class CostComparisonTest {
   }
 
   @Test
+  void keepsWhatWasNotJudgedOutOfThePagesVerdict() {
+    RunReport change = run(sql(20));
+
+    Comparison comparison = judged(List.of(run(sql(9))), change);
+
+    assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
+        .contains(">Comparison: worse<", ">worse; could not judge");
+  }
+
+  @Test
   void namesNoMethodFromFewSamples() {
     Comparison comparison = judged(List.of(run(bytes(758, 200, 0.1))), run(bytes(865, 307, 0.1)));
 
