@@ -80,11 +80,7 @@ class RunProbesTest {
             recorder ->
                 () ->
                     recorder.count(
-                        "shop",
-                        "sqlStatements",
-                        Instant.EPOCH,
-                        Instant.now(),
-                        6 * 5.04));
+                        "shop", "sqlStatements", Instant.EPOCH, Instant.now(), 6 * 5.04));
 
     RunReport report =
         run(
