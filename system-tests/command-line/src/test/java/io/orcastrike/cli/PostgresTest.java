@@ -137,7 +137,8 @@ class PostgresTest {
                 "select name as listed from pets where owner in (?)", server.logged(" as listed"),
                 "select first_pet()", server.logged("select first_pet()")));
     assertThat(report.statements())
-        .allSatisfy(each -> assertThat(each.calls() / each.iterations()).isCloseTo(1, within(0.1)));
+        .allSatisfy(
+            each -> assertThat(each.calls() / each.iterations()).isCloseTo(1, within(1e-9)));
     assertThat(ResultJson.read(out.resolve("result.json")).statements())
         .isEqualTo(report.statements());
     Map<String, String> outputs = Markers.files(out);
@@ -218,13 +219,30 @@ class PostgresTest {
   }
 
   @Test
+  void warnsOfReadingThatHangsBeyondTheLoad() throws Exception {
+    try (Connection blocker = server.connect(database)) {
+      blocker.setAutoCommit(false);
+      Body lock =
+          it -> {
+            if (it.number() == 0) {
+              execute(blocker, "alter view pg_stat_activity rename to locked");
+            }
+          };
+
+      assertThat(warnings(run(server.url(database, "monitor"), 2, lock))).contains(" failed: ");
+    }
+  }
+
+  @Test
   void warnsOfWhatIsMissingWithTheRemedy(@TempDir Path second) throws Exception {
+    server.execute(database, "revoke usage on schema \"Stats\" from public");
     try (PostgresServer plain = new PostgresServer(second, "");
         ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       RunReport report =
           test(1, it -> {})
               .probe(PostgresProbe.of(server.url("postgres", "monitor")))
               .probe(PostgresProbe.of(server.url(database, "nosy")))
+              .probe(PostgresProbe.of(server.url(database, "monitor")))
               .probe(PostgresProbe.of(plain.url("postgres", "shop")))
               .probe(
                   PostgresProbe.of(server.url(database, ""))
@@ -239,7 +257,7 @@ class PostgresTest {
       assertThat(warnings(report))
           .contains("the extension is missing; run CREATE EXTENSION pg_stat_statements")
           .contains("GRANT pg_monitor", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
-          .contains("/a: no data: ");
+          .contains("USAGE on the extension's schema", "/a: no data: ");
       assertThat(server.logged("FATAL:  password authentication failed")).isOne();
       Markers.assertNoneIn(Markers.files(out));
     }

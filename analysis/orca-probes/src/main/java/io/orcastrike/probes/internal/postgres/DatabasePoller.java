@@ -95,6 +95,7 @@ public final class DatabasePoller implements AutoCloseable {
 
   /** Returns false if the login was rejected, since more attempts could lock the account. */
   private boolean connectAndPoll() throws InterruptedException {
+    boolean isAfterLoad = false;
     try (Statistics statistics = new Statistics(address.connect())) {
       database.sized(address.source(), statistics.tables());
       readStatements(statistics);
@@ -108,6 +109,7 @@ public final class DatabasePoller implements AutoCloseable {
           readStatements(statistics);
         }
       }
+      isAfterLoad = true;
       readStatements(statistics);
       database.sized(address.source(), statistics.tables());
       return true;
@@ -115,7 +117,7 @@ public final class DatabasePoller implements AutoCloseable {
       String state = Objects.requireNonNullElse(e.getSQLState(), "");
       failure = explain(e, state);
       // A test may start its database late, and stop it after the load.
-      failures += readings > 0 && closing.getCount() > 0 ? 1 : 0;
+      failures += readings > 0 && !isAfterLoad ? 1 : 0;
       return !state.startsWith("28");
     }
   }
@@ -155,6 +157,8 @@ public final class DatabasePoller implements AutoCloseable {
           case "28000", "28P01", "08004" ->
               "; give the login in ORCA_DATABASE_USER and ORCA_DATABASE_PASSWORD";
           case "55000" -> "; add it there, and restart the server";
+          case "42501" ->
+              "; grant the user CONNECT on the database, and USAGE on the extension's schema";
           case "42703" ->
               "; use PostgreSQL 14 or newer, and run ALTER EXTENSION pg_stat_statements UPDATE";
           default -> "";
