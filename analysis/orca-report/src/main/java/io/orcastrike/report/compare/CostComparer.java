@@ -212,6 +212,12 @@ final class CostComparer {
         return;
       }
       statements = is > was ? heavier : List.of();
+    } else if (cost.is(Cost.DATABASE_BLOCKS) && spread.isEmpty()) {
+      // The stalls that a lost index causes widen the margin of the very run that lost it.
+      List<StatementChange> heavier = grown(earlier, later).readingPerCall();
+      if (!heavier.isEmpty()) {
+        notes.add("In the database, " + CostSummary.statements(heavier, text -> text) + ".");
+      }
     }
     // A busier database slows down all code that shares its processors or waits for it.
     // Its costs come first in Cost, so they have been compared by now.

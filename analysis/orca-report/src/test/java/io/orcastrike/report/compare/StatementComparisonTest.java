@@ -63,6 +63,18 @@ class StatementComparisonTest {
   }
 
   @Test
+  void namesStatementThatLostItsIndexInUnevenRun() {
+    RunReport after =
+        RunReportData.toBuilder(run(statement(PETS, 1, 487, 90_000)))
+            .costs(List.of(new CostResultData("databaseBlocks", 487, 200, 1, List.of())))
+            .build();
+    List<RunReport> history = List.of(run(statement(PETS, 1, 3, 30_000)));
+
+    assertThat(RunComparer.history(history, Set.of(), after, CompareSettings.DEFAULT).notes())
+        .contains("In the database, select a from pets reads more (blocks per call: 3 to 487).");
+  }
+
+  @Test
   void namesStatementThatIsNewOrRunsMoreOften() {
     RunReport after = run(OWNERS, statement(PETS, 14, 3, 100));
 
