@@ -165,7 +165,9 @@ final class Readings {
   private void addConnectionPools(
       Kind kind, String label, String waiting, String inUse, String max) {
     for (SeriesName pending : page.series(waiting)) {
-      String pool = pool(pending, label, max);
+      // R2DBC's pools have the names of beans, such as connectionFactory.
+      String pool =
+          (waiting.equals(R2DBC_PENDING) ? "the R2DBC pool " : "") + pool(pending, label, max);
       addKnown(
           metric(pending, kind, "waiting for a connection from " + pool)
               .withCause(Finding.Kind.CONNECTION_POOL)

@@ -95,8 +95,11 @@ class ReadingsTest {
     assertThat(read("", page))
         .extracting(each -> each.metric().kind(), each -> each.metric().description(), Value::value)
         .containsExactly(
-            tuple(Kind.PENDING, "waiting for a connection from orders (size 10)", 23.0),
-            tuple(Kind.NUMBER, "connections in use in orders (size 10)", 10.0));
+            tuple(
+                Kind.PENDING,
+                "waiting for a connection from the R2DBC pool orders (size 10)",
+                23.0),
+            tuple(Kind.NUMBER, "connections in use in the R2DBC pool orders (size 10)", 10.0));
   }
 
   @ParameterizedTest
