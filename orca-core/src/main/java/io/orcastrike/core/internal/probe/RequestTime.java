@@ -18,11 +18,13 @@ import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -178,7 +180,10 @@ final class RequestTime {
     double explained = bottleneck.isEmpty() ? Math.min(1, excess / seconds.moreWaiting()) : 1;
     if (explained >= NOTABLE || excess >= Findings.MANY_THREADS) {
       for (Group group : groups) {
-        if (group.excess() >= NOTABLE * excess && !isBystander(group) && isNew(group, named)) {
+        if (group.excess() >= NOTABLE * excess
+            && !isBystander(group)
+            && !isOverhead(group)
+            && isNew(group, named)) {
           double share = left * explained * group.excess() / excess;
           suspects.add(
               suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
@@ -200,6 +205,13 @@ final class RequestTime {
         && seconds.waiting() - slow.count() >= (1 - NOTABLE) * failed
         && slow.count() <= (1 + NOTABLE) * (seconds.waiting() - failed)
         && !isRunning(group);
+  }
+
+  /** A framework runs for every request, which says nothing unless it keeps a thread busy. */
+  private static boolean isOverhead(Group group) {
+    return isRunning(group)
+        && group.threads().count() < 1
+        && group.threads().site().handler().isEmpty();
   }
 
   private static double excess(List<Group> groups) {
@@ -262,11 +274,11 @@ final class RequestTime {
 
   /** A full pool cannot have more threads than before, so all that occupies it counts. */
   private List<Group> groups(Predicate<SampledThread> selected) {
-    Map<String, Threads> before =
-        bottleneck.isEmpty() ? fast.only(selected).by(RequestTime::cause) : Map.of();
+    Function<SampledThread, String> causes = causes();
+    Map<String, Threads> before = bottleneck.isEmpty() ? fast.only(selected).by(causes) : Map.of();
     List<Group> groups = new ArrayList<>();
     slow.only(selected)
-        .by(RequestTime::cause)
+        .by(causes)
         .forEach(
             (cause, threads) -> {
               double excess = threads.count() - before.getOrDefault(cause, new Threads()).count();
@@ -276,6 +288,20 @@ final class RequestTime {
             });
     groups.sort(Comparator.comparingDouble(group -> -group.excess()));
     return groups;
+  }
+
+  /** Not every dump shows a lock's owner, so those who wait at the same line share its cause. */
+  private Function<SampledThread, String> causes() {
+    Map<String, String> owners = new HashMap<>();
+    slow.only(thread -> thread.activity() == Activity.LOCK && thread.blocker() != null)
+        .only(thread -> !isStuck(thread))
+        .by(thread -> thread.site().label())
+        .forEach(
+            (line, waiting) -> owners.put(line, cause(waiting.usual(RequestTime::cause).any())));
+    return thread ->
+        thread.activity() == Activity.LOCK && thread.blocker() == null
+            ? owners.getOrDefault(thread.site().label(), cause(thread))
+            : cause(thread);
   }
 
   private static String cause(SampledThread thread) {

@@ -17,9 +17,13 @@ import java.util.Set;
 
 /** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
 final class Trails {
+  /** In fewer dumps, it is chance which of several methods is seen most often. */
+  private static final int DUMPS_TO_RANK = 10;
+
   private final Threads slow;
   private final double connectionsInUse;
   private final List<BusyPool> pools = new ArrayList<>();
+  private int slowDumps;
 
   /** How many threads held a connection while others waited for one, in the JVM with the most. */
   private double borrowers;
@@ -51,6 +55,7 @@ final class Trails {
   /** Adds a JVM's dumps of the slow seconds, and those to compare them with. */
   void add(String source, List<ThreadDump> dumps, List<ThreadDump> usual) {
     pools.addAll(BusyPool.of(source, dumps, usual));
+    slowDumps = Math.max(slowDumps, dumps.size());
     List<ThreadDump> starved = dumps.stream().filter(Trails::lacksConnections).toList();
     borrowers =
         Math.max(borrowers, starved.stream().mapToInt(ThreadDump::borrowers).average().orElse(0));
@@ -100,7 +105,12 @@ final class Trails {
     }
     Threads blockers = waiting.blockers();
     if (blockers.count() < NOTABLE * waiting.count()) {
-      return here;
+      if (activity != Activity.LOCK || blockers.count() == 0) {
+        return here;
+      }
+      // An owner that was rarely seen is worth a mention, but not the blame.
+      String owner = holders("when its owner was seen, it was", blockers, false, named).text();
+      return new Trail(owner, here.kind(), resource, here.site(), false);
     }
     Trail next =
         switch (activity) {
@@ -131,13 +141,18 @@ final class Trails {
   private Trail holders(String subject, Threads holders, boolean ofConnections, Set<String> named) {
     Threads inMethod = holders.inUsualMethod();
     Threads usual = inMethod.usual(SampledThread::activity);
+    if (!inMethod.isMostOf(holders) && slowDumps < DUMPS_TO_RANK) {
+      Kind kind = holders.usual(SampledThread::activity).any().activity().cause();
+      return new Trail("; " + subject + " in several methods", kind, "", Optional.empty(), true);
+    }
     named.add(usual.site().method());
     String place =
-        "; %s in %s%s, "
+        "; %s in %s%s%s, "
             .formatted(
                 subject,
                 inMethod.isMostOf(holders) ? "" : "several methods, most often in ",
-                usual.site().label());
+                usual.site().label(),
+                calledFrom(usual));
     if (ofConnections && usual.any().activity() == Activity.POOL) {
       String text = place + "waiting for a second connection";
       return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(usual.site()), true);
@@ -146,6 +161,14 @@ final class Trails {
     String outside = ofConnections && isOutsideRequests(usual) ? ", outside any request" : "";
     String text = place + usual.description() + outside + next.text();
     return new Trail(text, next.kind(), next.resource(), next.site(), true);
+  }
+
+  /** The innermost method may be a helper that many share, so the outermost tells the job. */
+  private static String calledFrom(Threads holders) {
+    String handler = holders.handler();
+    return handler.isEmpty() || handler.equals(holders.site().method())
+        ? ""
+        : ", called from " + holders.usual(thread -> thread.site().handler()).site().entry();
   }
 
   /** Where only workers ask for connections, they do so on behalf of requests. */

@@ -127,6 +127,62 @@ class RequestTimeTest {
   }
 
   @Test
+  void saysWhichJobCalledTheOwnersMethod() {
+    Site site = new Site("Http.call", 2, "Http.call (line 2)", "", "Job.run", "Job.run (line 7)");
+    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+
+    assertThat(texts().getFirst())
+        .contains("its owner was in Http.call (line 2), called from Job.run (line 7), sleeping");
+  }
+
+  @Test
+  void namesLockOnceIfOnlySomeDumpsShowItsOwner() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(texts()).singleElement().asString().contains("its owner was in Job.run");
+  }
+
+  @Test
+  void mentionsOwnerThatWasRarelySeenWithoutBlamingIt() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(methods(target)).containsExactly("Cache.get");
+    assertThat(texts().getFirst())
+        .endsWith("when its owner was seen, it was in Job.run (line 88), sleeping");
+  }
+
+  @Test
+  void ranksSeveralHoldersOnlyWithEnoughDumps() {
+    Map<SampledThread, Integer> waiting =
+        Map.of(
+            thread("Cart.add", POOL, RESERVE), 80,
+            thread("Cart.add", POOL, LIST), 60,
+            thread("Cart.add", POOL, JOB), 60);
+    IntFunction<Finding> withDumpEvery =
+        seconds ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting, 0, false) : null)
+                .findings(true)
+                .getFirst();
+
+    assertThat(withDumpEvery.apply(1).method()).contains("Billing.reserve");
+    assertThat(withDumpEvery.apply(8).method()).isEmpty();
+    assertThat(withDumpEvery.apply(8).text()).contains("were held in several methods;");
+  }
+
+  @Test
+  void doesNotNameFrameworkThatSometimesRunsOnEventLoop() {
+    Site library = new Site("org.springframework", "org.springframework");
+    var running = new SampledThread(List.of(), library, RUNNING, "running", "", null);
+    target.dumps(s -> TargetModel.dump(s % 3 == 0 ? Map.of() : Map.of(running, 1), 0, s % 3 != 0));
+
+    assertThat(texts()).isEmpty();
+  }
+
+  @Test
   void namesFullThreadPoolAndWhereItsThreadsAre() {
     target.dumps(second -> Map.of(RESERVE, 4), 4);
 
@@ -472,6 +528,12 @@ class RequestTimeTest {
         .containsExactly(CPU_CONTENTION, CPU);
     assertThat(besideOthers(new TargetModel(start -> 2.5), s -> 0.55, HASH, 200))
         .containsExactly(CPU);
+  }
+
+  @Test
+  void namesOtherProcessesLastIfTheRequestsWaitedForSomethingElse() {
+    assertThat(besideOthers(target, s -> s < 15 ? 0.1 : 0.8, RESERVE, 200))
+        .containsExactly(Finding.Kind.NETWORK_IO, CPU_CONTENTION);
   }
 
   @Test
