@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.internal.Formats;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +28,9 @@ final class DatabaseFindings {
   /** Fewer samples may be chance. */
   private static final int MIN_SAMPLES = 3;
 
+  /** More sessions than a single background job has. */
+  private static final double SEVERAL = 1.5;
+
   private static final int MAX_STATEMENT = 200;
 
   /**
@@ -33,6 +38,7 @@ final class DatabaseFindings {
    *
    * @param text the evidence, as a clause
    * @param share of the waiting time that it could account for, 0 to 1
+   * @param ofConnections the share of the connections that it occupied
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
    * @param isNotable whether it explains the slow seconds without other evidence
    */
@@ -42,6 +48,7 @@ final class DatabaseFindings {
       String statement,
       String text,
       double share,
+      double ofConnections,
       boolean fillsPool,
       boolean isNotable) {}
 
@@ -61,7 +68,8 @@ final class DatabaseFindings {
     List<Finding> all = new ArrayList<>(others);
     // Connections that are busy have not leaked.
     all.removeIf(each -> each.kind() == Kind.CONNECTION_LEAK && cause.fillsPool);
-    Optional<Finding> start = all.stream().filter(each -> leadsTo(each, cause)).findFirst();
+    List<Finding> symptoms = all.stream().filter(each -> leadsTo(each, cause)).toList();
+    Optional<Finding> start = symptoms.stream().min(comparing(each -> each.method().isEmpty()));
     if (start.isEmpty() && !cause.isNotable) {
       return others;
     }
@@ -90,18 +98,20 @@ final class DatabaseFindings {
     Predicate<Finding> comesLater =
         each ->
             (cause.isNotable && each.kind() == Kind.CPU_CONTENTION)
-                || start
-                    .map(each::equals)
-                    .orElse(each.method().isEmpty() && each.share() < cause.share);
+                || symptoms.contains(each)
+                || (start.isEmpty() && each.method().isEmpty() && each.share() < cause.share);
     all.add((int) all.stream().takeWhile(comesLater.negate()).count(), finding);
     start.ifPresent(all::remove);
     return all;
   }
 
+  /** Where dumps show who held a pool's connections, a few busy sessions do not explain it. */
   private static boolean leadsTo(Finding finding, Cause cause) {
     return switch (finding.kind()) {
       case NETWORK_IO -> finding.resource().equals(Optional.of("PostgreSQL"));
-      case CONNECTION_POOL -> cause.fillsPool;
+      case CONNECTION_POOL ->
+          cause.isNotable
+              && (finding.method().isEmpty() || cause.ofConnections >= Findings.NOTABLE);
       default -> false;
     };
   }
@@ -114,9 +124,9 @@ final class DatabaseFindings {
 
   /** Returns what accounts for most of the sessions that were busy in the slow seconds only. */
   private static Optional<Cause> cause(SlowSeconds seconds, DatabaseHistory database) {
-    List<Map<Session, Integer>> samples = database.samples(seconds.isSlow());
-    Map<Session, Double> slow = mean(samples);
-    Map<Session, Double> fast = mean(database.samples(seconds.isFast()));
+    int samples = database.samples(seconds.isSlow()).size();
+    Map<Session, Double> slow = mean(database, seconds.isSlow());
+    Map<Session, Double> fast = mean(database, seconds.isFast());
     Map<Session, Double> before = by(fast, DatabaseFindings::group);
     Map<Session, Double> during = by(slow, DatabaseFindings::group);
     Map<Session, Double> more = new HashMap<>(during);
@@ -128,7 +138,7 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < Math.max(sum(more), 1) / 2 || count * samples.size() < MIN_SAMPLES) {
+    if (excess < Math.max(sum(more), 1) / 2 || count * samples < MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;
@@ -138,7 +148,7 @@ final class DatabaseFindings {
     // Far more sessions than requests that wait must be working for someone else.
     boolean isNotable =
         fillsPool
-            || (hasDoubled && excess >= Findings.MANY_THREADS)
+            || (hasDoubled && excess >= SEVERAL)
             || (ofWaiting >= 0.5 && excess <= 1.5 * seconds.waiting());
     slow.keySet().removeIf(session -> !group(session).equals(group));
     String statement = largest(by(slow, Session::statement));
@@ -149,6 +159,7 @@ final class DatabaseFindings {
             statement,
             describe(group.state(), statement, slow),
             Math.min(1, Math.max(ofWaiting, fillsPool ? ofConnections : 0)),
+            ofConnections,
             fillsPool,
             isNotable));
   }
@@ -195,12 +206,23 @@ final class DatabaseFindings {
         : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
   }
 
-  private static Map<Session, Double> mean(List<Map<Session, Integer>> samples) {
+  /**
+   * Samples are scarce while the machine is busiest, so a statement's own time counts if it is
+   * more. That time includes waits for locks, which only samples can tell apart.
+   */
+  private static Map<Session, Double> mean(DatabaseHistory database, IntPredicate seconds) {
+    List<Map<Session, Integer>> samples = database.samples(seconds);
     Map<Session, Double> mean = new HashMap<>();
     for (Map<Session, Integer> sample : samples) {
       sample.forEach(
           (session, count) -> mean.merge(session, 1.0 * count / samples.size(), Double::sum));
     }
+    Map<String, Double> timed = database.occupied(seconds);
+    mean.keySet().stream()
+        .filter(session -> session.state() == State.BLOCKED)
+        .forEach(session -> timed.remove(session.statement()));
+    timed.forEach(
+        (text, count) -> mean.merge(new Session(State.RUNNING, text, null), count, Math::max));
     return mean;
   }
 

@@ -130,6 +130,26 @@ public final class DatabaseHistory {
     return sums;
   }
 
+  /**
+   * Returns how many sessions each statement occupied on average in the selected seconds. One that
+   * takes over a second is left out, because all its time counts for the period in which it ends.
+   */
+  Map<String, Double> occupied(IntPredicate seconds) {
+    List<Period> selected =
+        periods.stream().filter(each -> seconds.test((int) ((each.from + each.to) / 2))).toList();
+    double millis = 1_000 * selected.stream().mapToDouble(each -> each.to - each.from).sum();
+    Map<String, Double> sessions = new HashMap<>();
+    for (Period period : selected) {
+      period.statements.forEach(
+          (text, usage) -> {
+            if (millis > 0 && usage.millis() < 1_000.0 * usage.calls()) {
+              sessions.merge(text, usage.millis() / millis, Double::sum);
+            }
+          });
+    }
+    return sessions;
+  }
+
   /** Returns the samples of the selected seconds. */
   List<Map<Session, Integer>> samples(IntPredicate seconds) {
     return samples.stream()

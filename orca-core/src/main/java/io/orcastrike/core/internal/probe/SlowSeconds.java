@@ -95,15 +95,20 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
     return new SlowSeconds(slow, List.of(), failed);
   }
 
-  /** Tells whether even the fast seconds may have been slow. */
+  /**
+   * Tells whether even the fast seconds may have been slow. The one before a slow second can look
+   * fast because its slowest requests have not ended.
+   */
   boolean neverFast() {
-    return fast.stream().allMatch(second -> second.latency >= FLOOR);
+    IntPredicate isSlow = isSlow();
+    return fast.stream()
+        .allMatch(second -> second.latency >= FLOOR || isSlow.test(second.slot.toSecond()));
   }
 
   /** Returns how a finding begins. */
   String when() {
     if (2 * sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.requests())) {
-      return "while most requests failed";
+      return "in the slowest seconds, when most requests failed";
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));

@@ -1,13 +1,16 @@
 package io.orcastrike.core.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
+import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.FindingDataBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +97,63 @@ class DatabaseFindingsTest {
         .endsWith("2 sessions were running \"select a from t\"");
   }
 
+  @Test
+  void namesStatementThatTakesMostOfTheDatabasesTimeOnFewConnections() {
+    Map<Session, Integer> sessions = Map.of(SCAN, 2, HOLDER, 8);
+    Finding heldElsewhere = finding(Kind.CONNECTION_POOL, "main");
+
+    assertThat(join(sessions, barePool()))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("; in the database, 2 sessions were running \"select a from t\"");
+    assertThat(join(sessions, heldElsewhere))
+        .startsWith(heldElsewhere)
+        .extracting(Finding::kind)
+        .containsExactly(Kind.CONNECTION_POOL, Kind.STATEMENT);
+  }
+
+  @Test
+  void putsLockBeforeThePoolThatItEmptied() {
+    Map<Session, Integer> sessions = Map.of(WAITER, 4, HOLDER, 1, IDLE, 5);
+
+    assertThat(join(sessions, barePool(), finding(Kind.NETWORK_IO, "PostgreSQL")))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(
+            tuple(Kind.DATABASE_LOCK, Optional.of("Pets.find")),
+            tuple(Kind.CONNECTION_POOL, Optional.empty()));
+    assertThat(join(sessions, finding(Kind.CONNECTION_POOL, "main")))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.DATABASE_LOCK);
+  }
+
+  @Test
+  void trustsTimeOfShortStatementsThatSamplesMissed() {
+    Map<Session, Integer> sessions = Map.of(IDLE, 10);
+
+    assertThat(join(sessions, new Usage(20, 0, 0, 3_000)))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("3 sessions were running \"select a from t\"");
+    assertThat(join(sessions, new Usage(1, 0, 0, 3_000))).isEmpty();
+  }
+
+  @Test
+  void doesNotCompareWithSecondsInWhichTheLockHadJustBegun() {
+    var periodic =
+        new TargetModel(time -> time < 9 ? 0.1 : time % 3 < 1.4 ? 0.02 : 2.99 - time % 3)
+            .sessions(s -> s < 9 ? Map.of(IDLE, 3) : Map.of(WAITER, 5, HOLDER, 1));
+
+    assertThat(periodic.findings(true)).extracting(Finding::kind).contains(Kind.DATABASE_LOCK);
+  }
+
+  private static Finding barePool() {
+    return FindingDataBuilder.builder((FindingData) finding(Kind.CONNECTION_POOL, "main"))
+        .method(Optional.empty())
+        .build();
+  }
+
   private static TargetModel spike() {
     return new TargetModel(time -> time >= 15 && time < 25 ? 1 : 0.005);
   }
@@ -104,8 +164,14 @@ class DatabaseFindingsTest {
 
   /** Adds the sessions to other findings, for a run in which 100 requests always waited. */
   private static List<Finding> join(Map<Session, Integer> sessions, Finding... others) {
+    return join(sessions, Usage.NONE, others);
+  }
+
+  /** The same, with what the scan used in each second. */
+  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, Finding... others) {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
+    IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
     LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
     SlowSeconds seconds =
         new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());

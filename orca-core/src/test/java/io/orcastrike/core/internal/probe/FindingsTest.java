@@ -266,7 +266,7 @@ class FindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .startsWith("while most requests failed, ");
+        .startsWith("in the slowest seconds, when most requests failed, ");
   }
 
   @Test
@@ -295,6 +295,7 @@ class FindingsTest {
     TargetModel target =
         slowInSecondHalf().inJourneys().failingAfter(2).waiting("a", POOL, 0.9, 200);
 
-    assertThat(target.findings(false).getFirst().text()).startsWith("while most requests failed, ");
+    assertThat(target.findings(false).getFirst().text())
+        .startsWith("in the slowest seconds, when most requests failed, ");
   }
 }
