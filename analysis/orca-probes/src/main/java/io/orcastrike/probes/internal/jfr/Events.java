@@ -241,8 +241,6 @@ final class Events {
       this.length = seconds(Duration.between(from, to));
     }
 
-    
-
     void set(TargetMetric metric, double value) {
       recorder.set(metric, from, to, value);
     }
