@@ -189,7 +189,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
   private static IntPredicate contains(List<Second> seconds) {
     BitSet numbers = new BitSet();
     seconds.forEach(second -> numbers.set(second.slot.fromSecond(), second.slot.toSecond()));
-    return numbers::get;
+    return second -> second >= 0 && numbers.get(second); // a reading may precede the load
   }
 
   static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {
