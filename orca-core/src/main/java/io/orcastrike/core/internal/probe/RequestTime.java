@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.probe.Trails.Trail;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.TargetMetric;
@@ -373,7 +374,7 @@ final class RequestTime {
    */
   private static List<String> place(Threads lead, Trail trail) {
     if (lead.any().activity() == Activity.LOGGING) {
-      return List.of(trail.site().orElseThrow().label());
+      return trail.site().stream().map(Site::label).toList();
     }
     if (trail.movesOn()) {
       return List.of();
