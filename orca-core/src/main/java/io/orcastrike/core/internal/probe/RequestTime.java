@@ -353,8 +353,10 @@ final class RequestTime {
         (place.isEmpty() ? "" : "in " + String.join(", called from ", place) + ", ")
             + describe(group, activity, trail)
             + remark;
-    // A leak holds up every handler that needs a connection.
-    String handler = trail.kind() == Kind.CONNECTION_LEAK ? "" : lead.handler();
+    // A leak, or a lack of carriers, holds up every handler alike.
+    boolean holdsUpAll =
+        trail.kind() == Kind.CONNECTION_LEAK || lead.any().activity() == Activity.CARRIER;
+    String handler = holdsUpAll ? "" : lead.handler();
     if (!handler.isEmpty()) {
       String entry = lead.usual(thread -> thread.site().handler()).site().entry();
       text += place.contains(entry) ? "" : "; the requests came through " + entry;

@@ -265,6 +265,17 @@ class RequestTimeTest {
   }
 
   @Test
+  void namesNoHandlerThatMerelyWaitsForACarrier() {
+    SampledThread ready = calledFrom("Shop.export", thread("Export.write", Activity.CARRIER, HASH));
+
+    Finding finding = first(Map.of(ready, 200, HASH, 2));
+
+    assertThat(finding.method()).contains("Passwords.hash");
+    assertThat(finding.handler()).isEmpty();
+    assertThat(finding.text()).doesNotContain("Shop.export");
+  }
+
+  @Test
   void namesTheSameHandlerInTextAndField() {
     SampledThread holder = thread("Catalog.price", SOCKET, null);
     Finding finding =
