@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A library that the host, the program that loads a test, provides to that test.
  *
  * <p>The classes of a <em>shared</em> library are those of the host. A <em>copied</em> library is
- * defined anew in the class loader of each test that does not bring its own version.
+ * defined anew in the class loader of each test that does not bring its own version. A test's own
+ * version of an Orca module is never used, since the modules call each other's internals.
  *
  * <p>Immutable.
  */
@@ -19,27 +20,29 @@ public final class HostLibrary {
   private static final String JACKSON = "com.fasterxml.jackson.core";
   private static final String JACKSON_TYPES = "com.fasterxml.jackson.datatype";
 
+  /** The packages of all of Orca's modules, whether tests get them or not. */
+  private static final Set<String> ORCA_PACKAGES =
+      Set.of(
+          """
+          api cli core elasticsearch grpc http http2 importer junit maven micrometer nativetls otlp
+          plugin probes redis report result shaded spi spring testkit\
+          """
+              .split("\\s"));
+
   /** Without those of bindings and bridges, which are the test's own. */
   private static final Set<String> SLF4J_PACKAGES =
       Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
 
   /** How a library's classes reach a test. */
   enum Mode {
-    /** They come from the host, whatever the test's files hold. */
+    /** They are the host's, so that all tests of a drone find them warmed up. */
     SHARED,
-
-    /** They are shared if the host has them, so that all tests of a drone find them warmed up. */
-    SHARED_IF_PRESENT,
 
     /** They are copied, and then use the test's libraries, as orca-grpc uses its gRPC. */
     COPIED,
 
     /** They are copied unless the test has a Jackson 2, since its versions must not be mixed. */
-    COPIED_WITHOUT_JACKSON;
-
-    boolean isShared() {
-      return this == SHARED || this == SHARED_IF_PRESENT;
-    }
+    COPIED_WITHOUT_JACKSON
   }
 
   /** The first that has a package owns it, so orca-websocket precedes orca-http. */
@@ -47,11 +50,11 @@ public final class HostLibrary {
       List.of(
           api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest"),
           api(
-              Mode.SHARED_IF_PRESENT,
+              Mode.SHARED,
               ORCA,
               "orca-websocket",
               "io.orcastrike.http.websocket.WebSockets"),
-          api(Mode.SHARED_IF_PRESENT, ORCA, "orca-http", "io.orcastrike.http.Http"),
+          api(Mode.SHARED, ORCA, "orca-http", "io.orcastrike.http.Http"),
           service("orca-http2"),
           service("orca-native-tls"),
           new HostLibrary(
@@ -101,7 +104,7 @@ public final class HostLibrary {
 
   /** A service that orca-http finds in the host. A test sees none of its classes. */
   private static HostLibrary service(String artifact) {
-    return new HostLibrary(Mode.SHARED_IF_PRESENT, ORCA, artifact, any -> false, null);
+    return new HostLibrary(Mode.SHARED, ORCA, artifact, any -> false, null);
   }
 
   /** A module that orca-http registers with the test's copy of Jackson. */
@@ -125,12 +128,12 @@ public final class HostLibrary {
 
   /** Returns the shared libraries, which precede a test's own on its class path. */
   public static List<HostLibrary> shared() {
-    return ALL.stream().filter(each -> each.mode.isShared()).toList();
+    return ALL.stream().filter(each -> each.mode == Mode.SHARED).toList();
   }
 
   /** Returns the copied libraries, which follow a test's own on its class path. */
   public static List<HostLibrary> copied() {
-    return ALL.stream().filter(each -> !each.mode.isShared()).toList();
+    return ALL.stream().filter(each -> each.mode != Mode.SHARED).toList();
   }
 
   /**
@@ -138,7 +141,7 @@ public final class HostLibrary {
    * ones, and Orca's own modules, whose version must be that of the host.
    */
   public static List<HostLibrary> provided() {
-    return ALL.stream().filter(each -> each.mode.isShared() || each.group.equals(ORCA)).toList();
+    return ALL.stream().filter(each -> each.mode == Mode.SHARED || each.group.equals(ORCA)).toList();
   }
 
   /** Returns how the host provides a class, or null if it does not. */
@@ -167,8 +170,16 @@ public final class HostLibrary {
 
   /** Tells whether a class belongs to a shared library. */
   static boolean isShared(String className) {
-    Mode mode = modeOf(className);
-    return mode != null && mode.isShared();
+    return modeOf(className) == Mode.SHARED;
+  }
+
+  /** Tells whether a class belongs to one of Orca's modules, which a test must not bring. */
+  static boolean isOfOrca(String className) {
+    String prefix = ORCA + ".";
+    int end = className.indexOf('.', prefix.length());
+    return className.startsWith(prefix)
+        && end > 0
+        && ORCA_PACKAGES.contains(className.substring(prefix.length(), end));
   }
 
   /** Returns its Maven group, such as {@code org.slf4j}. */

@@ -1,7 +1,7 @@
 package io.orcastrike.core.loader;
 
 /**
- * Thrown when a test uses a module of Orca that the host does not have.
+ * Thrown when a test uses a module of Orca that the host does not provide.
  *
  * <p>It is an error because the JVM passes errors of a class loader on, whereas it replaces the
  * message of a {@link ClassNotFoundException} with the name of the class.
@@ -9,17 +9,32 @@ package io.orcastrike.core.loader;
 final class MissingModuleError extends NoClassDefFoundError {
   private static final long serialVersionUID = 1L;
 
-  private final String module;
+  private final String needed;
+  private final String remedy;
 
-  MissingModuleError(HostLibrary library) {
-    super(
-        "the test needs %s; add that dependency to the application that loads the test"
-            .formatted(library));
-    this.module = library.toString();
+  private MissingModuleError(String needed, String remedy) {
+    super("the test needs %s; %s".formatted(needed, remedy));
+    this.needed = needed;
+    this.remedy = remedy;
   }
 
-  /** Returns the module's Maven group and artifact. */
-  String module() {
-    return module;
+  static MissingModuleError notInHost(HostLibrary module) {
+    return new MissingModuleError(
+        module.toString(), "add that dependency to the application that loads the test");
+  }
+
+  static MissingModuleError notForTests(String className) {
+    return new MissingModuleError(
+        className + ", which is not available to tests",
+        "use only orca-api and the clients, such as orca-http");
+  }
+
+  /** Returns the module's Maven group and artifact, or names the class. */
+  String needed() {
+    return needed;
+  }
+
+  String remedy() {
+    return remedy;
   }
 }

@@ -89,9 +89,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       return host.loadClass(name);
     } catch (ClassNotFoundException e) {
-      if (HostLibrary.modeOf(name) == Mode.SHARED_IF_PRESENT) {
-        return super.loadClass(name, resolve);
-      }
+      requireModuleOf(name);
       throw e;
     }
   }
@@ -113,8 +111,11 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       String file = name.replace('.', '/') + ".class";
       ClassPathResource content = classPath.find(file);
-      if (content != null) {
+      if (content != null && !HostLibrary.isOfOrca(name)) {
         return define(name, content);
+      }
+      if (content != null && HostLibrary.of(name) == null) {
+        throw MissingModuleError.notForTests(name);
       }
       try (InputStream ofHost = isCopied(name) ? host.getResourceAsStream(file) : null) {
         if (ofHost != null) {
@@ -126,15 +127,16 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       throw new ClassNotFoundException(
           "cannot read class %s: %s".formatted(name, e.getMessage()), e);
     }
-    HostLibrary owner = HostLibrary.of(name);
-    if (owner != null && owner.isMissingModule(this::existsHereOrInHost)) {
-      throw new MissingModuleError(owner);
-    }
+    requireModuleOf(name);
     throw new ClassNotFoundException(name + " not found on the test class path");
   }
 
-  private boolean existsHereOrInHost(String file) {
-    return host.getResource(file) != null || findResource(file) != null;
+  /** Throws an error if a class belongs to a module of Orca that the host lacks. */
+  private void requireModuleOf(String name) {
+    HostLibrary owner = HostLibrary.of(name);
+    if (owner != null && owner.isMissingModule(file -> host.getResource(file) != null)) {
+      throw MissingModuleError.notInHost(owner);
+    }
   }
 
   private boolean isCopied(String name) throws IOException {

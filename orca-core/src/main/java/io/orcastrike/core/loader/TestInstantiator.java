@@ -167,9 +167,9 @@ final class TestInstantiator {
   private TestNotFoundException unlinked(String name, Throwable thrown) {
     if (thrown instanceof MissingModuleError missing) {
       return notFound(
-          "class %s needs %s".formatted(name, missing.module()),
-          "a test gets Orca's modules from the application that loads it, which lacks this one",
-          "add the dependency %s to that application".formatted(missing.module()),
+          "class %s needs %s".formatted(name, missing.needed()),
+          "a test gets Orca's modules only from the application that loads it",
+          missing.remedy(),
           thrown);
     }
     if (thrown instanceof UnsupportedClassVersionError) {

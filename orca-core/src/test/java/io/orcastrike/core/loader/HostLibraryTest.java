@@ -12,8 +12,8 @@ class HostLibraryTest {
   @CsvSource({
     "io.orcastrike.api.Plan$Builder, SHARED",
     "org.slf4j.spi.MDCAdapter, SHARED",
-    "io.orcastrike.http.internal.json.Json, SHARED_IF_PRESENT",
-    "io.orcastrike.http.websocket.Stomp, SHARED_IF_PRESENT",
+    "io.orcastrike.http.internal.json.Json, SHARED",
+    "io.orcastrike.http.websocket.Stomp, SHARED",
     "io.orcastrike.grpc.GrpcChannel, COPIED",
     "com.fasterxml.jackson.annotation.JsonIgnore, COPIED",
     "com.fasterxml.jackson.core.io.NumberInput, COPIED_WITHOUT_JACKSON",

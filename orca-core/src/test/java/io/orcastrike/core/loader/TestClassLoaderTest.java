@@ -220,18 +220,23 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void loadsHttpFromTestWhenHostLacksIt() throws Exception {
-    Path http =
+  void neverLoadsOrcaModulesFromTheTest() throws Exception {
+    Path own =
         Compiled.folder(
             folder,
             Map.of(
-                "io/orcastrike/http/Own.java",
-                "package io.orcastrike.http; public class Own {}",
-                "io/orcastrike/api/Own.java",
-                "package io.orcastrike.api; public class Own {}"));
-    try (LoadedBundle test = open(shop().with("", http).write(jar("fat")))) {
+                "Http.java", "package io.orcastrike.http; public class Http {}",
+                "GrpcClient.java", "package io.orcastrike.grpc; public class GrpcClient {}",
+                "Orca.java", "package io.orcastrike.core; public class Orca {}",
+                "Own.java", "package io.orcastrike.api; public class Own {}"));
+    try (LoadedBundle test = open(shop().with("", own).write(jar("fat")))) {
       ClassLoader loader = test.classLoader();
-      assertThat(loader.loadClass("io.orcastrike.http.Own").getClassLoader()).isSameAs(loader);
+      assertThatThrownBy(() -> loader.loadClass("io.orcastrike.http.Http"))
+          .hasMessageStartingWith("the test needs io.orcastrike:orca-http; add that dependency");
+      assertThatThrownBy(() -> loader.loadClass("io.orcastrike.grpc.GrpcClient"))
+          .hasMessageStartingWith("the test needs io.orcastrike:orca-grpc; add that dependency");
+      assertThatThrownBy(() -> loader.loadClass("io.orcastrike.core.Orca"))
+          .hasMessageContaining("io.orcastrike.core.Orca, which is not available to tests");
       assertThatThrownBy(() -> loader.loadClass("io.orcastrike.api.Own"))
           .isInstanceOf(ClassNotFoundException.class);
     }

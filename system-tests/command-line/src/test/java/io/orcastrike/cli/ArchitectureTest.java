@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -16,8 +17,12 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.core.loader.Compiled;
+import io.orcastrike.core.loader.Jar;
+import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.result.internal.ResultRecords;
+import io.orcastrike.spi.LoadedBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -122,6 +128,22 @@ class ArchitectureTest {
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Module.values()).map(Module::artifact).toList());
     assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
+  }
+
+  /** A test's copy of a module would call the internals of a drone that may have another version. */
+  @Test
+  void testsCannotBringAnyModule(@TempDir Path folder) throws Exception {
+    String shop = Compiled.test("public class Shop implements LoadTest", "");
+    Jar jar = new Jar().with("", Compiled.folder(folder, Map.of("Shop.java", shop)));
+    graph.packages().forEach(name -> jar.with(name.replace('.', '/') + "/Own.class", "invalid"));
+
+    try (LoadedBundle test = new JarLoader().load(jar.write(folder.resolve("a.jar")).toString())) {
+      assertThat(graph.packages())
+          .allSatisfy(
+              name ->
+                  assertThatThrownBy(() -> test.classLoader().loadClass(name + ".Own"))
+                      .isInstanceOfAny(ClassNotFoundException.class, NoClassDefFoundError.class));
+    }
   }
 
   @Test
