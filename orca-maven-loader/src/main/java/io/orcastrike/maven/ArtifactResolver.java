@@ -1,6 +1,5 @@
 package io.orcastrike.maven;
 
-import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.TestNotFoundException.Setting;
@@ -20,7 +19,6 @@ import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.collection.DependencyCollectionException;
 import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
-import org.eclipse.aether.graph.Exclusion;
 import org.eclipse.aether.resolution.ArtifactDescriptorException;
 import org.eclipse.aether.resolution.ArtifactDescriptorRequest;
 import org.eclipse.aether.resolution.ArtifactDescriptorResult;
@@ -30,8 +28,8 @@ import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.VersionRequest;
 import org.eclipse.aether.resolution.VersionResolutionException;
 import org.eclipse.aether.resolution.VersionResult;
+import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.graph.selector.AndDependencySelector;
-import org.eclipse.aether.util.graph.selector.ExclusionDependencySelector;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 
 /**
@@ -40,11 +38,7 @@ import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
  * <p>Used by one thread.
  */
 final class ArtifactResolver {
-  private static final List<Exclusion> OF_THE_HOST =
-      HostLibrary.provided().stream()
-          .map(each -> new Exclusion(each.group(), each.artifact(), "*", "*"))
-          .toList();
-
+  private final HostDependencies ofHost = new HostDependencies();
   private final String wanted;
   private final MavenLoaderSettings options;
   private final Repositories repositories;
@@ -67,14 +61,11 @@ final class ArtifactResolver {
     session.setWorkspaceReader(bom);
     session.setDependencySelector(
         new AndDependencySelector(
-            session.getDependencySelector(), new ExclusionDependencySelector(OF_THE_HOST)));
+            session.getDependencySelector(), ofHost));
   }
 
   static boolean isProvidedByHost(Coordinates library) {
-    return HostLibrary.provided().stream()
-        .anyMatch(
-            each ->
-                each.group().equals(library.group()) && each.artifact().equals(library.artifact()));
+    return HostDependencies.find(library.group(), library.artifact()).isPresent();
   }
 
   static String text(List<Coordinates> wanted) {
@@ -94,6 +85,10 @@ final class ArtifactResolver {
         collect(
             new CollectRequest(needed, description.getManagedDependencies(), repositories.all())
                 .setRootArtifact(test));
+    description.getDependencies().stream()
+        .filter(each -> each.getScope().equals(JavaScopes.PROVIDED))
+        .forEach(each -> ofHost.add(each.getArtifact()));
+    ofHost.requireSupported(wanted);
     List<Path> files = new ArrayList<>();
     List<LockedFile> lock = new ArrayList<>();
     for (ArtifactResult result : fetch(root)) {

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MavenLoaderTest {
@@ -97,12 +99,12 @@ class MavenLoaderTest {
                 .needing("org.lib:provided:1", "<scope>provided</scope>")
                 .needing("org.lib:testing:1", "<scope>test</scope>")
                 .needing("org.lib:optional:1", "<optional>true</optional>")
-                .needing("io.orcastrike:orca-api:9.9-SNAPSHOT")
-                .needing("io.orcastrike:orca-grpc:9.9-SNAPSHOT")
-                .needing("io.orcastrike:orca-http:9.9-SNAPSHOT")
-                .needing("io.orcastrike:orca-http2:9.9-SNAPSHOT")
-                .needing("io.orcastrike:orca-native-tls:9.9-SNAPSHOT")
-                .needing("io.orcastrike:orca-websocket:9.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-api:0.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-grpc:0.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-http:0.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-http2:0.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-native-tls:0.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-websocket:0.9-SNAPSHOT")
                 .needing("org.slf4j:slf4j-api:9.9"))
         .deploy(
             Artifact.of("org.lib:a:1")
@@ -116,7 +118,7 @@ class MavenLoaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9.9", "9.9-SNAPSHOT"})
+  @ValueSource(strings = {"0.9", "0.9-SNAPSHOT"})
   void suppliesOrcaBomInTheImportedVersion(String version) throws Exception {
     repository
         .deploy(
@@ -129,6 +131,27 @@ class MavenLoaderTest {
     assertThat(loader().snapshots(true).build().find("com.acme:shop:1.2").lock())
         .extracting(LockedFile::name)
         .containsExactly("com.acme:shop:1.2", "io.orcastrike:orca-probes:" + version);
+  }
+
+  static Stream<Artifact> testsForNewerOrca() {
+    return Stream.of(
+        shop().needing("io.orcastrike:orca-api:1.10.0"),
+        shop().needing("io.orcastrike:orca-api:1.10.0", "<scope>provided</scope>"),
+        shop().importing("io.orcastrike:orca-bom:1.10.0").needing("io.orcastrike:orca-http"),
+        shop().needing("com.acme:journeys:1"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("testsForNewerOrca")
+  void refusesTestThatDependsOnNewerOrca(Artifact test) throws Exception {
+    repository
+        .deploy(test)
+        .deploy(Artifact.of("com.acme:journeys:1").needing("io.orcastrike:orca-grpc:1.10.0"));
+
+    assertThatThrownBy(() -> loader().build().find("com.acme:shop:1.2"))
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageStartingWith("the test was built for Orca 1.10.0, but this is Orca 1.9.0")
+        .hasMessageContaining("where: com.acme:shop:1.2");
   }
 
   @Test

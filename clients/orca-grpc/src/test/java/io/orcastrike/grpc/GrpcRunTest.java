@@ -163,7 +163,7 @@ class GrpcRunTest {
 
   /** Deploys the test and gRPC's jars. The test also needs this module, which the host has. */
   private static RepositoryFolder deploy(RepositoryFolder repository) throws IOException {
-    Artifact test = Artifact.of("com.acme:echo:1").needing("io.orcastrike:orca-grpc:1");
+    Artifact test = Artifact.of("com.acme:echo:1").needing("io.orcastrike:orca-grpc:0");
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       String name = new File(entry).getName();
       if (name.matches("(grpc|guava|failureaccess|perfmark|gson)-.*\\.jar")) {

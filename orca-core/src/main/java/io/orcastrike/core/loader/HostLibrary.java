@@ -1,9 +1,12 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.spi.TestNotFoundException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +48,12 @@ public final class HostLibrary {
     COPIED_WITHOUT_JACKSON
   }
 
+  static final HostLibrary API = api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest");
+
   /** The first that has a package owns it, so orca-websocket precedes orca-http. */
   private static final List<HostLibrary> ALL =
       List.of(
-          api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest"),
+          API,
           api(
               Mode.SHARED,
               ORCA,
@@ -180,6 +185,24 @@ public final class HostLibrary {
     return className.startsWith(prefix)
         && end > 0
         && ORCA_PACKAGES.contains(className.substring(prefix.length(), end));
+  }
+
+  /** Tells whether an entry of a class path is its jar, or its classes in a checkout of Orca. */
+  boolean isAt(Path entry) {
+    return entry.endsWith(Path.of(artifact, "target", "classes"))
+        || entry.getFileName().toString().matches(Pattern.quote(artifact) + "-\\d.*\\.jar");
+  }
+
+  /**
+   * Checks that the host can stand in for the version of this library that a test depends on.
+   *
+   * @param test names the test in the error
+   * @throws TestNotFoundException if this is a module of Orca, and the host's is older
+   */
+  public void requireSupported(String version, String test) throws TestNotFoundException {
+    if (group.equals(ORCA)) {
+      OrcaVersion.requireSupported(version, test);
+    }
   }
 
   /** Returns its Maven group, such as {@code org.slf4j}. */

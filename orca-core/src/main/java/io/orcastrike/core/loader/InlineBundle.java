@@ -10,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -100,6 +102,63 @@ public final class InlineBundle {
         (type, bytes) -> entries.put(type.replace('.', '/') + ".class", zip -> zip.write(bytes)));
     files.forEach(
         (path, file) -> entries.put(Platform.portable(path), zip -> Files.copy(file, zip)));
+    OrcaVersion.ofHost().ifPresent(version -> declare(version, entries));
+    return assemble(name, className, entries, libraries, dependencies);
+  }
+
+  /**
+   * Packs a project's classes and libraries, except for those that the host provides.
+   *
+   * @param name the display name; characters invalid in an address become underscores
+   * @param className empty: the only test there is
+   * @param classPath folders and jars
+   * @throws IOException if a file cannot be read
+   * @throws IllegalArgumentException if it becomes too large
+   */
+  public static InlineBundle pack(String name, Optional<String> className, List<Path> classPath)
+      throws IOException {
+    Map<String, Source> entries = new TreeMap<>();
+    List<Path> libraries = new ArrayList<>();
+    for (Path entry : classPath) {
+      if (HostLibrary.API.isAt(entry)) {
+        try (ClassPathEntry api = ClassPathEntry.open(entry)) {
+          OrcaVersion.ofApiIn(api).ifPresent(version -> declare(version, entries));
+        }
+      }
+      if (HostLibrary.provided().stream().anyMatch(library -> library.isAt(entry))) {
+        continue;
+      }
+      if (Files.isDirectory(entry)) {
+        addFiles(entry, entries);
+      } else {
+        libraries.add(entry);
+      }
+    }
+    return assemble(name, className, entries, libraries, List.of());
+  }
+
+  private static void addFiles(Path folder, Map<String, Source> entries) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        String path = Platform.portable(folder.relativize(file).toString());
+        entries.putIfAbsent(path, zip -> Files.copy(file, zip));
+      }
+    }
+  }
+
+  /** Records the version of Orca that the test was compiled against, since no jar of it is sent. */
+  private static void declare(String version, Map<String, Source> entries) {
+    byte[] content = ("version=" + version).getBytes(StandardCharsets.ISO_8859_1);
+    entries.put(OrcaVersion.FILE, zip -> zip.write(content));
+  }
+
+  private static InlineBundle assemble(
+      String name,
+      Optional<String> className,
+      Map<String, Source> entries,
+      List<Path> libraries,
+      List<String> dependencies)
+      throws IOException {
     className.ifPresent(
         type -> entries.put(DECLARED, zip -> zip.write(type.getBytes(StandardCharsets.UTF_8))));
     for (int i = 0; i < libraries.size(); i++) {

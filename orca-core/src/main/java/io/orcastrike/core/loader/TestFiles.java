@@ -108,6 +108,9 @@ public record TestFiles(
       TestClassPath entries = openClassPath();
       TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
       try {
+        for (String version : OrcaVersion.declaredIn(entries)) {
+          OrcaVersion.requireSupported(version, main);
+        }
         loader.registerDrivers();
         TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
         return new OpenedTest(new TestInstantiator(this, loader, candidates).make(), loader);

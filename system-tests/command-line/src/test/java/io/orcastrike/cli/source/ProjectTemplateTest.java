@@ -69,7 +69,7 @@ class ProjectTemplateTest {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, Optional.empty());
     assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
-    assertThat(files.get("build.gradle")).contains("'io.orcastrike:orca-junit:1'");
+    assertThat(files.get("build.gradle")).contains("orcaVersion = '1'", "io.orcastrike:orca-junit:$orcaVersion");
     assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
   }
 
@@ -104,7 +104,7 @@ class ProjectTemplateTest {
   void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
     Path project = folder.resolve("shop-load");
     for (Map.Entry<String, String> file :
-        ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
+        ProjectTemplate.files("shop-load", "0", false, Protocol.HTTP, Optional.empty())
             .entrySet()) {
       Path path = project.resolve(file.getKey());
       Files.createDirectories(path.getParent());
@@ -144,9 +144,9 @@ class ProjectTemplateTest {
    * Puts what the project needs of Orca where Maven finds it; of the part for JUnit only the name.
    */
   private static void install(Machine author) throws Exception {
-    author.localRepository().deploy(Artifact.of("io.orcastrike:orca-junit:1"));
-    install(author, "io.orcastrike:orca-api:1", LoadTest.class);
-    install(author, "io.orcastrike:orca-http:1", Http.class);
+    author.localRepository().deploy(Artifact.of("io.orcastrike:orca-junit:0"));
+    install(author, "io.orcastrike:orca-api:0", LoadTest.class);
+    install(author, "io.orcastrike:orca-http:0", Http.class);
   }
 
   private static void install(Machine author, String coordinates, Class<?> of) throws Exception {

@@ -9,6 +9,7 @@
   <version>1.0-SNAPSHOT</version>
 
   <properties>
+    <orca.version>$VERSION</orca.version>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
@@ -52,17 +53,17 @@ $GRPC     <protobuf.version>4.37.1</protobuf.version>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-api</artifactId>
-      <version>$VERSION</version>
+      <version>${orca.version}</version>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-http</artifactId>
-      <version>$VERSION</version>
+      <version>${orca.version}</version>
     </dependency>
 $GRPC     <dependency>
 $GRPC       <groupId>io.orcastrike</groupId>
 $GRPC       <artifactId>orca-grpc</artifactId>
-$GRPC       <version>$VERSION</version>
+$GRPC       <version>${orca.version}</version>
 $GRPC     </dependency>
 $GRPC     <dependency>
 $GRPC       <groupId>io.grpc</groupId>
@@ -87,7 +88,7 @@ $GRPC     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-junit</artifactId>
-      <version>$VERSION</version>
+      <version>${orca.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -110,7 +111,7 @@ $GRPC     </dependency>
       <plugin>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-maven-plugin</artifactId>
-        <version>$VERSION</version>
+        <version>${orca.version}</version>
       </plugin>
 $GRPC       <!-- Downloads protoc, and generates stubs from src/main/proto. -->
 $GRPC       <plugin>
@@ -165,6 +166,14 @@ $GRPC       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
+        <configuration>
+          <archive>
+            <!-- Lets an older Orca refuse the jar. -->
+            <manifestEntries>
+              <Orca-Version>${orca.version}</Orca-Version>
+            </manifestEntries>
+          </archive>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-install-plugin</artifactId>

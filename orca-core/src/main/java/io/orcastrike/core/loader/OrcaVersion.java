@@ -1,0 +1,88 @@
+package io.orcastrike.core.loader;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The version of Orca that a test was built for, and that of the host. Class files do not record
+ * it, so either can be unknown; the test then runs.
+ */
+final class OrcaVersion {
+  /** The file with the version of orca-api. Unlike the manifest, it survives shading. */
+  static final String FILE = "META-INF/maven/io.orcastrike/orca-api/pom.properties";
+
+  /** The manifest attribute of a test's jar that contains nothing of Orca. */
+  private static final String ATTRIBUTE = "Orca-Version";
+
+  private OrcaVersion() {}
+
+  /** Returns the host's version, or empty if Orca's classes are not in a jar, as in an IDE. */
+  static Optional<String> ofHost() {
+    try {
+      return read(LoadTest.class.getClassLoader().getResourceAsStream(FILE));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read Orca's version from " + FILE, e);
+    }
+  }
+
+  /** Returns the version of the orca-api in a jar or folder, if there is one. */
+  static Optional<String> ofApiIn(ClassPathEntry entry) throws IOException {
+    ClassPathResource file = entry.find(FILE);
+    return file == null ? Optional.empty() : read(file.open());
+  }
+
+  /** Returns each version that a test's files declare. */
+  static List<String> declaredIn(TestClassPath classPath) throws IOException {
+    List<String> versions = new ArrayList<>();
+    for (ClassPathResource file : classPath.findAll(FILE)) {
+      read(file.open()).ifPresent(versions::add);
+    }
+    Manifest manifest = classPath.all().isEmpty() ? null : classPath.all().getFirst().manifest();
+    if (manifest != null) {
+      Optional.ofNullable(manifest.getMainAttributes().getValue(ATTRIBUTE)).ifPresent(versions::add);
+    }
+    return versions;
+  }
+
+  /** Refuses a test that was built for a later version than the host's. */
+  static void requireSupported(String builtFor, Object test) throws TestNotFoundException {
+    Optional<String> host = ofHost();
+    if (host.isPresent() && isNewer(builtFor, host.get())) {
+      throw TestNotFoundException.of(
+          "the test was built for Orca %s, but this is Orca %s".formatted(builtFor, host.get()),
+          test,
+          "the test or one of its libraries was upgraded first",
+          "upgrade Orca here to %s or newer, or build the test with Orca %s"
+              .formatted(builtFor, host.get()));
+    }
+  }
+
+  private static boolean isNewer(String version, String than) {
+    try {
+      return Version.parse(version).compareTo(Version.parse(than)) > 0;
+    } catch (IllegalArgumentException e) {
+      return false; // not one version, but a range, for example
+    }
+  }
+
+  private static Optional<String> read(@Nullable InputStream file) throws IOException {
+    if (file == null) {
+      return Optional.empty();
+    }
+    try (file) {
+      Properties properties = new Properties();
+      properties.load(file);
+      return Optional.ofNullable(properties.getProperty("version"));
+    }
+  }
+}
