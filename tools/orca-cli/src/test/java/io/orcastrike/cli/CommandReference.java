@@ -21,8 +21,8 @@ final class CommandReference {
       # Commands
 
       Generated from the commands; `orca COMMAND --help` prints the same text. An option that is not on the command line is read
-      from the variable in the last column, then from the `--config FILE` (YAML; the key is the option's name without dashes), then from its
-      default. `--show-config` prints each value and its source. Options of several commands are described once, [at the end](#shared-options).
+      from the variable in the last column, then from the `--config FILE` (YAML; the key for `ORCA_MAX_LAG` is `max-lag`), then from its
+      default. A variable means the same for every command. `--show-config` prints each value and its source. Options of several commands are described once, [at the end](#shared-options).
       """;
 
   private static final String TABLE = "| | description | environment variable |\n|---|---|---|\n";
@@ -57,7 +57,7 @@ final class CommandReference {
   }
 
   /** A command that only groups others has none of its own to tell of. */
-  private static Stream<CommandLine> withSubcommands(CommandLine command) {
+  static Stream<CommandLine> withSubcommands(CommandLine command) {
     return command.getSubcommands().isEmpty()
         ? Stream.of(command)
         : command.getSubcommands().values().stream();

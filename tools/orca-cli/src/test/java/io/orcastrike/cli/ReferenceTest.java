@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.option.Configuration;
@@ -8,8 +9,10 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.fixtures.Checkout;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** The page of commands is made from the code, and says what it says now. */
 class ReferenceTest {
@@ -27,6 +30,31 @@ class ReferenceTest {
         .hasSizeGreaterThan(10)
         .allSatisfy(name -> assertThat(page).contains("## orca " + name));
     assertThat(page).contains("`--drones N`").contains("`ORCA_PARAM_<name>`");
+  }
+
+  /**
+   * Options that share a variable have one description, to which others may refer. If they mean
+   * different things, add one to {@code Configuration.QUALIFIED}.
+   */
+  @Test
+  void variableMeansTheSameForEveryCommand() throws Exception {
+    Map<String, List<OptionSpec>> byKey =
+        commands().getSubcommands().values().stream()
+            .flatMap(CommandReference::withSubcommands)
+            .flatMap(command -> command.getCommandSpec().options().stream())
+            .filter(Configuration::isKey)
+            .collect(groupingBy(Configuration::key));
+
+    assertThat(byKey)
+        .containsKeys("out", "compare-out", "namespace", "kubernetes-namespace")
+        .allSatisfy(
+            (key, options) -> {
+              assertThat(options.stream().map(OptionSpec::type).distinct()).as(key).hasSize(1);
+              assertThat(options.stream().map(each -> each.description()[0]).distinct())
+                  .filteredOn(description -> !description.startsWith("As in orca "))
+                  .as(key)
+                  .hasSize(1);
+            });
   }
 
   private static CommandLine commands() throws CliException {

@@ -84,7 +84,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--scale",
       paramLabel = "FACTOR",
-      description = "Scale every workload by this factor.")
+      description = "Scale every workload by this factor, e.g. 0.1.")
   private double scale = 1;
 
   @Option(

@@ -61,7 +61,7 @@ public final class CompareCommand implements Callable<Integer> {
       description = "The run or runs to compare with BEFORE.")
   private Path after = Path.of("");
 
-  @Option(names = "--json", description = "Print the comparison as a single JSON document.")
+  @Option(names = "--json", description = "Print the result as a single JSON document.")
   private boolean json;
 
   @Option(

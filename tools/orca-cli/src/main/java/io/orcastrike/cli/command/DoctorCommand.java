@@ -63,7 +63,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--role",
       paramLabel = "ROLE",
-      description = "This machine's role, one of: ${COMPLETION-CANDIDATES}; drone by default.")
+      description = "As in orca acl: one of ${COMPLETION-CANDIDATES}; drone by default.")
   private AclCommand.Role role = AclCommand.Role.drone;
 
   @Option(
@@ -84,7 +84,7 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "As in orca lead: the private key.")
   private @Nullable Path key;
 
-  @Option(names = "--json", description = "Print the findings as one JSON document.")
+  @Option(names = "--json", description = "Print the result as a single JSON document.")
   private boolean json;
 
   @Mixin private SwarmOptions swarms = new SwarmOptions();

@@ -93,7 +93,7 @@ public final class KubernetesCommand {
         description = "One .java file, group:artifact:version, or the path of a jar in the image.")
     private String test = "";
 
-    @Option(names = "--drones", paramLabel = "N", description = "Drone count; default 1.")
+    @Option(names = "--drones", paramLabel = "N", description = "Divide the load among N drones; 1 by default.")
     private int drones = 1;
 
     @Option(
@@ -105,7 +105,7 @@ public final class KubernetesCommand {
     @Option(
         names = "--namespace",
         paramLabel = "NAME",
-        description = "The namespace; kubectl's by default.")
+        description = "The Kubernetes namespace; kubectl's by default.")
     private String namespace = "";
 
     @Option(
@@ -139,7 +139,7 @@ public final class KubernetesCommand {
     @Option(
         names = "--out",
         paramLabel = "DIR",
-        description = "Folder for the run's files; orca-out/<run>/ by default.")
+        description = "As in orca run: the folder for the run's files.")
     private @Nullable Path out;
 
     @Mixin private LoadOptions load = new LoadOptions();

@@ -33,10 +33,21 @@ public final class Configuration {
   private static final Set<String> MAPS = Set.of("param", "tag");
 
   /** Not looked up in the environment or the file. */
-  private static final Set<String> OF_FLAGS_ONLY = Set.of("config", "show-config");
+  private static final Set<String> OF_FLAGS_ONLY = Set.of("config", "iteration", "show-config");
 
-  /** Flags only, since the key {@code from} is the first rate of {@code orca find}. */
-  private static final Set<String> OF_CHECK_FLAGS_ONLY = Set.of("from", "iteration");
+  /**
+   * A key means the same for every command. So where an option's name means something else in other
+   * commands, its key starts with the name of its command.
+   */
+  private static final Set<String> QUALIFIED =
+      Set.of(
+          "check-from",
+          "compare-out",
+          "drone-max-duration",
+          "import-name",
+          "kubernetes-namespace",
+          "new-repository",
+          "report-out");
 
   public record Value(String text, String origin) {}
 
@@ -118,7 +129,6 @@ public final class Configuration {
     return !option.usageHelp()
         && !option.versionHelp()
         && !OF_FLAGS_ONLY.contains(key)
-        && !(OF_CHECK_FLAGS_ONLY.contains(key) && option.command().name().equals("check"))
         && (!option.typeInfo().isMap() || MAPS.contains(key));
   }
 
@@ -156,8 +166,11 @@ public final class Configuration {
     return "ORCA_" + key.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
+  /** Returns an option's key in the file, from which its variable is derived. */
   public static String key(OptionSpec option) {
-    return option.longestName().replaceFirst("^--", "");
+    String name = option.longestName().replaceFirst("^--", "");
+    String qualified = option.command().qualifiedName().replaceFirst("^orca (\\S+).*", "$1-") + name;
+    return QUALIFIED.contains(qualified) ? qualified : name;
   }
 
   /** Loaded only where there is a file. */
