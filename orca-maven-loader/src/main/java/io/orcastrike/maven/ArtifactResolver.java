@@ -60,8 +60,7 @@ final class ArtifactResolver {
     this.session = new DefaultRepositorySystemSession(repositories.session());
     session.setWorkspaceReader(bom);
     session.setDependencySelector(
-        new AndDependencySelector(
-            session.getDependencySelector(), ofHost));
+        new AndDependencySelector(session.getDependencySelector(), ofHost));
   }
 
   static boolean isProvidedByHost(Coordinates library) {

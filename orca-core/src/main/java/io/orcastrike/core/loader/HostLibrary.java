@@ -54,11 +54,7 @@ public final class HostLibrary {
   private static final List<HostLibrary> ALL =
       List.of(
           API,
-          api(
-              Mode.SHARED,
-              ORCA,
-              "orca-websocket",
-              "io.orcastrike.http.websocket.WebSockets"),
+          api(Mode.SHARED, ORCA, "orca-websocket", "io.orcastrike.http.websocket.WebSockets"),
           api(Mode.SHARED, ORCA, "orca-http", "io.orcastrike.http.Http"),
           service("orca-http2"),
           service("orca-native-tls"),
@@ -146,7 +142,9 @@ public final class HostLibrary {
    * ones, and Orca's own modules, whose version must be that of the host.
    */
   public static List<HostLibrary> provided() {
-    return ALL.stream().filter(each -> each.mode == Mode.SHARED || each.group.equals(ORCA)).toList();
+    return ALL.stream()
+        .filter(each -> each.mode == Mode.SHARED || each.group.equals(ORCA))
+        .toList();
   }
 
   /** Returns how the host provides a class, or null if it does not. */

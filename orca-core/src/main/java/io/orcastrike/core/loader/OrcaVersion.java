@@ -49,7 +49,8 @@ final class OrcaVersion {
     }
     Manifest manifest = classPath.all().isEmpty() ? null : classPath.all().getFirst().manifest();
     if (manifest != null) {
-      Optional.ofNullable(manifest.getMainAttributes().getValue(ATTRIBUTE)).ifPresent(versions::add);
+      Optional.ofNullable(manifest.getMainAttributes().getValue(ATTRIBUTE))
+          .ifPresent(versions::add);
     }
     return versions;
   }

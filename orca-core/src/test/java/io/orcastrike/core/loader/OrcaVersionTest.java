@@ -70,7 +70,8 @@ class OrcaVersionTest {
 
   @Test
   void sendsTheLeadersVersionWithASourceFile() throws Exception {
-    Map<String, byte[]> compiled = Map.of("Shop", Files.readAllBytes(classes.resolve("Shop.class")));
+    Map<String, byte[]> compiled =
+        Map.of("Shop", Files.readAllBytes(classes.resolve("Shop.class")));
     InlineBundle sent = InlineBundle.pack("shop", Optional.empty(), compiled, Map.of(), List.of());
 
     try (LoadedBundle loaded = load(sent)) {

@@ -130,7 +130,9 @@ class ArchitectureTest {
     assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
   }
 
-  /** A test's copy of a module would call the internals of a drone that may have another version. */
+  /**
+   * A test's copy of a module would call the internals of a drone that may have another version.
+   */
   @Test
   void testsCannotBringAnyModule(@TempDir Path folder) throws Exception {
     String shop = Compiled.test("public class Shop implements LoadTest", "");

@@ -69,7 +69,8 @@ class ProjectTemplateTest {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, Optional.empty());
     assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
-    assertThat(files.get("build.gradle")).contains("orcaVersion = '1'", "io.orcastrike:orca-junit:$orcaVersion");
+    assertThat(files.get("build.gradle"))
+        .contains("orcaVersion = '1'", "io.orcastrike:orca-junit:$orcaVersion");
     assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
   }
 

@@ -48,7 +48,10 @@ public final class AclCommand implements Callable<Integer> {
       description = "Redis user name; orca-leader or orca-drone by default.")
   private String user = "";
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Separates swarms that share a server; \"default\" by default.")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "Separates swarms that share a server; \"default\" by default.")
   private String namespace = Swarm.DEFAULT_NAMESPACE;
 
   @Option(

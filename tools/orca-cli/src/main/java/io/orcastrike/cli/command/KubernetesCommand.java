@@ -93,7 +93,10 @@ public final class KubernetesCommand {
         description = "One .java file, group:artifact:version, or the path of a jar in the image.")
     private String test = "";
 
-    @Option(names = "--drones", paramLabel = "N", description = "Divide the load among N drones; 1 by default.")
+    @Option(
+        names = "--drones",
+        paramLabel = "N",
+        description = "Divide the load among N drones; 1 by default.")
     private int drones = 1;
 
     @Option(

@@ -169,7 +169,8 @@ public final class Configuration {
   /** Returns an option's key in the file, from which its variable is derived. */
   public static String key(OptionSpec option) {
     String name = option.longestName().replaceFirst("^--", "");
-    String qualified = option.command().qualifiedName().replaceFirst("^orca (\\S+).*", "$1-") + name;
+    String qualified =
+        option.command().qualifiedName().replaceFirst("^orca (\\S+).*", "$1-") + name;
     return QUALIFIED.contains(qualified) ? qualified : name;
   }
 
