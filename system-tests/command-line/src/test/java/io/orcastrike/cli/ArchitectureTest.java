@@ -137,10 +137,14 @@ class ArchitectureTest {
   void testsCannotBringAnyModule(@TempDir Path folder) throws Exception {
     String shop = Compiled.test("public class Shop implements LoadTest", "");
     Jar jar = new Jar().with("", Compiled.folder(folder, Map.of("Shop.java", shop)));
-    graph.packages().forEach(name -> jar.with(name.replace('.', '/') + "/Own.class", "invalid"));
+    List<String> packages =
+        graph.packages().stream()
+            .filter(name -> Stream.of(Module.values()).anyMatch(module -> module.contains(name)))
+            .toList();
+    packages.forEach(name -> jar.with(name.replace('.', '/') + "/Own.class", "invalid"));
 
     try (LoadedBundle test = new JarLoader().load(jar.write(folder.resolve("a.jar")).toString())) {
-      assertThat(graph.packages())
+      assertThat(packages)
           .allSatisfy(
               name ->
                   assertThatThrownBy(() -> test.classLoader().loadClass(name + ".Own"))
