@@ -46,7 +46,10 @@ public final class ColdStart {
           measure(arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
       System.out.printf(
           "%8.1f %8.1f %8.1f %8d%n",
-          times.percentile(50) / 1e3, times.percentile(99) / 1e3, times.max() / 1e3, times.count());
+          times.percentile(50).orElseThrow() / 1e3,
+          times.percentile(99).orElseThrow() / 1e3,
+          times.max().orElseThrow() / 1e3,
+          times.count());
       System.exit(0);
     }
     String rate = arguments.length == 2 ? arguments[1] : "" + RATE;

@@ -45,7 +45,12 @@ public final class Lateness {
     Distribution late = outcome.lateness;
     System.out.printf(
         "%-8d %-22s %8d %8d %8d %8.1f%n",
-        rate, what, late.percentile(50), late.percentile(99), late.max(), outcome.cpuMicros);
+        rate,
+        what,
+        late.percentile(50).orElseThrow(),
+        late.percentile(99).orElseThrow(),
+        late.max().orElseThrow(),
+        outcome.cpuMicros);
   }
 
   private static Outcome bare(int rate, boolean lowered) throws Exception {

@@ -209,10 +209,11 @@ public final class LedgerCost {
     LedgerResult ledger = report.ledgers().getFirst();
     if (ledger.attempted() != writes
         || !(ledger.gap() + ledger.failure()).isEmpty()
-        || ledger.duplicated().count() + ledger.unexpected().count() > 0) {
+        || ledger.duplicated().orElseThrow().count() + ledger.unexpected().orElseThrow().count()
+            > 0) {
       throw new IllegalStateException("the ledger was not verified: " + report.reasons());
     }
-    return ledger.lost().count();
+    return ledger.lost().orElseThrow().count();
   }
 
   private void read(Path file, Writer store, Consumer<String> found) throws IOException {

@@ -57,7 +57,9 @@ public record Threshold(
     /** The lost, duplicated or unexpected writes of a ledger. */
     LEDGER(Unit.NONE),
     /** The violations of a final check, 0 or 1. It occurs only in results. */
-    FINAL_CHECK(Unit.NONE);
+    FINAL_CHECK(Unit.NONE),
+    /** A kind that only a later version knows. It occurs only in results read from files. */
+    OTHER(Unit.NONE);
 
     private final Unit unit;
 
@@ -81,7 +83,8 @@ public record Threshold(
             TARGET,
             COST,
             LEDGER,
-            FINAL_CHECK ->
+            FINAL_CHECK,
+            OTHER ->
             false;
       };
     }
@@ -99,7 +102,8 @@ public record Threshold(
             TARGET,
             COST,
             LEDGER,
-            FINAL_CHECK ->
+            FINAL_CHECK,
+            OTHER ->
             false;
       };
     }

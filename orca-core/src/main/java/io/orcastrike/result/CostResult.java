@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Cost;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * What an iteration cost the system under test, summed over all watched processes. It is the
@@ -13,14 +14,17 @@ public interface CostResult {
   /** Returns the {@linkplain Cost#id id} of a well-known cost, or the name of a counter. */
   String name();
 
-  /** Returns the amount per iteration: bytes, milliseconds, or what the counter counts. */
-  double perIteration();
+  /**
+   * Returns the amount per iteration: bytes, milliseconds, or what the counter counts. It is empty
+   * if it is unknown.
+   */
+  OptionalDouble perIteration();
 
   /**
-   * Returns the standard error of that amount, from its variation within the run. It is 0 with only
-   * one period between readings. Separate runs usually differ by more.
+   * Returns the standard error of that amount, from its variation within the run. It is empty with
+   * only one period between readings. Separate runs usually differ by more.
    */
-  double standardError();
+  OptionalDouble standardError();
 
   /**
    * Returns the share of the measured iterations, 0 to 1, that lay between readings. It is 0 if the

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A distribution of non-negative integers, such as microseconds, with three significant digits. All
  * latencies use this type. Adding two distributions is exact: the result is identical to recording
- * all values in one.
+ * all values in one. Without values, it has no percentiles, minimum, maximum or mean.
  *
  * <p>Jackson 2 and 3 write it as an object with {@code count}, {@code mean}, {@code min}, {@code
  * p50}, {@code p90}, {@code p95}, {@code p99}, {@code p999} and {@code max}, in the unit of its
@@ -97,62 +99,70 @@ public final class Distribution {
   }
 
   /**
-   * Returns the value at a percentile, to three significant digits; 0 when empty.
+   * Returns the value at a percentile, to three significant digits.
    *
    * @param percent above 0, at most 100
    */
-  public long percentile(double percent) {
-    if (few != null && !isEmpty() && percent > 0) {
+  public OptionalLong percentile(double percent) {
+    if (isEmpty()) {
+      return OptionalLong.empty();
+    }
+    if (few != null && percent > 0) {
       // The rank as in HdrHistogram's getValueAtPercentile.
       int rank = (int) Math.ceil(Math.min(Math.nextDown(percent), 100) * few.length / 100);
-      return PRECISION.highestEquivalentValue(few[Math.max(rank, 1) - 1]);
+      return OptionalLong.of(PRECISION.highestEquivalentValue(few[Math.max(rank, 1) - 1]));
     }
-    return isEmpty() ? 0 : histogram().getValueAtPercentile(percent);
+    return OptionalLong.of(histogram().getValueAtPercentile(percent));
   }
 
-  /** Returns the fraction of values, 0 to 1, at or below the given value; 0 when empty. */
-  public double shareAtOrBelow(long value) {
-    if (few != null && !isEmpty()) {
+  /** Returns the fraction of values, 0 to 1, at or below the given value. */
+  public OptionalDouble shareAtOrBelow(long value) {
+    if (isEmpty()) {
+      return OptionalDouble.empty();
+    }
+    if (few != null) {
       long highest = PRECISION.highestEquivalentValue(value);
       int below = 0;
       while (below < few.length && few[below] <= highest) {
         below++;
       }
-      return (double) below / few.length;
+      return OptionalDouble.of((double) below / few.length);
     }
-    return isEmpty() ? 0 : histogram().getPercentileAtOrBelowValue(value) / 100;
+    return OptionalDouble.of(histogram().getPercentileAtOrBelowValue(value) / 100);
   }
 
-  /** Returns the smallest value, exact to three digits; 0 when empty. */
-  public long min() {
-    return isEmpty() ? 0 : histogram().getMinValue();
+  /** Returns the smallest value, exact to three digits. */
+  public OptionalLong min() {
+    return isEmpty() ? OptionalLong.empty() : OptionalLong.of(histogram().getMinValue());
   }
 
-  /** Returns the largest value, exact to three digits; 0 when empty. */
-  public long max() {
-    if (few != null) {
-      return percentile(100);
-    }
-    return isEmpty() ? 0 : histogram().getMaxValue();
+  /** Returns the largest value, exact to three digits. */
+  public OptionalLong max() {
+    return few != null || isEmpty() ? percentile(100) : OptionalLong.of(histogram().getMaxValue());
   }
 
-  /** Returns the mean; 0 when empty. */
-  public double mean() {
+  /** Returns the mean. */
+  public OptionalDouble mean() {
+    // Avoid the library's mean: it uses an iterator shared by all callers.
+    return isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(sum() / count);
+  }
+
+  /** Returns the sum of the values, exact to three digits. */
+  public double sum() {
     double sum = 0;
     Histogram values = histogram();
-    // Avoid the library's mean: it uses an iterator shared by all callers.
     for (HistogramIterationValue value : values.recordedValues()) {
       sum +=
           (double) values.medianEquivalentValue(value.getValueIteratedTo())
               * value.getCountAtValueIteratedTo();
     }
-    return isEmpty() ? 0 : sum / count();
+    return sum;
   }
 
   /** Returns how many values are at least as large as the given one, to three digits. */
   public long countFrom(long value) {
     long lowest = value <= 0 ? 0 : PRECISION.lowestEquivalentValue(value);
-    return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1) * count);
+    return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1).orElse(0) * count);
   }
 
   /** Returns the distribution of the values of both. */
@@ -207,7 +217,8 @@ public final class Distribution {
    */
   public int unpackedBytes() {
     if (few != null) {
-      return Math.max(MIN_BYTES, Math.max(decodedBytes, DistributionCodec.footprint(max())));
+      return Math.max(
+          MIN_BYTES, Math.max(decodedBytes, DistributionCodec.footprint(max().orElse(0))));
     }
     return Math.max(MIN_BYTES, histogram().getEstimatedFootprintInBytes());
   }
@@ -218,18 +229,19 @@ public final class Distribution {
     Distribution values = packed == null ? this : new Distribution(histogram());
     Map<String, @Nullable Number> figures = new LinkedHashMap<>();
     figures.put("count", count);
-    figures.put("mean", values.mean());
-    figures.put("min", values.min());
-    figures.put("p50", values.percentile(50));
-    figures.put("p90", values.percentile(90));
-    figures.put("p95", values.percentile(95));
-    figures.put("p99", values.percentile(99));
-    figures.put("p999", values.percentile(99.9));
-    figures.put("max", values.max());
-    if (isEmpty()) {
-      figures.replaceAll((name, figure) -> name.equals("count") ? figure : null);
-    }
+    figures.put("mean", isEmpty() ? null : values.mean().orElseThrow());
+    figures.put("min", orNull(values.min()));
+    figures.put("p50", orNull(values.percentile(50)));
+    figures.put("p90", orNull(values.percentile(90)));
+    figures.put("p95", orNull(values.percentile(95)));
+    figures.put("p99", orNull(values.percentile(99)));
+    figures.put("p999", orNull(values.percentile(99.9)));
+    figures.put("max", orNull(values.max()));
     return figures;
+  }
+
+  private static @Nullable Long orNull(OptionalLong figure) {
+    return figure.isPresent() ? figure.getAsLong() : null;
   }
 
   /** Returns the values if they are kept as a list, which must not be changed. */
@@ -239,7 +251,7 @@ public final class Distribution {
 
   Histogram histogram() {
     if (few != null) {
-      Histogram all = DistributionBuilder.histogram(max());
+      Histogram all = DistributionBuilder.histogram(max().orElse(0));
       for (long value : few) {
         all.recordValue(value);
       }
@@ -261,8 +273,10 @@ public final class Distribution {
 
   @Override
   public String toString() {
-    return "%s values, p50 %s, p99 %s, max %s"
-        .formatted(count(), percentile(50), percentile(99), max());
+    return isEmpty()
+        ? "no values"
+        : "%s values, p50 %s, p99 %s, max %s"
+            .formatted(count, orNull(percentile(50)), orNull(percentile(99)), orNull(max()));
   }
 
   /**

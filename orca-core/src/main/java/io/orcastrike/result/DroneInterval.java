@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One drone's measurements for an interval. Each iteration and step is counted in exactly one
@@ -41,8 +42,8 @@ public non-sealed interface DroneInterval extends RecordedInterval {
     /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
     Distribution probe();
 
-    /** Returns the worst per-second values. */
-    DroneHealth health();
+    /** Returns the worst per-second values; empty if it reported none. */
+    Optional<DroneHealth> health();
 
     /** Returns how many iterations were running at the end. */
     long inFlight();

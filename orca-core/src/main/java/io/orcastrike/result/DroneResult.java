@@ -2,6 +2,9 @@ package io.orcastrike.result;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * The result of one drone in the team.
@@ -34,18 +37,18 @@ public interface DroneResult {
 
   /**
    * Returns how long after the agreed time its load started, by the leader's clock; negative if
-   * early.
+   * early. It is empty if its final report did not arrive.
    */
-  long startSkewMicros();
+  OptionalLong startSkewMicros();
 
   /**
    * Returns the skew's error bound, either way: half the shortest round trip used to compare the
    * clocks.
    */
-  long startSkewBoundMicros();
+  OptionalLong startSkewBoundMicros();
 
-  /** Returns the worst per-second values. */
-  DroneHealth health();
+  /** Returns the worst per-second values; empty if it reported none. */
+  Optional<DroneHealth> health();
 
   /**
    * Returns the settings that its clients reported, such as the protocol: the distinct values of
@@ -68,7 +71,9 @@ public interface DroneResult {
   }
 
   /** Returns how late the drone was at a percentile, in microseconds: starts or wake-ups. */
-  default long lagMicros(double percent) {
-    return Math.max(lag().percentile(percent), probe().percentile(percent));
+  default OptionalLong lagMicros(double percent) {
+    return LongStream.concat(
+            lag().percentile(percent).stream(), probe().percentile(percent).stream())
+        .max();
   }
 }

@@ -44,7 +44,8 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
 
   /** Tells whether the 99th percentiles of both delays are within the limit. */
   public boolean isWithin(Duration max) {
-    return Math.max(lag.percentile(99), wakeUps.percentile(99)) <= max.toNanos() / 1_000;
+    return Math.max(lag.percentile(99).orElse(0), wakeUps.percentile(99).orElse(0))
+        <= max.toNanos() / 1_000;
   }
 
   /**
@@ -66,7 +67,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
    */
   public long micros(Distribution response, Distribution service, double percent, long steps) {
     double each = 100 - (100 - percent) / steps;
-    return lateStart(response, service, percent) + steps * wakeUps.percentile(each);
+    return lateStart(response, service, percent) + steps * wakeUps.percentile(each).orElse(0);
   }
 
   /**
@@ -81,16 +82,16 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     if (isWithin(maxLag) || isWithin(NORMAL)) {
       return warnings;
     }
-    double meanWakeUp = wakeUps.mean();
+    double meanWakeUp = wakeUps.mean().orElse(0);
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
-        long p95 = series.response().percentile(95);
+        long p95 = series.response().percentile(95).orElse(0);
         long estimate =
             lateStart(series.response(), series.service(), 95)
-                + wakeUps.percentile(95)
+                + wakeUps.percentile(95).orElse(0)
                 + Math.round((stepsOf(key, all) - 1) * meanWakeUp);
-        long own = Math.min(p95 - series.service().min(), estimate);
+        long own = Math.min(p95 - series.service().min().orElse(0), estimate);
         if (own > MAX_SILENT_MICROS && own > p95 / 10) {
           warnings.add(
               String.format(
@@ -107,8 +108,8 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
 
   /** Returns the start delay caused by the drone, as opposed to waiting for the in-flight limit. */
   private long lateStart(Distribution response, Distribution service, double percent) {
-    long late = response.percentile(percent) - service.percentile(percent);
-    return Math.max(0, Math.min(late, lag.percentile(Math.max(99, percent))));
+    long late = response.percentile(percent).orElse(0) - service.percentile(percent).orElse(0);
+    return Math.max(0, Math.min(late, lag.percentile(Math.max(99, percent)).orElse(0)));
   }
 
   /**

@@ -1,7 +1,11 @@
 package io.orcastrike.result;
 
+import java.util.Optional;
+import java.util.OptionalLong;
+
 /**
- * The comparison of a ledger with what its reader found in its last call. Warm-up is included.
+ * The comparison of a ledger with what its reader found in its last call. Warm-up is included. What
+ * depends on the reader is empty after a {@link #failure}, and may be too low with a {@link #gap}.
  *
  * <p>Immutable.
  */
@@ -19,31 +23,31 @@ public interface LedgerResult {
   long acknowledged();
 
   /** Returns how many attempted writes were found, each counted once. */
-  long found();
+  OptionalLong found();
 
   /** Returns the writes that were acknowledged, but not found. */
-  AffectedWrites lost();
+  Optional<AffectedWrites> lost();
 
   /** Returns the writes that were found more than once. */
-  AffectedWrites duplicated();
+  Optional<AffectedWrites> duplicated();
 
   /** Returns the ids with the prefix that were found, but never written. */
-  AffectedWrites unexpected();
+  Optional<AffectedWrites> unexpected();
 
   /** Returns the writes that were found although their outcome was unknown, which is no fault. */
-  AffectedWrites recovered();
+  Optional<AffectedWrites> recovered();
 
   /**
    * Returns how many writes were found twice because a client of Orca may have sent them twice;
    * they do not count as duplicated.
    */
-  long resent();
+  OptionalLong resent();
 
   /** Returns how many ids were found beyond the last report of a drone whose data is incomplete. */
-  long unreported();
+  OptionalLong unreported();
 
   /** Returns how many ids were of other runs or ledgers. */
-  long ignored();
+  OptionalLong ignored();
 
   /** Returns how often the reader was called. */
   int readings();

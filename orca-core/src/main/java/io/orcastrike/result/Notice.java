@@ -32,7 +32,9 @@ public record Notice(Kind kind, String subject, String text, String explanation)
     /** The probes found a leak in the target, or nothing that explains a slow run. */
     DIAGNOSIS,
     /** A sink failed or is missing data. */
-    SINK
+    SINK,
+    /** A kind that only a later version knows. It occurs only in results read from files. */
+    OTHER
   }
 
   /** Returns a notice without a subject or an explanation. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The current status of a run, updated once a second.
@@ -105,11 +106,11 @@ public interface Progress {
     /** Returns how many iterations are running. */
     long inFlight();
 
-    /** Returns its resource usage in its last second. */
-    DroneHealth health();
+    /** Returns its resource usage in its last second; empty if it reported none. */
+    Optional<DroneHealth> health();
 
     /** Returns the 99th percentile of its delays up to now. */
-    long lagP99Micros();
+    OptionalLong lagP99Micros();
   }
 
   /** Tells whether the figures are up to date: drones are reporting, and none is behind. */

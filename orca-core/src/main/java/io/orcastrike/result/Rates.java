@@ -1,10 +1,12 @@
 package io.orcastrike.result;
 
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * The average rates of the measured load, which excludes warm-up and the wait for iterations that
- * are still running at the end. Every rate in a result uses these times.
+ * are still running at the end. Every rate in a result uses these times. Without measured load, the
+ * rates are empty.
  *
  * <p>Immutable.
  */
@@ -19,22 +21,25 @@ public interface Rates {
   Map<String, Double> workloadStarts();
 
   /** Returns the iterations per second that were due. */
-  double planned();
+  OptionalDouble planned();
 
   /** Returns the iterations per second that started. */
-  double started();
+  OptionalDouble started();
 
   /**
    * Returns the iterations per second, as {@link io.orcastrike.api.Metric#throughput()} defines it.
    */
-  double throughput();
+  OptionalDouble throughput();
+
+  /** Returns the throughput of each scenario that had measured load. */
+  Map<String, Double> scenarioThroughput();
 
   /** Returns the requests per second that succeeded and ended within the measured load. */
-  double requests();
+  OptionalDouble requests();
 
-  /** Converts a count of a workload's iterations or steps to a rate; NaN without measured load. */
-  default double perSecond(String workload, long count) {
+  /** Converts a count of a workload's iterations or steps to a rate, if it had measured load. */
+  default OptionalDouble perSecond(String workload, long count) {
     double time = workloadSeconds().getOrDefault(workload, 0.0);
-    return time > 0 ? count / time : Double.NaN;
+    return time > 0 ? OptionalDouble.of(count / time) : OptionalDouble.empty();
   }
 }

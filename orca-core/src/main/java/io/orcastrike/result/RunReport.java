@@ -1,9 +1,11 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -118,6 +120,34 @@ public interface RunReport {
 
   /** Returns what a reader should know, whatever the verdict. */
   List<Notice> warnings();
+
+  /**
+   * Returns a time that a threshold could limit, such as {@code p95().step("pay")}, over the whole
+   * run without its warm-up. With {@code eachRequest()} it is the longest. Unlike a threshold, it
+   * does not count dropped arrivals as slow, or allow for lost data: check the {@link #verdict}
+   * too.
+   *
+   * @return empty if nothing was measured, as when the name is unknown or every call failed
+   */
+  Optional<Duration> measured(Metric.Latency metric);
+
+  /**
+   * Returns an error rate, 0 to 1, such as {@code errorRate("buy")}. Unless it is narrowed, it is
+   * the higher of those of iterations and of all requests, including steps with a limit of their
+   * own. With {@code eachRequest()} it is the highest.
+   *
+   * @return empty if nothing was measured
+   */
+  OptionalDouble measured(Metric.ErrorRate metric);
+
+  /**
+   * Returns a throughput per second, such as {@code throughput().allRequests()}. With {@code
+   * eachRequest()} it is the lowest. A step of several workloads is averaged over the whole
+   * measured load.
+   *
+   * @return empty if nothing was measured
+   */
+  OptionalDouble measured(Metric.Throughput metric);
 
   /** Returns the warnings that are not already among the reasons. */
   default List<Notice> otherWarnings() {

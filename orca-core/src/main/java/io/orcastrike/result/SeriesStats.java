@@ -14,7 +14,7 @@ public interface SeriesStats {
   /** Returns which series this is. */
   SeriesKey key();
 
-  /** Returns the microseconds from due to end, pauses taken out; empty for steps. */
+  /** Returns the microseconds from due to end, pauses taken out; steps have only service times. */
   Distribution response();
 
   /** Returns the microseconds from actual start to end, pauses taken out. */
@@ -57,7 +57,9 @@ public interface SeriesStats {
     return (requests.isEmpty()
             ? succeeded.stream().filter(series -> series.key().isIteration())
             : requests.stream())
-        .sorted(Comparator.comparingLong((SeriesStats series) -> -series.judged().percentile(99)))
+        .sorted(
+            Comparator.comparingLong(
+                (SeriesStats series) -> -series.judged().percentile(99).orElseThrow()))
         .limit(max)
         .toList();
   }

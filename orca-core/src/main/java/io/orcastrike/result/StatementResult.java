@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * What an SQL statement used after the warm-up, summed over all watched databases. Only calls that
@@ -30,8 +31,8 @@ public interface StatementResult {
   /** Returns for how many milliseconds it ran, including waits for locks but not planning. */
   double millis();
 
-  /** Returns the iterations that these amounts belong to; 0 if that is unknown. */
-  double iterations();
+  /** Returns the iterations that these amounts belong to; empty if that is unknown. */
+  OptionalDouble iterations();
 
   /**
    * Returns the estimated rows, at the end of the run, of the tables that the text names. If it

@@ -52,7 +52,7 @@ public record TimeShare(String scenario, String step, double share) {
     private double iterations;
 
     void add(SeriesStats series) {
-      double micros = series.judged().mean() * series.judged().count();
+      double micros = series.judged().sum();
       SeriesKey key = series.key();
       if (key.isIteration()) {
         iterations += micros;

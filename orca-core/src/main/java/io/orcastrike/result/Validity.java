@@ -17,7 +17,9 @@ public enum Validity {
   /** The run ended early. */
   PARTIAL("partial run"),
   /** No load was generated. */
-  NO_LOAD("no load");
+  NO_LOAD("no load"),
+  /** The verdict is {@linkplain Verdict#UNKNOWN unknown}. */
+  UNKNOWN("validity unknown");
 
   private final String text;
 
@@ -28,6 +30,7 @@ public enum Validity {
   /** Returns the validity of a run. */
   public static Validity of(RunReport report) {
     return switch (report.verdict()) {
+      case UNKNOWN -> UNKNOWN;
       case NO_QUORUM, NOT_PREPARED -> NO_LOAD;
       case USAGE, INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           report.series().isEmpty() ? NO_LOAD : PARTIAL;

@@ -25,7 +25,9 @@ public enum Verdict {
   /** Stopped by an interrupt, with the full result up to then. */
   INTERRUPTED(130),
   /** Stopped by a termination signal, with the full result up to then. */
-  TERMINATED(143);
+  TERMINATED(143),
+  /** A verdict that only a later version knows. It occurs only in results read from files. */
+  UNKNOWN(98);
 
   private final int exitCode;
 

@@ -57,7 +57,7 @@ class ProtocolSupportTest {
     RunReport report = script.run().start().await();
 
     assertThat(report.counters()).containsEntry("received", 13L);
-    assertThat(report.distributions().get("delay").max()).isEqualTo(7);
+    assertThat(report.distributions().get("delay").max().orElseThrow()).isEqualTo(7);
   }
 
   @Test
@@ -94,7 +94,8 @@ class ProtocolSupportTest {
     assertThat(report.totals().succeeded()).isEqualTo(1);
     assertThat(report.series())
         .filteredOn(series -> series.key().step().equals("reply"))
-        .extracting(series -> series.key().outcome() + " " + series.service().max() / 1_000)
+        .extracting(
+            series -> series.key().outcome() + " " + series.service().max().orElseThrow() / 1_000)
         .containsExactlyInAnyOrder("SUCCEEDED 40", "FAILED 70");
     assertThat(report.errors()).extracting(group -> group.key().step()).containsExactly("reply");
   }

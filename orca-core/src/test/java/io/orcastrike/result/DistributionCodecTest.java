@@ -52,10 +52,11 @@ class DistributionCodecTest {
       for (Distribution actual :
           List.of(sum, Distribution.decode(sum.encoded()), even.add(odd).build())) {
         assertThat(actual.encoded()).isEqualTo(DistributionCodec.encode(expected));
-        assertThat(actual.max()).isEqualTo(expected.getMaxValue());
+        assertThat(actual.max().orElse(0)).isEqualTo(expected.getMaxValue());
         assertThat(actual.unpackedBytes()).isEqualTo(new Distribution(expected).unpackedBytes());
         for (double percent : new double[] {0.001, 10, 25, 50, 90, 99.9, 100}) {
-          assertThat(actual.percentile(percent)).isEqualTo(expected.getValueAtPercentile(percent));
+          assertThat(actual.percentile(percent).orElse(0))
+              .isEqualTo(expected.getValueAtPercentile(percent));
         }
       }
     }
@@ -112,7 +113,7 @@ class DistributionCodecTest {
 
     Distribution read = Distribution.decode(Arrays.copyOf(buffer.array(), length));
     assertThat(read.count()).isEqualTo(6);
-    assertThat(read.min()).isEqualTo(77);
+    assertThat(read.min().orElseThrow()).isEqualTo(77);
   }
 
   @Test
@@ -171,7 +172,7 @@ class DistributionCodecTest {
   @Test
   void rejectsSingleValueJustBeyondCapacity() {
     // 2,047 or 2,048 zeros, and then a count of 1.
-    assertThat(Distribution.decode(counts(0xfd, 0x1f, 2)).max()).isEqualTo(2_047);
+    assertThat(Distribution.decode(counts(0xfd, 0x1f, 2)).max().orElseThrow()).isEqualTo(2_047);
     refuses(counts(0xff, 0x1f, 2), "too many counts: 2049");
   }
 
@@ -229,7 +230,7 @@ class DistributionCodecTest {
     }
     assertThat(read.histogram()).isEqualTo(DistributionCodec.unpack(bytes));
     assertThat(read.count()).isBetween(0L, 1L << 53);
-    assertThat(read.percentile(99)).isLessThanOrEqualTo(read.max());
+    assertThat(read.percentile(99).orElse(0)).isLessThanOrEqualTo(read.max().orElse(0));
     assertThat(read.plus(random(1)).count()).isEqualTo(read.count() + random(1).count());
     assertThat(Distribution.decode(read.encoded())).isEqualTo(read);
     return true;

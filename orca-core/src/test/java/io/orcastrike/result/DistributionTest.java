@@ -92,12 +92,15 @@ class DistributionTest {
     assertThat(distribution.count()).isEqualTo(values.length);
     for (double percent : new double[] {0.01, 1, 50, 90, 95, 99, 99.9, 100}) {
       long exact = values[(int) Math.ceil(percent / 100 * values.length - 1e-6) - 1];
-      assertThat((double) distribution.percentile(percent))
+      assertThat((double) distribution.percentile(percent).orElseThrow())
           .isCloseTo(exact, within(exact * 0.001 + 1));
     }
-    assertThat((double) distribution.max()).isCloseTo(values[9_999], within(values[9_999] * 0.001));
-    assertThat((double) distribution.min()).isCloseTo(values[0], within(values[0] * 0.001 + 1));
-    assertThat(distribution.mean()).isCloseTo(sum / values.length, within(sum * 1e-7));
+    assertThat((double) distribution.max().orElseThrow())
+        .isCloseTo(values[9_999], within(values[9_999] * 0.001));
+    assertThat((double) distribution.min().orElseThrow())
+        .isCloseTo(values[0], within(values[0] * 0.001 + 1));
+    assertThat(distribution.mean().orElseThrow())
+        .isCloseTo(sum / values.length, within(sum * 1e-7));
   }
 
   @Test
@@ -106,8 +109,8 @@ class DistributionTest {
     builder.record(Long.MAX_VALUE / 2);
     builder.record(-5);
 
-    assertThat(builder.build().max()).isEqualTo(Long.MAX_VALUE / 2);
-    assertThat(builder.build().min()).isZero();
+    assertThat(builder.build().max().orElseThrow()).isEqualTo(Long.MAX_VALUE / 2);
+    assertThat(builder.build().min().orElseThrow()).isZero();
     assertThat(Distribution.decode(builder.build().encoded())).isEqualTo(builder.build());
   }
 
@@ -118,9 +121,9 @@ class DistributionTest {
       builder.record(value);
     }
 
-    assertThat(builder.build().shareAtOrBelow(250)).isCloseTo(0.25, within(1e-9));
-    assertThat(builder.build().shareAtOrBelow(0)).isZero();
-    assertThat(builder.build().shareAtOrBelow(5_000)).isEqualTo(1);
+    assertThat(builder.build().shareAtOrBelow(250).orElseThrow()).isCloseTo(0.25, within(1e-9));
+    assertThat(builder.build().shareAtOrBelow(0).orElseThrow()).isZero();
+    assertThat(builder.build().shareAtOrBelow(5_000).orElseThrow()).isEqualTo(1);
   }
 
   @Test
@@ -133,9 +136,9 @@ class DistributionTest {
     }
     for (long limit :
         new long[] {0, 6, 7, 99_967, 99_968, 100_000, 100_095, 100_096, Long.MAX_VALUE}) {
-      assertThat(few.build().shareAtOrBelow(limit))
+      assertThat(few.build().shareAtOrBelow(limit).orElseThrow())
           .as("at or below %s", limit)
-          .isCloseTo(histogram.build().shareAtOrBelow(limit), within(1e-9));
+          .isCloseTo(histogram.build().shareAtOrBelow(limit).orElseThrow(), within(1e-9));
     }
   }
 
@@ -157,10 +160,12 @@ class DistributionTest {
     Distribution empty = Distribution.EMPTY;
 
     assertThat(empty.isEmpty()).isTrue();
-    assertThat(empty.percentile(99)).isZero();
-    assertThat(empty.mean()).isZero();
-    assertThat(empty.max()).isZero();
-    assertThat(empty.min()).isZero();
+    assertThat(empty.percentile(99)).isEmpty();
+    assertThat(empty.mean()).isEmpty();
+    assertThat(empty.max()).isEmpty();
+    assertThat(empty.min()).isEmpty();
+    assertThat(empty.shareAtOrBelow(5)).isEmpty();
+    assertThat(empty.sum()).isZero();
     assertThat(empty.buckets()).isEmpty();
     assertThat(Distribution.decode(empty.encoded())).isEqualTo(empty);
     assertThat(new DistributionBuilder().build()).isEqualTo(empty);
@@ -176,7 +181,7 @@ class DistributionTest {
     builder.clear();
 
     assertThat(before.count()).isEqualTo(1);
-    assertThat(before.max()).isEqualTo(1);
+    assertThat(before.max().orElseThrow()).isEqualTo(1);
   }
 
   @Test
@@ -187,7 +192,7 @@ class DistributionTest {
       builder.record(value(random));
     }
     Distribution distribution = builder.build();
-    double mean = distribution.mean();
+    double mean = distribution.mean().orElseThrow();
     byte[] encoded = distribution.encoded();
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       List<Future<?>> readers = new ArrayList<>();
@@ -196,7 +201,7 @@ class DistributionTest {
             threads.submit(
                 () -> {
                   for (int j = 0; j < 100; j++) {
-                    assertThat(distribution.mean()).isEqualTo(mean);
+                    assertThat(distribution.mean().orElseThrow()).isEqualTo(mean);
                     assertThat(distribution.encoded()).isEqualTo(encoded);
                     assertThat(distribution.buckets()).isNotEmpty();
                   }

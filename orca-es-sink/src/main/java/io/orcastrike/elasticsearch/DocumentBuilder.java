@@ -74,13 +74,13 @@ final class DocumentBuilder {
   DocumentBuilder putFigures(String field, Distribution micros) {
     return micros.isEmpty()
         ? this
-        : put(field + ".mean_ms", micros.mean() / 1e3)
-            .put(field + ".p50_ms", micros.percentile(50) / 1e3)
-            .put(field + ".p90_ms", micros.percentile(90) / 1e3)
-            .put(field + ".p95_ms", micros.percentile(95) / 1e3)
-            .put(field + ".p99_ms", micros.percentile(99) / 1e3)
-            .put(field + ".p999_ms", micros.percentile(99.9) / 1e3)
-            .put(field + ".max_ms", micros.max() / 1e3);
+        : put(field + ".mean_ms", micros.mean().orElseThrow() / 1e3)
+            .put(field + ".p50_ms", micros.percentile(50).orElseThrow() / 1e3)
+            .put(field + ".p90_ms", micros.percentile(90).orElseThrow() / 1e3)
+            .put(field + ".p95_ms", micros.percentile(95).orElseThrow() / 1e3)
+            .put(field + ".p99_ms", micros.percentile(99).orElseThrow() / 1e3)
+            .put(field + ".p999_ms", micros.percentile(99.9).orElseThrow() / 1e3)
+            .put(field + ".max_ms", micros.max().orElseThrow() / 1e3);
   }
 
   private static ObjectNode histogram(Distribution micros) {

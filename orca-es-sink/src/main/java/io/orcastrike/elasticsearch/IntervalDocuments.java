@@ -76,10 +76,14 @@ final class IntervalDocuments {
   private Document health(DroneInterval drone) {
     DocumentBuilder body = putAgent(begin(Dataset.DRONE, drone), drone);
     DroneInterval.Stats generator = drone.stats();
-    body.put(Fields.CPU_SHARE, generator.health().cpuShare())
-        .put(Fields.GC_SHARE, generator.health().gcShare())
-        .put(Fields.HEAP_MB, generator.health().heapMegabytes())
-        .put(Fields.USERS, generator.inFlight())
+    generator
+        .health()
+        .ifPresent(
+            health ->
+                body.put(Fields.CPU_SHARE, health.cpuShare())
+                    .put(Fields.GC_SHARE, health.gcShare())
+                    .put(Fields.HEAP_MB, health.heapMegabytes()));
+    body.put(Fields.USERS, generator.inFlight())
         .putFigures(Fields.DRONE_LAG, generator.lag())
         .putFigures(Fields.DRONE_PROBE, generator.probe());
     Totals totals = drone.totals();

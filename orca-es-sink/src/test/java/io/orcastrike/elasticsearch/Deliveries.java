@@ -104,7 +104,9 @@ final class Deliveries {
         .series(report.series())
         .totals(drone.totals())
         .closes(true)
-        .stats(new DroneStatsData(drone.lag(), drone.probe(), new DroneHealthData(0.5, 0, 64), 2))
+        .stats(
+            new DroneStatsData(
+                drone.lag(), drone.probe(), Optional.of(new DroneHealthData(0.5, 0, 64)), 2))
         .build();
   }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -105,7 +106,7 @@ class HostileNamesTest {
             .series(series)
             .totals(Totals.ZERO)
             .closes(true)
-            .stats(new DroneStatsData(one, one, new DroneHealthData(0.1, 0, 1), 0))
+            .stats(new DroneStatsData(one, one, Optional.of(new DroneHealthData(0.1, 0, 1)), 0))
             .build());
   }
 }

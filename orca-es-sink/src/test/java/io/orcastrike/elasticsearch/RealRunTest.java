@@ -190,9 +190,9 @@ class RealRunTest {
       Distribution own = Merged.of(List.of(document), "/orca/service/ms", any -> "").get("");
       assertThat(own.count()).isEqualTo(document.at("/orca/count").asLong());
       assertThat(document.at("/orca/service/p99_ms").asDouble() * 1_000)
-          .isCloseTo(own.percentile(99), Offset.offset(1e-6));
+          .isCloseTo(own.percentile(99).orElseThrow(), Offset.offset(1e-6));
       assertThat(document.at("/orca/service/max_ms").asDouble() * 1_000)
-          .isCloseTo(own.max(), Offset.offset(1e-6));
+          .isCloseTo(own.max().orElseThrow(), Offset.offset(1e-6));
     }
   }
 
@@ -314,7 +314,7 @@ class RealRunTest {
                           : "{\"term\":{\"orca.step\":\"%s\"}}".formatted(one.key().step())));
       if (!one.judged().isEmpty()) {
         for (double percent : List.of(50.0, 99.0)) {
-          double expected = one.judged().percentile(percent) / 1e3;
+          double expected = one.judged().percentile(percent).orElseThrow() / 1e3;
           assertThat(answer.at("/one/p/values/" + percent).asDouble())
               .as("p%s of %s", percent, one.key())
               .isCloseTo(expected, Offset.offset(expected * 0.002));

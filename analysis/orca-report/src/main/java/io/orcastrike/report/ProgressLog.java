@@ -12,6 +12,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -106,7 +107,7 @@ public final class ProgressLog implements ResultSink {
                 new Rate(trial.rate()),
                 trial.outcome().name().toLowerCase(Locale.ROOT),
                 rate(trial.achieved()),
-                Formats.percent(trial.errorRate()),
+                Formats.percent(trial.errorRate().orElse(Double.NaN)),
                 millis(trial.p50Micros()),
                 millis(trial.p95Micros()),
                 millis(trial.p99Micros()));
@@ -177,11 +178,11 @@ public final class ProgressLog implements ResultSink {
   }
 
   private static String millis(Distribution distribution, double percent) {
-    return distribution.isEmpty() ? Formats.NONE : millis(distribution.percentile(percent));
+    return millis(distribution.percentile(percent));
   }
 
-  private static String millis(long micros) {
-    return Formats.ungrouped(Formats.millis(micros)) + "ms";
+  private static String millis(OptionalLong micros) {
+    return micros.isEmpty() ? Formats.NONE : Formats.ungrouped(Formats.millis(micros)) + "ms";
   }
 
   private static String value(String text) {

@@ -83,7 +83,8 @@ class ChatRecipeTest {
     result.step("chat > ITL").p50().isGreaterThan(ofMillis(25));
     assertThat(mean(report, "chat > TPOT") * 9 / 4)
         .isCloseTo(mean(report, "chat > ITL"), withinPercentage(5));
-    assertThat(report.distributions().get("tokens per second").max()).isBetween(1L, 26L);
+    assertThat(report.distributions().get("tokens per second").max().orElseThrow())
+        .isBetween(1L, 26L);
     assertThat(report.thresholds())
         .filteredOn(each -> each.expression().matches(".*(TTFT|TPOT|ITL|tokens).*"))
         .hasSize(4)
@@ -120,7 +121,8 @@ class ChatRecipeTest {
         .findFirst()
         .orElseThrow()
         .judged()
-        .mean();
+        .mean()
+        .orElseThrow();
   }
 
   private static RunReport run(String model) throws Exception {

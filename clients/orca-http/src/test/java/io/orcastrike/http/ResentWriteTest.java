@@ -103,7 +103,7 @@ class ResentWriteTest {
 
     assertThat(stored).hasSize(5).element(2).isEqualTo(stored.get(1));
     assertThat(report).passed().counter("http retries").isEqualTo(1);
-    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+    assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
   }
 
   @Test
@@ -123,8 +123,8 @@ class ResentWriteTest {
 
     LedgerResult orders = report.ledgers().getFirst();
     assertThat(stored).hasSize(6).element(3).isEqualTo(stored.get(2));
-    assertThat(orders.resent()).isEqualTo(1);
-    assertThat(orders.duplicated().ids()).containsExactly(stored.getLast());
+    assertThat(orders.resent().orElseThrow()).isEqualTo(1);
+    assertThat(orders.duplicated().orElseThrow().ids()).containsExactly(stored.getLast());
     assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 1");
   }
 
@@ -222,7 +222,7 @@ class ResentWriteTest {
                     }));
 
     assertThat(report).passed();
-    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+    assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
   }
 
   private static byte[] gzip(String text) throws IOException {
@@ -247,6 +247,6 @@ class ResentWriteTest {
 
     assertThat(stored).hasSize(3).element(2).isEqualTo(stored.get(1));
     assertThat(report).passed().counter("http retries after 401").isEqualTo(1);
-    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+    assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
   }
 }

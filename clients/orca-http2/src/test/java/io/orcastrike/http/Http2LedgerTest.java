@@ -35,7 +35,7 @@ class Http2LedgerTest {
               store(peer, 2);
             });
 
-    assertThat(orders.duplicated().ids()).containsExactly(stored.getLast());
+    assertThat(orders.duplicated().orElseThrow().ids()).containsExactly(stored.getLast());
   }
 
   @Test
@@ -52,7 +52,7 @@ class Http2LedgerTest {
               }
             });
 
-    assertThat(orders.duplicated().ids()).containsExactly(stored.getLast());
+    assertThat(orders.duplicated().orElseThrow().ids()).containsExactly(stored.getLast());
   }
 
   @Test
@@ -68,8 +68,8 @@ class Http2LedgerTest {
             });
 
     assertThat(stored).hasSize(3);
-    assertThat(orders.duplicated().count()).isZero();
-    assertThat(orders.resent()).isEqualTo(1);
+    assertThat(orders.duplicated().orElseThrow().count()).isZero();
+    assertThat(orders.resent().orElseThrow()).isEqualTo(1);
   }
 
   /** Stores the next request's body, answers it, and returns its stream. */

@@ -2,6 +2,7 @@ package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
@@ -10,7 +11,6 @@ import io.orcastrike.result.TargetSeries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Updates the meters of a run. */
@@ -47,8 +47,14 @@ final class MeterUpdater {
         "iterations.active", NONE, drones.stream().mapToLong(Progress.DroneStatus::inFlight).sum());
     meters.seconds("iterations.oldest", NONE, progress.oldestRunning().toNanos() / 1e3);
     drones(meters, drones, progress.losses());
-    meters.seconds("drones.lag", NONE, worst(drones, drone -> (double) drone.lagP99Micros()));
-    meters.gauge("drones.cpu", NONE, worst(drones, drone -> drone.health().cpuShare()));
+    drones.stream()
+        .flatMapToLong(drone -> drone.lagP99Micros().stream())
+        .max()
+        .ifPresent(micros -> meters.seconds("drones.lag", NONE, (double) micros));
+    drones.stream()
+        .flatMap(drone -> drone.health().stream())
+        .reduce(DroneHealth::worst)
+        .ifPresent(worst -> meters.gauge("drones.cpu", NONE, worst.cpuShare()));
     progress.targetSeries().forEach(one -> target(meters, one, progress.elapsed().toSeconds()));
   }
 
@@ -86,10 +92,5 @@ final class MeterUpdater {
     meters.gauge("drones", Tags.of("state", "lost"), losses.size());
     meters.gauge(
         "drones", Tags.of("state", "silent"), Math.max(0, drones.size() - losses.size() - working));
-  }
-
-  private static double worst(
-      List<Progress.DroneStatus> drones, ToDoubleFunction<Progress.DroneStatus> figure) {
-    return drones.stream().mapToDouble(figure).max().orElse(0);
   }
 }

@@ -61,22 +61,26 @@ final class MeterWriter implements MetricWriter {
   public void distribution(String name, Map<String, String> attributes, Distribution values) {
     Tags its = tags(attributes);
     meters.count(name + ".values", its, values.count());
-    meters.gauge(name + ".mean", its, values.mean());
+    values.mean().ifPresent(mean -> meters.gauge(name + ".mean", its, mean));
     for (double quantile : QUANTILES) {
-      meters.gauge(name, its.and("quantile", text(quantile)), values.percentile(quantile * 100));
+      values
+          .percentile(quantile * 100)
+          .ifPresent(value -> meters.gauge(name, its.and("quantile", text(quantile)), value));
     }
   }
 
   private void quantiles(String name, Tags tags, Distribution times) {
     for (double quantile : QUANTILES) {
       Tags its = tags.and("quantile", text(quantile));
-      meters.seconds(name, its, (double) times.percentile(quantile * 100));
+      times
+          .percentile(quantile * 100)
+          .ifPresent(micros -> meters.seconds(name, its, (double) micros));
     }
   }
 
   private void within(String name, Tags tags, Distribution times) {
     for (double bound : BOUNDS) {
-      double share = times.shareAtOrBelow(Math.round(bound * 1e6));
+      double share = times.shareAtOrBelow(Math.round(bound * 1e6)).orElse(0);
       meters.count(name, tags.and("le", text(bound)), Math.round(share * times.count()));
     }
     meters.count(name, tags.and("le", "+Inf"), times.count());

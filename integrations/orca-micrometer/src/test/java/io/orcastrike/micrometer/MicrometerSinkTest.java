@@ -97,11 +97,13 @@ class MicrometerSinkTest extends ResultSinkContract {
     if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
       Distribution judged = series.judged();
       String times = what + (key.hasResponseTimes() ? ".response" : ".service");
-      assertThat(gauge(times, its.and("quantile", "0.99"))).isEqualTo(judged.percentile(99) / 1e6);
-      assertThat(gauge(times, its.and("quantile", "1"))).isEqualTo(judged.max() / 1e6);
+      assertThat(gauge(times, its.and("quantile", "0.99")))
+          .isEqualTo(judged.percentile(99).orElseThrow() / 1e6);
+      assertThat(gauge(times, its.and("quantile", "1")))
+          .isEqualTo(judged.max().orElseThrow() / 1e6);
       assertThat(count(times + ".within", its.and("le", "+Inf"))).isEqualTo(judged.count());
       assertThat(count(times + ".within", its.and("le", "0.005")))
-          .isEqualTo(Math.round(judged.shareAtOrBelow(5_000) * judged.count()));
+          .isEqualTo(Math.round(judged.shareAtOrBelow(5_000).orElseThrow() * judged.count()));
     }
   }
 

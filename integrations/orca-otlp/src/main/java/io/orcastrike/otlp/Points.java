@@ -88,7 +88,7 @@ final class Points {
 
     @Override
     public double getSum() {
-      return values.mean() * (double) values.count() / perUnit;
+      return values.sum() / perUnit;
     }
 
     @Override
@@ -103,22 +103,22 @@ final class Points {
 
     @Override
     public boolean hasMin() {
-      return true;
+      return !values.isEmpty();
     }
 
     @Override
     public double getMin() {
-      return (double) values.min() / perUnit;
+      return (double) values.min().orElse(0) / perUnit;
     }
 
     @Override
     public boolean hasMax() {
-      return true;
+      return !values.isEmpty();
     }
 
     @Override
     public double getMax() {
-      return (double) values.max() / perUnit;
+      return (double) values.max().orElse(0) / perUnit;
     }
 
     @Override

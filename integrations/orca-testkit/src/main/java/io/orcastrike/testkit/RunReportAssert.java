@@ -60,7 +60,8 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               NOT_PREPARED,
               NOT_COMPLETED,
               INTERRUPTED,
-              TERMINATED ->
+              TERMINATED,
+              UNKNOWN ->
               false;
         };
     rule(ended, "the run to start and finish normally").isComplete();

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +157,13 @@ public final class SampleReportBuilder {
             .build();
     Totals totals = totals();
     double seconds = SECONDS;
-    double rate = totals.started() / seconds;
+    OptionalDouble rate = OptionalDouble.of(totals.started() / seconds);
+    Map<String, Double> scenarios = new HashMap<>();
+    times.forEach(
+        (key, values) -> {
+          long count = key.equals(iterations(key.scenario())) ? values.build().count() : 0;
+          scenarios.merge(key.scenario(), count / seconds, Double::sum);
+        });
     return RunReportData.builder(info, verdict)
         .reasons(reasons)
         .elapsed(info.planned())
@@ -170,8 +177,9 @@ public final class SampleReportBuilder {
                 Map.of(),
                 rate,
                 rate,
-                totals.succeeded() / seconds,
-                count(Kind.ALL_REQUESTS, IterationOutcome.SUCCEEDED) / seconds))
+                OptionalDouble.of(totals.succeeded() / seconds),
+                scenarios,
+                OptionalDouble.of(count(Kind.ALL_REQUESTS, IterationOutcome.SUCCEEDED) / seconds)))
         .series(times.entrySet().stream().map(SampleReportBuilder::series).toList())
         .thresholds(thresholds)
         .errors(

@@ -46,6 +46,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -128,7 +129,7 @@ public final class SampleReports {
   }
 
   private static Progress.DroneStatus status(DroneResult drone) {
-    return new DroneStatusData(drone.name(), true, false, 2, drone.health(), 90);
+    return new DroneStatusData(drone.name(), true, false, 2, drone.health(), OptionalLong.of(90));
   }
 
   /**
@@ -336,9 +337,9 @@ public final class SampleReports {
           .totals(totals(drones))
           .lag(times(100, 40))
           .probe(times(100, 60))
-          .startSkewMicros(12)
-          .startSkewBoundMicros(3)
-          .health(new DroneHealthData(0.4, 0.01, 64))
+          .startSkewMicros(OptionalLong.of(12))
+          .startSkewBoundMicros(OptionalLong.of(3))
+          .health(Optional.of(new DroneHealthData(0.4, 0.01, 64)))
           .results(Map.of(name, name))
           .warnings(List.of(name))
           .build();

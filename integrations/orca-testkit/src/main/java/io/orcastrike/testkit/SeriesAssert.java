@@ -96,17 +96,17 @@ public final class SeriesAssert {
    * @param percent above 0, at most 100, such as 99.9
    */
   public AbstractDurationAssert<?> percentile(double percent) {
-    return time("p" + Formats.exact(percent), times -> times.percentile(percent));
+    return time("p" + Formats.exact(percent), times -> times.percentile(percent).orElseThrow());
   }
 
   /** Begins assertions on the mean. */
   public AbstractDurationAssert<?> mean() {
-    return time("mean", times -> Math.round(times.mean()));
+    return time("mean", times -> Math.round(times.mean().orElseThrow()));
   }
 
   /** Begins assertions on the longest time. */
   public AbstractDurationAssert<?> max() {
-    return time("max", Distribution::max);
+    return time("max", times -> times.max().orElseThrow());
   }
 
   /** Begins assertions on how many ended, in whatever way. */

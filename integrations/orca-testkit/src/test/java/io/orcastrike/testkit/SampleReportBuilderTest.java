@@ -32,10 +32,11 @@ class SampleReportBuilderTest {
     assertThat(report.totals().started()).isEqualTo(100);
     assertThat(report.totals().failed()).isEqualTo(10);
     assertThat(report.totals().balanced()).isTrue();
-    assertThat(report.rates().throughput()).isEqualTo(9);
-    assertThat(report.rates().requests()).isEqualTo(50);
-    assertThat(report.series().getFirst().judged().percentile(50)).isEqualTo(100);
-    assertThat(report.series().getFirst().judged().max()).isEqualTo(200);
+    assertThat(report.rates().throughput().orElseThrow()).isEqualTo(9);
+    assertThat(report.rates().scenarioThroughput().values()).containsExactly(9.0);
+    assertThat(report.rates().requests().orElseThrow()).isEqualTo(50);
+    assertThat(report.series().getFirst().judged().percentile(50).orElseThrow()).isEqualTo(100);
+    assertThat(report.series().getFirst().judged().max().orElseThrow()).isEqualTo(200);
     assertThat(report.errors())
         .extracting(ErrorGroup::message, ErrorGroup::count)
         .containsExactly(tuple("status 503", 7L), tuple("timeout", 3L));

@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -72,6 +73,16 @@ public final class Formats {
   /** Returns microseconds as milliseconds, without the unit: {@code 23.5}. */
   public static String millis(long micros) {
     return millis((double) micros);
+  }
+
+  /** Returns microseconds as milliseconds, without the unit, or {@link #NONE}. */
+  public static String millis(OptionalLong micros) {
+    return millis(orNaN(micros));
+  }
+
+  /** Returns the value, or else NaN, which is shown as {@link #NONE} and as a gap in a chart. */
+  public static double orNaN(OptionalLong value) {
+    return value.isPresent() ? (double) value.getAsLong() : Double.NaN;
   }
 
   /** Returns microseconds as milliseconds, without the unit. */

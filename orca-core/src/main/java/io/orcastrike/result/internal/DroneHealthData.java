@@ -1,12 +1,18 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.DroneHealth;
+import java.util.Optional;
 
 /** The implementation of {@link DroneHealth}. */
 public record DroneHealthData(double cpuShare, double gcShare, long heapMegabytes)
     implements DroneHealth {
-  /** Nothing known. */
+  /** Stands for no measurement in messages. No drone has an empty heap. */
   public static final DroneHealth UNKNOWN = new DroneHealthData(0, 0, 0);
+
+  /** Returns what a message says as a result has it. */
+  public static Optional<DroneHealth> ifKnown(DroneHealth health) {
+    return health.equals(UNKNOWN) ? Optional.empty() : Optional.of(health);
+  }
 
   @Override
   public DroneHealth worst(DroneHealth other) {

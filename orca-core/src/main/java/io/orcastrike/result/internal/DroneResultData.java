@@ -7,6 +7,8 @@ import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** The implementation of {@link DroneResult}. */
@@ -19,9 +21,9 @@ public record DroneResultData(
     Totals totals,
     Distribution lag,
     Distribution probe,
-    long startSkewMicros,
-    long startSkewBoundMicros,
-    DroneHealth health,
+    OptionalLong startSkewMicros,
+    OptionalLong startSkewBoundMicros,
+    Optional<DroneHealth> health,
     Map<String, List<String>> setup,
     Map<String, String> results,
     List<String> warnings)

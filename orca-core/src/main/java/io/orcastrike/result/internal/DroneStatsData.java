@@ -3,8 +3,9 @@ package io.orcastrike.result.internal;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
+import java.util.Optional;
 
 /** The implementation of {@link DroneInterval.Stats}. */
 public record DroneStatsData(
-    Distribution lag, Distribution probe, DroneHealth health, long inFlight)
+    Distribution lag, Distribution probe, Optional<DroneHealth> health, long inFlight)
     implements DroneInterval.Stats {}

@@ -2,6 +2,8 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Progress;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The implementation of {@link Progress.DroneStatus}. */
 public record DroneStatusData(
@@ -9,6 +11,6 @@ public record DroneStatusData(
     boolean working,
     boolean late,
     long inFlight,
-    DroneHealth health,
-    long lagP99Micros)
+    Optional<DroneHealth> health,
+    OptionalLong lagP99Micros)
     implements Progress.DroneStatus {}

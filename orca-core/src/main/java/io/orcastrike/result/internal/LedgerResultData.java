@@ -3,6 +3,8 @@ package io.orcastrike.result.internal;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The implementation of {@link LedgerResult}. */
 @RecordBuilder
@@ -11,14 +13,14 @@ public record LedgerResultData(
     String prefix,
     long attempted,
     long acknowledged,
-    long found,
-    AffectedWrites lost,
-    AffectedWrites duplicated,
-    AffectedWrites unexpected,
-    AffectedWrites recovered,
-    long resent,
-    long unreported,
-    long ignored,
+    OptionalLong found,
+    Optional<AffectedWrites> lost,
+    Optional<AffectedWrites> duplicated,
+    Optional<AffectedWrites> unexpected,
+    Optional<AffectedWrites> recovered,
+    OptionalLong resent,
+    OptionalLong unreported,
+    OptionalLong ignored,
     int readings,
     String failure,
     String gap)

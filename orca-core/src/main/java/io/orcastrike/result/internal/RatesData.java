@@ -1,26 +1,51 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.Rates;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /** The implementation of {@link Rates}. */
+@RecordBuilder
 public record RatesData(
     double seconds,
     Map<String, Double> workloadSeconds,
     Map<String, Double> workloadStarts,
-    double planned,
-    double started,
-    double throughput,
-    double requests)
+    OptionalDouble planned,
+    OptionalDouble started,
+    OptionalDouble throughput,
+    Map<String, Double> scenarioThroughput,
+    OptionalDouble requests)
     implements Rates {
   /** The rates of a run without measured load. */
-  public static final Rates NONE = new RatesData(0, Map.of(), Map.of(), 0, 0, 0, 0);
+  public static final Rates NONE = RatesDataBuilder.builder().build();
 
   /** Copies the maps. */
   public RatesData {
     workloadSeconds = Collections.unmodifiableMap(new TreeMap<>(workloadSeconds));
     workloadStarts = Collections.unmodifiableMap(new TreeMap<>(workloadStarts));
+    scenarioThroughput = Collections.unmodifiableMap(new TreeMap<>(scenarioThroughput));
+  }
+
+  /** Creates the rates of a run with measured load, without those of its scenarios. */
+  public RatesData(
+      double seconds,
+      Map<String, Double> workloadSeconds,
+      Map<String, Double> workloadStarts,
+      double planned,
+      double started,
+      double throughput,
+      double requests) {
+    this(
+        seconds,
+        workloadSeconds,
+        workloadStarts,
+        OptionalDouble.of(planned),
+        OptionalDouble.of(started),
+        OptionalDouble.of(throughput),
+        Map.of(),
+        OptionalDouble.of(requests));
   }
 }

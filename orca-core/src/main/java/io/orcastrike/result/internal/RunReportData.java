@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CostResult;
@@ -32,6 +33,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** The implementation of {@link RunReport}. */
 @RecordBuilder
@@ -95,6 +98,21 @@ public record RunReportData(
     steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
     warnings = List.copyOf(warnings);
+  }
+
+  @Override
+  public Optional<Duration> measured(Metric.Latency metric) {
+    return new MetricValues(series, rates).latency(metric);
+  }
+
+  @Override
+  public OptionalDouble measured(Metric.ErrorRate metric) {
+    return new MetricValues(series, rates).errorRate(metric.of());
+  }
+
+  @Override
+  public OptionalDouble measured(Metric.Throughput metric) {
+    return new MetricValues(series, rates).throughput(metric.of());
   }
 
   /** Returns a builder that begins with the values of another. */

@@ -3,6 +3,7 @@ package io.orcastrike.result.internal;
 import io.orcastrike.result.StatementResult;
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /** The implementation of {@link StatementResult}. */
@@ -12,7 +13,7 @@ public record StatementResultData(
     long rows,
     long blocks,
     double millis,
-    double iterations,
+    OptionalDouble iterations,
     Map<String, Long> tables)
     implements StatementResult {
   /** Copies the tables. */

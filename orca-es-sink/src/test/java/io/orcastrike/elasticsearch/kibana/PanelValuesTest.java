@@ -87,10 +87,10 @@ class PanelValuesTest {
         .isEqualTo(worst(Interval::inFlight));
     PanelAnswer response = PanelAnswer.of(OVERVIEW, "Response, worst interval");
     assertThat(response.greatest("m1"))
-        .isCloseTo(worst(interval -> interval.response().percentile(95) / 1e3), NEAR)
+        .isCloseTo(worst(interval -> interval.response().percentile(95).orElse(0) / 1e3), NEAR)
         .isPositive();
     assertThat(response.greatest("m3"))
-        .isCloseTo(worst(interval -> interval.response().max() / 1e3), NEAR);
+        .isCloseTo(worst(interval -> interval.response().max().orElse(0) / 1e3), NEAR);
   }
 
   @Test
@@ -98,7 +98,7 @@ class PanelValuesTest {
     double requests =
         worst(each -> (each.requests().count() + each.failedRequests()) / (double) each.seconds());
     double errors = worst(each -> each.failedRequests() / (double) each.seconds());
-    double p95 = worst(each -> each.requests().percentile(95) / 1e3);
+    double p95 = worst(each -> each.requests().percentile(95).orElse(0) / 1e3);
 
     PanelAnswer rates = PanelAnswer.of(OVERVIEW, "Requests and errors");
     assertThat(rates.greatest("m0")).isCloseTo(requests, NEAR);
@@ -155,7 +155,7 @@ class PanelValuesTest {
       Predicate<SeriesStats> which, Function<SeriesStats, String> name) {
     return report.series().stream()
         .filter(which.and(one -> !isFailure(one) && !one.key().warmUp()))
-        .collect(toMap(name, one -> one.judged().percentile(95) / 1e3));
+        .collect(toMap(name, one -> one.judged().percentile(95).orElse(0) / 1e3));
   }
 
   @Test
@@ -193,7 +193,7 @@ class PanelValuesTest {
     assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
     assertThat(total("Iterations failed A")).isEqualTo(report.totals().failed());
     assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
-        .isCloseTo(worst(interval -> interval.requests().percentile(95) / 1e3), NEAR);
+        .isCloseTo(worst(interval -> interval.requests().percentile(95).orElse(0) / 1e3), NEAR);
     assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
         .isEqualTo(Map.of("failed", (double) report.totals().started()));
   }
@@ -221,7 +221,8 @@ class PanelValuesTest {
               .findFirst()
               .orElseThrow();
       for (JsonNode point : curve.at("/percentiles/values")) {
-        double expected = series.response().percentile(point.path("key").asDouble()) / 1e3;
+        double expected =
+            series.response().percentile(point.path("key").asDouble()).orElse(0) / 1e3;
         assertThat(point.path("value").asDouble())
             .as("%s of %s", point, series.key())
             .isCloseTo(expected, Offset.offset(expected * 0.002));

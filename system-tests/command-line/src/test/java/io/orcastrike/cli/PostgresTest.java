@@ -138,7 +138,9 @@ class PostgresTest {
                 "select first_pet()", server.logged("select first_pet()")));
     assertThat(report.statements())
         .allSatisfy(
-            each -> assertThat(each.calls() / each.iterations()).isCloseTo(1, within(1e-9)));
+            each ->
+                assertThat(each.calls() / each.iterations().orElseThrow())
+                    .isCloseTo(1, within(1e-9)));
     assertThat(ResultJson.read(out.resolve("result.json")).statements())
         .isEqualTo(report.statements());
     Map<String, String> outputs = Markers.files(out);

@@ -85,9 +85,11 @@ class LedgerRunTest {
         .hasSize(2)
         .allSatisfy(
             ledger -> {
-              assertThat(List.of(ledger.attempted(), ledger.acknowledged(), ledger.found()))
+              assertThat(
+                      List.of(
+                          ledger.attempted(), ledger.acknowledged(), ledger.found().orElseThrow()))
                   .containsOnly(60L);
-              assertThat(ledger.ignored()).isEqualTo(180);
+              assertThat(ledger.ignored().orElseThrow()).isEqualTo(180);
               assertThat(ledger.readings()).isEqualTo(1);
             });
   }
@@ -135,13 +137,14 @@ class LedgerRunTest {
                     }));
 
     LedgerResult orders = report.ledger("orders").orElseThrow();
-    assertThat(orders.lost().ids()).containsExactlyInAnyOrderElementsOf(truth.get("lost"));
-    assertThat(orders.duplicated().ids())
+    assertThat(orders.lost().orElseThrow().ids())
+        .containsExactlyInAnyOrderElementsOf(truth.get("lost"));
+    assertThat(orders.duplicated().orElseThrow().ids())
         .containsExactlyInAnyOrderElementsOf(truth.get("duplicated"));
-    assertThat(orders.recovered().ids())
+    assertThat(orders.recovered().orElseThrow().ids())
         .containsExactlyInAnyOrderElementsOf(truth.get("recovered"));
-    assertThat(orders.unexpected().ids()).containsExactly(orders.prefix() + "a0-999");
-    assertThat(orders.resent()).isEqualTo(6);
+    assertThat(orders.unexpected().orElseThrow().ids()).containsExactly(orders.prefix() + "a0-999");
+    assertThat(orders.resent().orElseThrow()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons()).hasSize(3);
     assertThat(report.reasons().getFirst().toString())
@@ -161,7 +164,7 @@ class LedgerRunTest {
                 .threshold(lost(ORDERS).atMost(2)));
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.ledgers().getFirst().duplicated().count()).isEqualTo(58);
+    assertThat(report.ledgers().getFirst().duplicated().orElseThrow().count()).isEqualTo(58);
     assertThat(report.thresholds())
         .extracting(ThresholdResult::expression)
         .endsWith("lost(orders) <= 2", "unexpected(orders) <= 0 by default");
@@ -211,7 +214,7 @@ class LedgerRunTest {
     RunReport report = run(plan(this::store).verify(ORDERS, Duration.ZERO, breaksOff));
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.ledgers().getFirst().lost().count()).isZero();
+    assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
     assertThat(report.reasons())
         .map(Notice::toString)
@@ -232,7 +235,7 @@ class LedgerRunTest {
     RunReport report = run(plan(refused).verify(ORDERS, LONG, readsAll));
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.ledgers().getFirst().lost().count()).isZero();
+    assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(report.reasons())
         .map(Notice::toString)
         .containsExactly(
@@ -390,7 +393,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     LedgerResult orders = report.ledgers().getFirst();
     assertThat(orders.acknowledged()).isEqualTo(60);
-    assertThat(orders.lost().count()).isZero();
+    assertThat(orders.lost()).isEmpty();
     assertThat(report.thresholds())
         .filteredOn(each -> each.expression().matches(".*(orders|balanced).*"))
         .extracting(ThresholdResult::state)

@@ -61,7 +61,8 @@ class LedgerSettlingTest {
     RunReport report = run(ORDERS.usingUuids(), Duration.ZERO, all, oneTwice).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.ledgers().getFirst().duplicated().ids()).containsExactly(stored.element());
+    assertThat(report.ledgers().getFirst().duplicated().orElseThrow().ids())
+        .containsExactly(stored.element());
   }
 
   @Test
@@ -77,7 +78,11 @@ class LedgerSettlingTest {
     LedgerResult orders =
         run(ORDERS, Duration.ZERO, oneLess, oneTwice).start().await().ledgers().getFirst();
 
-    assertThat(List.of(orders.lost().count(), orders.duplicated().count(), orders.found()))
+    assertThat(
+            List.of(
+                orders.lost().orElseThrow().count(),
+                orders.duplicated().orElseThrow().count(),
+                orders.found().orElseThrow()))
         .containsExactly(1L, 1L, 9L);
   }
 
@@ -91,7 +96,10 @@ class LedgerSettlingTest {
     LedgerResult orders =
         run(ORDERS, Duration.ZERO, faulty, all).start().await().ledgers().getFirst();
 
-    assertThat(List.of(orders.duplicated().count(), orders.unexpected().count()))
+    assertThat(
+            List.of(
+                orders.duplicated().orElseThrow().count(),
+                orders.unexpected().orElseThrow().count()))
         .containsExactly(1L, 1L);
   }
 
@@ -141,7 +149,7 @@ class LedgerSettlingTest {
     RunReport report = run.await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.ledgers().getFirst().lost().count()).isEqualTo(1);
+    assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isEqualTo(1);
     assertThat(report.ledgers().getFirst().gap()).contains("the run was stopped");
   }
 
@@ -160,7 +168,7 @@ class LedgerSettlingTest {
     run.stop(Verdict.INTERRUPTED, "Ctrl-C");
 
     LedgerResult orders = run.await().ledgers().getFirst();
-    assertThat(orders.lost().ids()).contains(written.get());
+    assertThat(orders.lost().orElseThrow().ids()).contains(written.get());
     assertThat(orders.gap()).contains("late duplicates are unknown");
   }
 }

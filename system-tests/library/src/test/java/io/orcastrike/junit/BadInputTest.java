@@ -74,8 +74,8 @@ class BadInputTest {
         report.series().stream()
             .map(SeriesStats::response)
             .reduce(Distribution.EMPTY, Distribution::plus);
-    assertThat(cut.min()).as("cut - due").isGreaterThanOrEqualTo(500_000);
-    assertThat(cut.max()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
+    assertThat(cut.min().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(500_000);
+    assertThat(cut.max().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
   }
 
   @Test

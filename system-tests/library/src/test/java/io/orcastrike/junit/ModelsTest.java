@@ -132,7 +132,8 @@ class ModelsTest {
           .hasValueSatisfying(
               series -> {
                 assertThat(series.count()).isEqualTo(100);
-                assertThat(series.response().percentile(50)).isGreaterThanOrEqualTo(500_000);
+                assertThat(series.response().percentile(50).orElseThrow())
+                    .isGreaterThanOrEqualTo(500_000);
               });
     }
   }

@@ -52,9 +52,13 @@ class StallTest {
       assertThat(report).planned().isEqualTo(RATE * SECONDS).isEqualTo(log.size());
       assertArrivalsGoOn(log);
       Distribution response = response(report);
-      assertThat(response.percentile(95) / 1e6).as("p95, s").isBetween(0.98, 1.25);
-      assertThat(response.percentile(99) / 1e6).as("p99, s").isCloseTo(1.8, withinPercentage(2));
-      assertThat(response.max() / 1e6).as("max, s").isCloseTo(2.0, withinPercentage(2));
+      assertThat(response.percentile(95).orElseThrow() / 1e6).as("p95, s").isBetween(0.98, 1.25);
+      assertThat(response.percentile(99).orElseThrow() / 1e6)
+          .as("p99, s")
+          .isCloseTo(1.8, withinPercentage(2));
+      assertThat(response.max().orElseThrow() / 1e6)
+          .as("max, s")
+          .isCloseTo(2.0, withinPercentage(2));
       assertThat(report).iterations().p50().isLessThan(Duration.ofMillis(5));
     }
   }
@@ -84,10 +88,10 @@ class StallTest {
         String.format(
             Locale.ROOT,
             "p50 %.2f, p95 %.1f, p99 %.1f, max %.1f",
-            response.percentile(50) / 1e3,
-            response.percentile(95) / 1e3,
-            response.percentile(99) / 1e3,
-            response.max() / 1e3));
+            response.percentile(50).orElseThrow() / 1e3,
+            response.percentile(95).orElseThrow() / 1e3,
+            response.percentile(99).orElseThrow() / 1e3,
+            response.max().orElseThrow() / 1e3));
     Figures.state("arrivals by second at the server", Truth.arrivalsBySecond(log).toString());
     report
         .drones()
@@ -98,9 +102,9 @@ class StallTest {
                     String.format(
                         Locale.ROOT,
                         "p50 %.3f, p99 %.3f, max %.1f; processor up to %.0f%%",
-                        drone.lag().percentile(50) / 1e3,
-                        drone.lag().percentile(99) / 1e3,
-                        drone.lag().max() / 1e3,
-                        100 * drone.health().cpuShare())));
+                        drone.lag().percentile(50).orElse(0) / 1e3,
+                        drone.lag().percentile(99).orElse(0) / 1e3,
+                        drone.lag().max().orElse(0) / 1e3,
+                        100 * drone.health().orElseThrow().cpuShare())));
   }
 }

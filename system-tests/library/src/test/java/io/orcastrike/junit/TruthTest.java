@@ -74,7 +74,7 @@ class TruthTest {
     for (double percent : PERCENTS) {
       double truth = Truth.micros(server, percent);
       double clients = Truth.micros(client, percent) - truth;
-      double error = orca.percentile(percent) - truth - clients;
+      double error = orca.percentile(percent).orElseThrow() - truth - clients;
       Figures.state(
           String.format(Locale.ROOT, "p%.0f, us", percent),
           String.format(
@@ -84,7 +84,7 @@ class TruthTest {
               clients,
               error,
               100 * error / truth));
-      assertThat(orca.percentile(percent))
+      assertThat(orca.percentile(percent).orElseThrow())
           .as("p%s, server %.0f us, client's own %.0f us", percent, truth, clients)
           .isBetween(
               (long) (truth * (1 - DIGITS)) - 1, (long) ((truth + clients) * (1 + DIGITS)) + 1);

@@ -202,9 +202,19 @@ public final class Examples {
         .drones(
             List.of(
                 new DroneStatusData(
-                    "d1", true, false, 206, new DroneHealthData(0.61, 0.003, 100), 400),
+                    "d1",
+                    true,
+                    false,
+                    206,
+                    Optional.of(new DroneHealthData(0.61, 0.003, 100)),
+                    OptionalLong.of(400)),
                 new DroneStatusData(
-                    "d2", true, false, 206, new DroneHealthData(0.4, 0.001, 90), 300)))
+                    "d2",
+                    true,
+                    false,
+                    206,
+                    Optional.of(new DroneHealthData(0.4, 0.001, 90)),
+                    OptionalLong.of(300))))
         .build();
   }
 
@@ -254,7 +264,7 @@ public final class Examples {
                     .totals(TOTALS)
                     .lag(upTo(1))
                     .probe(upTo(1))
-                    .health(new DroneHealthData(0.61, 0.003, 100))
+                    .health(Optional.of(new DroneHealthData(0.61, 0.003, 100)))
                     .build()))
         .timeline(progress().recent())
         .warnings(List.of(Notice.of(Notice.Kind.DRONE, "the clock of d1 was stepped")))

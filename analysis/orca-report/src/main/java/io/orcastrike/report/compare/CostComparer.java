@@ -136,7 +136,7 @@ final class CostComparer {
           "the later run measured %s for less than half of its iterations; check its probes"
               .formatted(title));
     } else if (is.isEmpty()) {
-      if (was.stream().anyMatch(run -> run.perIteration() > MIN_EVENTS)) {
+      if (was.stream().anyMatch(run -> run.perIteration().orElseThrow() > MIN_EVENTS)) {
         omit(title, "The counter of %s is gone; check the target's metrics.".formatted(title));
       }
     } else if (history != null && !was.isEmpty()) {
@@ -292,7 +292,9 @@ final class CostComparer {
 
   private static double scaled(CostResult cost) {
     boolean isTime = new CostFormat(cost.name()).is(Cost.PROCESSOR_MILLIS);
-    return isTime ? Spread.ofTime(cost.perIteration()) : cost.perIteration();
+    return isTime
+        ? Spread.ofTime(cost.perIteration().orElseThrow())
+        : cost.perIteration().orElseThrow();
   }
 
   private double minIncrease(CostFormat cost, double from) {
@@ -311,6 +313,8 @@ final class CostComparer {
   }
 
   private static double varianceOfMean(List<CostResult> runs) {
-    return runs.stream().mapToDouble(run -> Math.pow(run.standardError() / runs.size(), 2)).sum();
+    return runs.stream()
+        .mapToDouble(run -> Math.pow(run.standardError().orElse(0) / runs.size(), 2))
+        .sum();
   }
 }

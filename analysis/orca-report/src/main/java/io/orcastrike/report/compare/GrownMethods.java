@@ -67,7 +67,7 @@ record GrownMethods(List<String> labels, double explained) {
   private static Map<String, Amount> amounts(List<CostResult> runs) {
     Map<String, Amount> amounts = new TreeMap<>();
     for (CostResult run : runs) {
-      double weight = run.perIteration() / runs.size();
+      double weight = run.perIteration().orElseThrow() / runs.size();
       for (CostResult.Method method : run.methods()) {
         double error = weight * method.standardError();
         amounts.merge(

@@ -54,7 +54,7 @@ final class GrownStatements {
 
     /** A statement on a rare path may run twice as often by chance. */
     boolean runsFarMoreOften() {
-      return later.calls() > FACTOR * calls * later.iterations() + MIN_CALLS;
+      return later.calls() > FACTOR * calls * later.iterations().orElse(0) + MIN_CALLS;
     }
 
     double moreCalls() {
@@ -172,7 +172,7 @@ final class GrownStatements {
   }
 
   private static double perIteration(StatementResult statement) {
-    return statement.calls() / statement.iterations();
+    return statement.calls() / statement.iterations().orElse(0);
   }
 
   private static double perCall(StatementResult statement) {

@@ -31,7 +31,7 @@ record LatencySample(
 
   /** Returns the percentile as it was measured. */
   double percentile(double percent) {
-    return factor * values.percentile(percent);
+    return factor * values.percentile(percent).orElse(0);
   }
 
   /**
@@ -67,11 +67,13 @@ record LatencySample(
     if (rank > values.count()) {
       return Double.POSITIVE_INFINITY;
     }
-    return rank < 1 ? 0 : factor * values.percentile(100 * (rank - 0.5) / values.count());
+    return rank < 1
+        ? 0
+        : factor * values.percentile(100 * (rank - 0.5) / values.count()).orElseThrow();
   }
 
   private double above(double micros, Distribution of) {
-    return of.count() * (1 - of.shareAtOrBelow((long) (micros / factor)));
+    return of.count() * (1 - of.shareAtOrBelow((long) (micros / factor)).orElse(1));
   }
 
   /**

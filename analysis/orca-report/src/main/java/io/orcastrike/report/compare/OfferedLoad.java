@@ -101,7 +101,8 @@ final class OfferedLoad {
   }
 
   private static double longest(SeriesStats series) {
-    return series.service().max() / 1e6 + series.pausedMicros() / 1e6 / Math.max(1, series.count());
+    return series.service().max().orElse(0) / 1e6
+        + series.pausedMicros() / 1e6 / Math.max(1, series.count());
   }
 
   /** Tells whether iterations have due times. If not, response and service time are equal. */
@@ -153,7 +154,7 @@ final class OfferedLoad {
     }
     double busy = 0;
     for (SeriesStats series : iterations) {
-      busy += (series.service().mean() * series.count() + series.pausedMicros()) / 1e6;
+      busy += (series.service().sum() + series.pausedMicros()) / 1e6;
     }
     double least = busy;
     double most = busy;

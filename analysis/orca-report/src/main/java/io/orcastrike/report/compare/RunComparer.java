@@ -105,7 +105,7 @@ public final class RunComparer {
     boolean haveIterations = runs.stream().allMatch(run -> times(run, Kind.ITERATION).count() > 0);
     Kind kind = haveIterations ? Kind.ITERATION : Kind.ALL_REQUESTS;
     return runs.stream()
-        .sorted(Comparator.comparingLong(run -> times(run, kind).percentile(95)))
+        .sorted(Comparator.comparingLong(run -> times(run, kind).percentile(95).orElse(0)))
         .toList()
         .get((runs.size() - 1) / 2);
   }

@@ -111,7 +111,7 @@ final class RunSamples {
   boolean lastsLongerThan(double share, SeriesKey scenario) {
     double micros =
         withWarmUp(scenario, IterationOutcome.values())
-            .mapToDouble(each -> each.service().mean() * each.count() + each.pausedMicros())
+            .mapToDouble(each -> each.service().sum() + each.pausedMicros())
             .filter(Double::isFinite)
             .sum();
     return micros / 1e6 > share * seconds(scenario.workload()) * total(scenario);
@@ -177,7 +177,9 @@ final class RunSamples {
 
   /** Returns a percentile of the successes; NaN if there are none. */
   double millis(SeriesKey key, double percent) {
-    return hasSucceeded(key) ? series(key).judged().percentile(percent) / 1e3 : Double.NaN;
+    return hasSucceeded(key)
+        ? series(key).judged().percentile(percent).orElseThrow() / 1e3
+        : Double.NaN;
   }
 
   /** Returns p50 of the last third of the run, divided by that of the first. */

@@ -106,7 +106,8 @@ public final class JUnitXml implements ResultSink {
           INVALID,
           INCONCLUSIVE,
           INTERRUPTED,
-          TERMINATED ->
+          TERMINATED,
+          UNKNOWN ->
           element("error", "verdict", reasons(report));
     };
   }

@@ -29,6 +29,7 @@ import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.internal.ResultRecords;
@@ -191,22 +192,21 @@ final class ReportMapper {
       json.writeStartObject();
       if (hasFigures) {
         json.writeNumberField("count", values.count());
-        figure(json, "mean", values, values.mean());
-        figure(json, "min", values, (double) values.min());
-        figure(json, "p50", values, (double) values.percentile(50));
-        figure(json, "p90", values, (double) values.percentile(90));
-        figure(json, "p95", values, (double) values.percentile(95));
-        figure(json, "p99", values, (double) values.percentile(99));
-        figure(json, "p999", values, (double) values.percentile(99.9));
-        figure(json, "max", values, (double) values.max());
+        figure(json, "mean", values.mean().orElse(Double.NaN));
+        figure(json, "min", Formats.orNaN(values.min()));
+        figure(json, "p50", Formats.orNaN(values.percentile(50)));
+        figure(json, "p90", Formats.orNaN(values.percentile(90)));
+        figure(json, "p95", Formats.orNaN(values.percentile(95)));
+        figure(json, "p99", Formats.orNaN(values.percentile(99)));
+        figure(json, "p999", Formats.orNaN(values.percentile(99.9)));
+        figure(json, "max", Formats.orNaN(values.max()));
       }
       json.writeBinaryField("histogram", values.encoded());
       json.writeEndObject();
     }
 
-    private void figure(JsonGenerator json, String name, Distribution values, double figure)
-        throws IOException {
-      if (values.isEmpty()) {
+    private void figure(JsonGenerator json, String name, double figure) throws IOException {
+      if (Double.isNaN(figure)) {
         json.writeNullField(name);
       } else {
         json.writeNumberField(name, figure / unit);

@@ -45,7 +45,6 @@ public final class ResultJson implements ResultSink {
     ObjectNode document = ReportMapper.document(SCHEMA);
     document.put("exitCode", report.verdict().exitCode());
     document.setAll((ObjectNode) ReportMapper.tree(report));
-    MissingNumbers.toNull(document);
     return ReportMapper.text(document);
   }
 
@@ -57,7 +56,8 @@ public final class ResultJson implements ResultSink {
   /**
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
-   * empty.
+   * empty. A constant that only a later version knows is replaced, never by a pass, and a warning
+   * names it.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     the version {@link #SCHEMA}; the message says what is wrong, and where
@@ -77,9 +77,8 @@ public final class ResultJson implements ResultSink {
               file));
     }
     JsonNode document = document(bytes, file);
-    MissingNumbers.toZero(document);
     try {
-      return ReportMapper.JSON.treeToValue(document, RunReport.class);
+      return LaterConstants.read(document);
     } catch (JsonMappingException e) {
       String path =
           e.getPath().stream()

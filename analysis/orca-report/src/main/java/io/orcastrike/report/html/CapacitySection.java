@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -57,11 +58,14 @@ final class CapacitySection {
 
   private static HtmlWriter curve(List<Capacity.Trial> trials) {
     double[] rates = trials.stream().mapToDouble(Capacity.Trial::rate).toArray();
-    double[] p50 = trials.stream().mapToDouble(trial -> trial.p50Micros() / 1e3).toArray();
-    double[] p95 = trials.stream().mapToDouble(trial -> trial.p95Micros() / 1e3).toArray();
-    double[] p99 = trials.stream().mapToDouble(trial -> trial.p99Micros() / 1e3).toArray();
-    double min = trials.stream().mapToDouble(trial -> trial.p50Micros() / 1e3).min().orElse(1);
-    double max = trials.stream().mapToDouble(trial -> trial.p99Micros() / 1e3).max().orElse(1);
+    double[] p50 =
+        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p50Micros()) / 1e3).toArray();
+    double[] p95 =
+        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p95Micros()) / 1e3).toArray();
+    double[] p99 =
+        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p99Micros()) / 1e3).toArray();
+    double min = Arrays.stream(p50).filter(Double::isFinite).min().orElse(1);
+    double max = Arrays.stream(p99).filter(Double::isFinite).max().orElse(1);
     SvgChart plot =
         new SvgChart(
                 "Response p50, p95 and p99 in milliseconds, logarithmic, by rate per second",
@@ -77,7 +81,7 @@ final class CapacitySection {
             case FAILED -> ChartColor.RED;
             case INVALID -> ChartColor.GREY;
           };
-      plot.dot(ink, rates[i], p99[i]);
+      plot.dot(ink, rates[i], Double.isNaN(p99[i]) ? max : p99[i]); // on top if none succeeded
     }
     return plot.svg();
   }

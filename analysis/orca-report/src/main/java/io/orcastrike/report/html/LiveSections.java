@@ -105,20 +105,13 @@ final class LiveSections {
   }
 
   private String machines() {
-    double cpu = 0;
-    long lag = 0;
-    int late = 0;
-    for (Progress.DroneStatus drone : progress.drones()) {
-      cpu = Math.max(cpu, drone.health().cpuShare());
-      lag = Math.max(lag, drone.lagP99Micros());
-      late += drone.late() ? 1 : 0;
-    }
+    ProgressSummary now = new ProgressSummary(progress);
     return "%s had lag p99 %s ms and CPU %s. Drones late: %s, lost: %s."
         .formatted(
             ValiditySummary.subject(progress.drones().size()),
-            Formats.millis(lag),
-            Formats.percent(cpu),
-            late,
+            Formats.millis(now.lagP99()),
+            Formats.percent(RunTables.cpuShare(now.worstHealth())),
+            progress.drones().stream().filter(Progress.DroneStatus::late).count(),
             progress.losses().size());
   }
 

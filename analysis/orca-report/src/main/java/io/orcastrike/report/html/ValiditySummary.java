@@ -4,12 +4,13 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
-import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The validity of a run's results, in plain words.
@@ -26,7 +27,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
         switch (validity) {
           case AS_PLANNED -> StatusStyle.GOOD;
           case NOT_AS_PLANNED -> StatusStyle.BAD;
-          case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD -> StatusStyle.DOUBTFUL;
+          case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD, UNKNOWN -> StatusStyle.DOUBTFUL;
         };
     String text = validity.toString();
     String headline = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
@@ -61,18 +62,13 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     if (report.drones().isEmpty()) {
       return "";
     }
-    double cpu = 0;
-    double gc = 0;
-    for (DroneResult drone : report.drones()) {
-      cpu = Math.max(cpu, drone.health().cpuShare());
-      gc = Math.max(gc, drone.health().gcShare());
-    }
+    Optional<DroneHealth> worst = RunTables.worstHealth(report.drones());
     return "%s had %s, CPU %s and garbage collection %s. Drones lost: %s."
         .formatted(
             subject(report.drones().size()),
             RunTables.worstLag(report.drones()),
-            Formats.percent(cpu),
-            Formats.percent(gc),
+            Formats.percent(RunTables.cpuShare(worst)),
+            Formats.percent(RunTables.gcShare(worst)),
             report.losses().size());
   }
 }

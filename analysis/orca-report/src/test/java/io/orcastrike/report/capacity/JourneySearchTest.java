@@ -43,7 +43,7 @@ class JourneySearchTest {
     Trial trial = onlyTrial(search(this::visit, 50, FEW_ERRORS));
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(trial.errorRate()).isEqualTo(1);
+    assertThat(trial.errorRate().orElseThrow()).isEqualTo(1);
     assertThat(trial.reason()).contains("threshold failed: errorRate", "not crowded");
     assertThat(trialTimes).hasSize(2);
     assertThat(trialTimes.getLast()).startsWith("a journey lasts ");
@@ -63,7 +63,7 @@ class JourneySearchTest {
 
     assertThat(onlyTrial(result).outcome()).as("%s", report.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(onlyTrial(result).achieved()).isBetween(7.0, 10.0);
-    assertThat(report.rates().throughput()).isBetween(7.0, 13.0);
+    assertThat(report.rates().throughput().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(report.totals().interrupted()).isPositive();
     assertThat(report.reasons()).isEmpty();
   }

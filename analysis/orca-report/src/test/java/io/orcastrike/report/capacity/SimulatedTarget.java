@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Random;
 
 /**
@@ -48,9 +49,9 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
     return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(rate)
-        .p50Micros(1)
-        .p95Micros(2)
-        .p99Micros(3)
+        .p50Micros(OptionalLong.of(1))
+        .p95Micros(OptionalLong.of(2))
+        .p99Micros(OptionalLong.of(3))
         .outcome(outcome)
         .reason(reason)
         .runId("run")

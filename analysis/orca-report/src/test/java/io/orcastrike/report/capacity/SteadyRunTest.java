@@ -98,7 +98,7 @@ class SteadyRunTest {
         .isEqualTo(
             "threshold failed: errorRate was 50% (limit 10%); 50 of the run's 100 iterations"
                 + " failed, most often in scenario \"scenario\": required: every other");
-    assertThat(trial.errorRate()).isEqualTo(0.5);
+    assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);
   }
 

@@ -65,8 +65,10 @@ class RunComparerTest {
     RunReport before = new SimulatedRun(1).report();
     RunReport after = new SimulatedRun(2).slower(1.5).report();
     Change p95 = change(compare(before, after), "p95");
-    assertThat(p95.before()).isEqualTo(before.series().get(0).judged().percentile(95) / 1e3);
-    assertThat(p95.after()).isEqualTo(after.series().get(0).judged().percentile(95) / 1e3);
+    assertThat(p95.before())
+        .isEqualTo(before.series().get(0).judged().percentile(95).orElseThrow() / 1e3);
+    assertThat(p95.after())
+        .isEqualTo(after.series().get(0).judged().percentile(95).orElseThrow() / 1e3);
   }
 
   @Test
@@ -234,6 +236,7 @@ class RunComparerTest {
                     .orElseThrow()
                     .judged()
                     .percentile(50)
+                    .orElseThrow()
                 / 1e3);
   }
 

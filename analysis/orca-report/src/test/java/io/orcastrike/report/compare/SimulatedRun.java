@@ -19,7 +19,6 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunInfoData;
@@ -356,7 +355,6 @@ public final class SimulatedRun {
         .totals(Totals.ZERO)
         .lag(Distribution.EMPTY)
         .probe(wakeUps.build())
-        .health(DroneHealthData.UNKNOWN)
         .build();
   }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -120,8 +121,10 @@ class StatementComparisonTest {
 
   @Test
   void raisesNoAlarmIfRareStatementRanTwiceAsOftenByChance() {
-    StatementResult rare = new StatementResultData(PETS, 5, 5, 5_000, 1, 1_000, Map.of());
-    StatementResult twice = new StatementResultData(PETS, 12, 12, 12_000, 1, 1_000, Map.of());
+    StatementResult rare =
+        new StatementResultData(PETS, 5, 5, 5_000, 1, OptionalDouble.of(1_000), Map.of());
+    StatementResult twice =
+        new StatementResultData(PETS, 12, 12, 12_000, 1, OptionalDouble.of(1_000), Map.of());
 
     assertThat(judged(run(OWNERS, rare), run(OWNERS, twice)).outcome()).isEqualTo(Outcome.NOISE);
   }
@@ -153,7 +156,8 @@ class StatementComparisonTest {
   private static StatementResult statement(String text, long calls, long blocks, long tableRows) {
     Map<String, Long> tables = Map.of(text.substring(text.lastIndexOf(' ') + 1), tableRows);
     long all = 1_000 * calls;
-    return new StatementResultData(text, all, all, all * blocks, all / 2.0, 1_000, tables);
+    return new StatementResultData(
+        text, all, all, all * blocks, all / 2.0, OptionalDouble.of(1_000), tables);
   }
 
   private static RunReport run(StatementResult... statements) {

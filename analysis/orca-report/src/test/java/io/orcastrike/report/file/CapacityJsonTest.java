@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,10 +63,10 @@ class CapacityJsonTest {
                 TrialDataBuilder.builder()
                     .rate(100)
                     .achieved(99.9)
-                    .p50Micros(1)
-                    .p95Micros(2)
-                    .p99Micros(3)
-                    .errorRate(0.25)
+                    .p50Micros(OptionalLong.of(1))
+                    .p95Micros(OptionalLong.of(2))
+                    .p99Micros(OptionalLong.of(3))
+                    .errorRate(OptionalDouble.of(0.25))
                     .outcome(Outcome.PASSED)
                     .reason("")
                     .runId("run-1")
@@ -73,9 +74,9 @@ class CapacityJsonTest {
                 TrialDataBuilder.builder()
                     .rate(200)
                     .achieved(1)
-                    .p50Micros(1)
-                    .p95Micros(2)
-                    .p99Micros(3)
+                    .p50Micros(OptionalLong.of(1))
+                    .p95Micros(OptionalLong.of(2))
+                    .p99Micros(OptionalLong.of(3))
                     .outcome(Outcome.INVALID)
                     .reason(Reports.HOSTILE)
                     .runId("run-2")

@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -125,14 +126,14 @@ final class RandomReports {
         .prefix(text())
         .attempted(whole())
         .acknowledged(whole())
-        .found(whole())
-        .lost(writes(OptionalLong.of(whole())))
-        .duplicated(writes(OptionalLong.of(whole())))
-        .unexpected(writes(OptionalLong.empty()))
-        .recovered(AffectedWrites.NONE)
-        .resent(whole())
-        .unreported(whole())
-        .ignored(whole())
+        .found(OptionalLong.of(whole()))
+        .lost(Optional.of(writes(OptionalLong.of(whole()))))
+        .duplicated(Optional.of(writes(OptionalLong.of(whole()))))
+        .unexpected(Optional.of(writes(OptionalLong.empty())))
+        .recovered(Optional.of(AffectedWrites.NONE))
+        .resent(OptionalLong.of(whole()))
+        .unreported(OptionalLong.of(whole()))
+        .ignored(OptionalLong.of(whole()))
         .readings(few())
         .failure(text())
         .gap(text())
@@ -271,11 +272,12 @@ final class RandomReports {
         .totals(totals())
         .lag(distribution())
         .probe(distribution())
-        .startSkewMicros(random.nextLong(-1_000_000_000, 1_000_000_000))
-        .startSkewBoundMicros(random.nextLong(1_000_000_000))
+        .startSkewMicros(OptionalLong.of(random.nextLong(-1_000_000_000, 1_000_000_000)))
+        .startSkewBoundMicros(OptionalLong.of(random.nextLong(1_000_000_000)))
         .health(
-            new DroneHealthData(
-                random.nextInt(9) == 0 ? Double.NaN : random.nextDouble(), 0.25, whole()))
+            Optional.of(
+                new DroneHealthData(
+                    random.nextInt(9) == 0 ? Double.NaN : random.nextDouble(), 0.25, whole())))
         .setup(map(() -> List.of(text(), text())))
         .results(map(this::text))
         .warnings(list(this::text))

@@ -2,7 +2,6 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -18,7 +17,6 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
@@ -30,6 +28,7 @@ import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -112,18 +111,14 @@ final class Reports {
         DroneResultData.toBuilder(full().drones().getFirst())
             .state(DroneResult.State.INCOMPLETE)
             .lag(Distribution.EMPTY)
-            .health(DroneHealthData.UNKNOWN)
-            .startSkewMicros(0)
-            .startSkewBoundMicros(0)
+            .health(Optional.empty())
+            .startSkewMicros(OptionalLong.empty())
+            .startSkewBoundMicros(OptionalLong.empty())
             .build();
     LedgerResult unread =
         LedgerResultDataBuilder.builder()
             .name("orders")
             .prefix("run-")
-            .lost(AffectedWrites.NONE)
-            .duplicated(AffectedWrites.NONE)
-            .unexpected(AffectedWrites.NONE)
-            .recovered(AffectedWrites.NONE)
             .failure("connection refused")
             .gap("")
             .build();

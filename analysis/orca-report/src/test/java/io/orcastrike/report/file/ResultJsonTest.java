@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunReportData;
@@ -18,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +90,45 @@ class ResultJsonTest {
   }
 
   @Test
+  void neverReadsConstantsOfLaterVersionAsPass() throws IOException {
+    ObjectNode later = document().put("verdict", "SPLENDID").put("mood", "good");
+    later
+        .get("thresholds")
+        .forEach(
+            each ->
+                ((ObjectNode) each)
+                    .put("state", "WAIVED")
+                    .put("kind", "APDEX")
+                    .put("unit", "WATTS"));
+    ((ObjectNode) later.at("/drones/0")).put("state", "RETIRED");
+    ((ObjectNode) later.at("/warnings/0")).put("kind", "WEATHER");
+
+    RunReport report = read(later.toString());
+
+    assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(report.verdict().exitCode()).isNotZero();
+    assertThat(Validity.of(report)).isEqualTo(Validity.UNKNOWN);
+    assertThat(report.thresholds())
+        .hasSameSizeAs(Reports.full().thresholds())
+        .allMatch(each -> each.state() == ThresholdResult.State.INCONCLUSIVE);
+    assertThat(report.drones().getFirst().state()).isEqualTo(DroneResult.State.INCOMPLETE);
+    assertThat(report.warnings().getFirst().text())
+        .endsWith(": APDEX, RETIRED, SPLENDID, WAIVED, WATTS, WEATHER");
+    assertThat(TextSummary.of(report).text()).contains("UNKNOWN", "SPLENDID");
+  }
+
+  @Test
+  void leavesOutSeriesOfUnknownKind() throws IOException {
+    ObjectNode later = document();
+    ((ObjectNode) later.at("/series/0/key")).put("kind", "SESSION");
+
+    RunReport report = read(later.toString());
+
+    assertThat(report.series()).isEqualTo(Reports.full().series().stream().skip(1).toList());
+    assertThat(report.warnings().getFirst().text()).endsWith(": SESSION");
+  }
+
+  @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.result/2");
@@ -117,7 +163,7 @@ class ResultJsonTest {
                 "/ledgers/0/lost",
                 "/drones/0/lagMs/p99",
                 "/drones/0/startSkewMicros",
-                "/drones/0/health/cpuShare"))
+                "/drones/0/health"))
         .allMatch(path -> json.at(path).isNull());
   }
 
@@ -128,7 +174,10 @@ class ResultJsonTest {
         RunReportData.toBuilder(missing)
             .rates(new RatesData(10, Map.of(), Map.of(), 0, 0, 0, 0))
             .ledgers(
-                List.of(LedgerResultData.toBuilder(missing.ledgers().get(0)).failure("").build()))
+                List.of(
+                    LedgerResultData.toBuilder(missing.ledgers().get(0))
+                        .lost(Optional.of(AffectedWrites.NONE))
+                        .build()))
             .distributions(Map.of("queue", Reports.millis(0)))
             .build();
 
@@ -173,7 +222,7 @@ class ResultJsonTest {
     assertRefused(json -> ((ObjectNode) json.at("/totals")).remove("failed"), "totals.failed");
     assertRefused(json -> ((ObjectNode) json.at("/info")).remove("runId"), "info.runId");
     assertRefused(json -> json.withArray("series").addNull(), "series.[]");
-    assertRefused(json -> json.put("verdict", "GREAT"), "verdict");
+    assertRefused(json -> json.put("verdict", "not a constant"), "verdict");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).put("planned", "x"), "totals.planned");
     assertRefused(json -> ((ObjectNode) json.at("/info")).putNull("plan"), "info.plan");
     assertRefused(

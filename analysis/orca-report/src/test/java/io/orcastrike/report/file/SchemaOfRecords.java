@@ -153,9 +153,6 @@ final class SchemaOfRecords {
             .introspect(ReportMapper.JSON.constructType(record))
             .findProperties()) {
       ObjectNode type = type(property.getPrimaryType(), record == TimeSeries.Point.class);
-      if (MissingNumbers.includes(declared, property.getName())) {
-        type = orNull(type);
-      }
       String means = meaning(declared, property.getInternalName());
       if (property.getRawPrimaryType() == Distribution.class && record != TimeSeries.Point.class) {
         means = means.replace("microseconds", "milliseconds"); // the unit of the file's figures
@@ -205,7 +202,7 @@ final class SchemaOfRecords {
   /** An interface declares its accessors before its nested types, so the first match is its own. */
   private static String accessor(String source, Class<?> type, String name) {
     String body = source.substring(source.indexOf("interface " + type.getSimpleName() + " "));
-    return firstGroup("(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+.* " + name + "\\(\\);", body);
+    return firstGroup("(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+.* " + name + "\\(\\)(?:;| \\{)", body);
   }
 
   private static String firstGroup(String pattern, String text) {

@@ -145,7 +145,7 @@ class ChartsInBrowserTest {
   private void assertRow(int row, Distribution expected) {
     double[] percents = {50, 90, 95, 99, 99.9, 100};
     for (int i = 0; i < percents.length; i++) {
-      int index = BucketScale.FINE.index(expected.percentile(percents[i]));
+      int index = BucketScale.FINE.index(expected.percentile(percents[i]).orElseThrow());
       long lower = BucketScale.FINE.lower(index);
       long middle = lower + (BucketScale.FINE.upper(index) - lower) / 2;
       assertThat(

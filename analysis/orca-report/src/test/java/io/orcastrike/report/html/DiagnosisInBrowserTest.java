@@ -70,7 +70,7 @@ class DiagnosisInBrowserTest {
     TimeSeries.Point step = REPORT.timeSeries().get(2).points().get(31);
     double shown =
         Double.parseDouble(browser.text("#chart-latency .u-series:nth-child(2) .u-value"));
-    assertThat(shown).isCloseTo(step.service().max() / 1e3, withPercentage(2));
+    assertThat(shown).isCloseTo(step.service().max().orElseThrow() / 1e3, withPercentage(2));
     assertThat(browser.text("#chart-requests .u-series:nth-child(2) .u-value"))
         .isEqualTo(Formats.threeDigits((double) step.count()));
     assertThat(browser.text("#chart-latency .only")).isEqualTo("browse › browse 0");

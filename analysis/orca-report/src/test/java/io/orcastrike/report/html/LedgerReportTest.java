@@ -20,24 +20,31 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LedgerReportTest {
-  private static LedgerResultDataBuilder ledger(String name) {
+  private static LedgerResultDataBuilder unread(String name) {
     return LedgerResultDataBuilder.builder()
         .name(name)
         .prefix("p-")
         .attempted(1_200)
         .acknowledged(1_190)
-        .lost(AffectedWrites.NONE)
-        .duplicated(AffectedWrites.NONE)
-        .unexpected(AffectedWrites.NONE)
-        .recovered(AffectedWrites.NONE)
-        .failure("")
+        .failure("the reader failed")
         .gap("");
+  }
+
+  private static LedgerResultDataBuilder ledger(String name) {
+    return unread(name)
+        .found(OptionalLong.of(0))
+        .lost(Optional.of(AffectedWrites.NONE))
+        .duplicated(Optional.of(AffectedWrites.NONE))
+        .unexpected(Optional.of(AffectedWrites.NONE))
+        .recovered(Optional.of(AffectedWrites.NONE))
+        .failure("");
   }
 
   /** Returns one write in each of these seconds. */
@@ -72,7 +79,8 @@ class LedgerReportTest {
 
   @Test
   void showsCountsAndTheFirstExamples() {
-    assertThat(text(ledger("orders").lost(writes(2, 4, 6, 8)).resent(7)))
+    assertThat(
+            text(ledger("orders").lost(Optional.of(writes(2, 4, 6, 8))).resent(OptionalLong.of(7))))
         .contains("attempted 1,200", "acknowledged 1,190", "duplicated 0", "resent 7")
         .contains("lost 4 acknowledged, but not found p-2 at 00:02 p-4 at 00:04 p-6 at 00:06 more")
         .doesNotContain("p-8", "unreported", "ignored");
@@ -80,7 +88,7 @@ class LedgerReportTest {
 
   @Test
   void showsNoLossesAsKnownWhenTheReaderFailed() {
-    assertThat(text(ledger("orders").failure("the reader failed").gap("a drone died")))
+    assertThat(text(unread("orders").gap("a drone died")))
         .contains("acknowledged 1,190", "the reader failed", "a drone died")
         .doesNotContain("lost", "found");
   }
@@ -90,7 +98,8 @@ class LedgerReportTest {
     for (String id : Hostile.NAMES) {
       var ids =
           new AffectedWrites(1, List.of(new ExampleWrite(id, OptionalLong.empty())), List.of());
-      LedgerResult ledger = ledger(id).unexpected(ids).lost(writes(2)).build();
+      LedgerResult ledger =
+          ledger(id).unexpected(Optional.of(ids)).lost(Optional.of(writes(2))).build();
       HtmlWriter html = new HtmlWriter();
       ReportPage.of(report(List.of(ledger))).writeSections(html);
       assertThat(html.toString()).doesNotContain("<script", "<img", "<svg/", "<!--", "\u001b");
@@ -102,8 +111,11 @@ class LedgerReportTest {
     RunReport report =
         report(
             List.of(
-                ledger("orders").lost(writes(2, 4)).recovered(writes(9)).build(),
-                ledger("refunds").duplicated(writes(7)).build()));
+                ledger("orders")
+                    .lost(Optional.of(writes(2, 4)))
+                    .recovered(Optional.of(writes(9)))
+                    .build(),
+                ledger("refunds").duplicated(Optional.of(writes(7))).build()));
 
     JsonNode marks = new ObjectMapper().readTree(PageData.of(report)).path("marks");
     assertThat(marks)
@@ -120,7 +132,12 @@ class LedgerReportTest {
   @Test
   void prefersLostWritesWhenThereAreTooManyPeriods() throws Exception {
     AffectedWrites many = writes(IntStream.range(0, 50).map(i -> 2 * i).toArray());
-    LedgerResult ledger = ledger("orders").lost(many).duplicated(many).recovered(many).build();
+    LedgerResult ledger =
+        ledger("orders")
+            .lost(Optional.of(many))
+            .duplicated(Optional.of(many))
+            .recovered(Optional.of(many))
+            .build();
 
     String data = PageData.of(report(Collections.nCopies(26, ledger)));
     assertThat(new ObjectMapper().readTree(data).path("marks").findValuesAsText("ink"))
@@ -133,8 +150,8 @@ class LedgerReportTest {
     RunReport report =
         report(
             List.of(
-                ledger("orders").lost(writes(2, 4, 6, 8)).build(),
-                ledger("a|b").failure("the reader failed").build()));
+                ledger("orders").lost(Optional.of(writes(2, 4, 6, 8))).build(),
+                unread("a|b").build()));
 
     assertThat(SummaryMarkdown.text(report))
         .contains("| lost(orders) &lt;= 0 | 4 | 00:03 |")

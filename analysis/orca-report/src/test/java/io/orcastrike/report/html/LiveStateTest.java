@@ -104,7 +104,8 @@ class LiveStateTest {
     assertThat(moments.stream().mapToLong(moment -> moment.interval().started()).sum())
         .isEqualTo(intervals.stream().mapToLong(Interval::started).sum());
     Interval second = intervals.subList(8, 16).stream().reduce(Interval::join).orElseThrow();
-    assertThat(moments.get(1).percentiles().p99()).isEqualTo(second.response().percentile(99));
+    assertThat(moments.get(1).percentiles().p99())
+        .isEqualTo(second.response().percentile(99).orElseThrow());
   }
 
   @Test

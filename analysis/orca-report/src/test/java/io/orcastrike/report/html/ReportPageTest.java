@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -139,10 +140,14 @@ class ReportPageTest {
     var response = REPORT.series().get(0).response();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
     assertThat(cells.item(2).getTextContent()).isEqualTo("response");
-    assertThat(cells.item(6).getTextContent()).isEqualTo(Formats.millis(response.mean()));
-    assertThat(cells.item(7).getTextContent()).isEqualTo(Formats.millis(response.percentile(50)));
-    assertThat(cells.item(10).getTextContent()).isEqualTo(Formats.millis(response.percentile(99)));
-    assertThat(cells.item(12).getTextContent()).isEqualTo(Formats.millis(response.max()));
+    assertThat(cells.item(6).getTextContent())
+        .isEqualTo(Formats.millis(response.mean().orElseThrow()));
+    assertThat(cells.item(7).getTextContent())
+        .isEqualTo(Formats.millis(response.percentile(50).orElseThrow()));
+    assertThat(cells.item(10).getTextContent())
+        .isEqualTo(Formats.millis(response.percentile(99).orElseThrow()));
+    assertThat(cells.item(12).getTextContent())
+        .isEqualTo(Formats.millis(response.max().orElseThrow()));
   }
 
   @Test
@@ -260,9 +265,9 @@ class ReportPageTest {
     return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(rate)
-        .p50Micros(5_000)
-        .p95Micros(p95)
-        .p99Micros(2 * p95)
+        .p50Micros(OptionalLong.of(5_000))
+        .p95Micros(OptionalLong.of(p95))
+        .p99Micros(OptionalLong.of(2 * p95))
         .outcome(outcome)
         .reason(reason)
         .runId("run " + rate)

@@ -279,7 +279,7 @@ final class MessageLimits {
   }
 
   private void longest(String what, Distribution micros) {
-    micros(what, micros.max());
+    micros(what, micros.max().orElse(0));
   }
 
   private void counts(Collection<Long> counts) {

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -256,8 +257,8 @@ final class ReportAssembler {
             .totals(totals);
     if (last != null) {
       drone
-          .startSkewMicros(last.startSkewMicros())
-          .startSkewBoundMicros(last.startSkewBoundMicros())
+          .startSkewMicros(OptionalLong.of(last.startSkewMicros()))
+          .startSkewBoundMicros(OptionalLong.of(last.startSkewBoundMicros()))
           .setup(last.setup())
           .results(last.results());
       its.addAll(last.warnings());

@@ -27,6 +27,7 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Merges what the drones send, hands each second to the evaluation, and converts both into the
@@ -143,8 +145,10 @@ public final class RunResults {
               heard.test(i),
               !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
               sum.last().inFlight(),
-              sum.last().health(),
-              Math.max(sum.lag().percentile(99), sum.probe().percentile(99))));
+              DroneHealthData.ifKnown(sum.last().health()),
+              LongStream.concat(
+                      sum.lag().percentile(99).stream(), sum.probe().percentile(99).stream())
+                  .max()));
     }
     Measurements run = measurements(Map.of());
     return ProgressDataBuilder.builder()
@@ -183,7 +187,7 @@ public final class RunResults {
         .name(names.get(drone))
         .lag(sum.lag())
         .probe(sum.probe())
-        .health(sum.worst());
+        .health(DroneHealthData.ifKnown(sum.worst()));
   }
 
   /**

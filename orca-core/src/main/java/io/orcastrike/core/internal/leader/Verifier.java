@@ -92,7 +92,7 @@ public final class Verifier {
     BooleanSupplier skipped = () -> endedEarly || stopped.getAsBoolean();
     for (Settling each : settling) {
       await(each.until, clock, skipped, waiting);
-      LedgerResult after = read(each.ledger, each.before.lost().count(), clock, skipped);
+      LedgerResult after = read(each.ledger, lost(each.before), clock, skipped);
       ledgers.put(after.name(), settled(each.before, after));
     }
     return new Verified(List.copyOf(ledgers.values()), checks(stopped));
@@ -128,7 +128,7 @@ public final class Verifier {
           .gap("late duplicates are unknown: " + after.failure())
           .build();
     }
-    LedgerResult worse = before.lost().count() > after.lost().count() ? before : after;
+    LedgerResult worse = lost(before) > lost(after) ? before : after;
     return LedgerResultData.toBuilder(after)
         .readings(readings)
         .lost(worse.lost())
@@ -139,8 +139,13 @@ public final class Verifier {
         .build();
   }
 
-  private static AffectedWrites more(AffectedWrites before, AffectedWrites after) {
-    return before.count() > after.count() ? before : after;
+  private static long lost(LedgerResult read) {
+    return read.lost().orElseThrow().count();
+  }
+
+  private static Optional<AffectedWrites> more(
+      Optional<AffectedWrites> before, Optional<AffectedWrites> after) {
+    return before.orElseThrow().count() > after.orElseThrow().count() ? before : after;
   }
 
   /**
@@ -164,7 +169,7 @@ public final class Verifier {
       long left = deadline - clock.nanos();
       if (thrown.isEmpty()) {
         LedgerResult result = reading.result(calls);
-        if (isLast || result.lost().count() <= knownLost) {
+        if (isLast || lost(result) <= knownLost) {
           return result;
         }
       } else if (left <= 0 && !stopped.getAsBoolean()) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -147,14 +148,14 @@ public final class LedgerReading implements Consumer<String> {
             .map(id -> new AffectedWrites.ExampleWrite(printable(id), OptionalLong.empty()))
             .toList();
     return LedgerResultData.toBuilder(failure(readings, ""))
-        .found(found)
-        .lost(lost.build())
-        .duplicated(duplicated.build())
-        .unexpected(new AffectedWrites(unexpected, examples, List.of()))
-        .recovered(recovered.build())
-        .resent(resent)
-        .unreported(unreported)
-        .ignored(ignored)
+        .found(OptionalLong.of(found))
+        .lost(Optional.of(lost.build()))
+        .duplicated(Optional.of(duplicated.build()))
+        .unexpected(Optional.of(new AffectedWrites(unexpected, examples, List.of())))
+        .recovered(Optional.of(recovered.build()))
+        .resent(OptionalLong.of(resent))
+        .unreported(OptionalLong.of(unreported))
+        .ignored(OptionalLong.of(ignored))
         .build();
   }
 
@@ -172,10 +173,6 @@ public final class LedgerReading implements Consumer<String> {
         .prefix(ids.prefix())
         .attempted(team.stream().mapToLong(DroneWrites::attempted).sum())
         .acknowledged(team.stream().mapToLong(each -> each.acknowledged().cardinality()).sum())
-        .lost(AffectedWrites.NONE)
-        .duplicated(AffectedWrites.NONE)
-        .unexpected(AffectedWrites.NONE)
-        .recovered(AffectedWrites.NONE)
         .readings(readings)
         .failure(reason)
         .gap(gap())

@@ -160,7 +160,11 @@ public final class CountAggregator {
 
   private static SeriesCount count(SeriesStats part) {
     return new SeriesCount(
-        part.key(), part.count(), part.service().max(), part.pausedMicros(), part.duringLoad());
+        part.key(),
+        part.count(),
+        part.service().max().orElse(0),
+        part.pausedMicros(),
+        part.duringLoad());
   }
 
   private void add(SeriesCount part) {

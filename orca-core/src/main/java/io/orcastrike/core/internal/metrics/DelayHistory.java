@@ -36,12 +36,12 @@ public final class DelayHistory {
 
     static Delay of(MetricsSnapshot.DroneStats drone) {
       long stalled = 0;
-      if (drone.probe().max() > PROMPT_MICROS) {
+      if (drone.probe().max().orElse(0) > PROMPT_MICROS) {
         for (Distribution.Bucket late : drone.probe().buckets()) {
           stalled += late.count() * Math.clamp(late.upTo() - PROMPT_MICROS, 0, PROBE_MICROS);
         }
       }
-      return new Delay(drone.lag().max(), drone.probe().max(), stalled);
+      return new Delay(drone.lag().max().orElse(0), drone.probe().max().orElse(0), stalled);
     }
 
     /** Combines the delays of two drones in the same period. */

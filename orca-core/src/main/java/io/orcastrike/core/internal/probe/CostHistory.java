@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -127,15 +128,23 @@ public final class CostHistory {
             results.add(
                 new CostResultData(
                     name,
-                    Math.max(0, ratios.stream().mapToDouble(Ratio::value).sum()),
-                    Math.sqrt(ratios.stream().mapToDouble(Ratio::variance).sum()),
+                    OptionalDouble.of(Math.max(0, ratios.stream().mapToDouble(Ratio::value).sum())),
+                    standardError(ratios),
                     Math.min(1, covered / all),
                     totals.methods().getOrDefault(name, List.of())));
           } else {
-            results.add(new CostResultData(name, 0, 0, 0, List.of()));
+            results.add(
+                new CostResultData(
+                    name, OptionalDouble.empty(), OptionalDouble.empty(), 0, List.of()));
           }
         });
     return results;
+  }
+
+  private static OptionalDouble standardError(List<Ratio> ratios) {
+    return ratios.stream().allMatch(each -> each.periods < 2)
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(Math.sqrt(ratios.stream().mapToDouble(Ratio::variance).sum()));
   }
 
   /** Returns the second of the run at which the counting of a cost ended. */

@@ -37,7 +37,7 @@ public record LoadSlot(
     private static final Part NONE = new Part(0, 0);
 
     private static Part of(Distribution micros) {
-      return new Part(micros.percentile(95) / 1e6, micros.mean() * micros.count() / 1e6);
+      return new Part(micros.percentile(95).orElse(0) / 1e6, micros.sum() / 1e6);
     }
 
     private Part join(Part later) {

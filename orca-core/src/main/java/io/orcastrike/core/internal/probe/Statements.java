@@ -4,7 +4,6 @@ import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
-import io.orcastrike.result.CostResult;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.StatementResultData;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -35,13 +35,13 @@ public final class Statements {
       database.tables().forEach((name, rows) -> tables.merge(name, rows, Long::sum));
     }
     Usage all = used.values().stream().reduce(Usage.NONE, Usage::plus);
-    double iterations =
+    OptionalDouble iterations =
         costs.results(totals).stream()
             .filter(each -> each.name().equals(cost) && CostResultData.coversRun(each))
-            .mapToDouble(CostResult::perIteration)
+            .mapToDouble(each -> each.perIteration().orElseThrow())
             .filter(calls -> calls > 0)
             .map(calls -> all.calls() / calls)
-            .sum();
+            .findAny();
     List<Map.Entry<String, Usage>> listed = new ArrayList<>(used.entrySet());
     listed.removeIf(each -> each.getKey().equals(StatementResult.OTHER));
     listed.sort(comparingDouble(each -> -largestShare(each.getValue(), all)));
@@ -63,7 +63,7 @@ public final class Statements {
   }
 
   private static StatementResult result(
-      String text, Usage usage, double iterations, Map<String, Long> tables) {
+      String text, Usage usage, OptionalDouble iterations, Map<String, Long> tables) {
     Map<String, Long> named = new HashMap<>();
     NAME.matcher(text)
         .results()

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
 import io.orcastrike.result.internal.SwarmIntervalData;
@@ -110,7 +111,10 @@ public final class JournalReader implements AutoCloseable {
         .closes(of.closes())
         .stats(
             new DroneStatsData(
-                generator.lag(), generator.probe(), generator.health(), generator.inFlight()))
+                generator.lag(),
+                generator.probe(),
+                DroneHealthData.ifKnown(generator.health()),
+                generator.inFlight()))
         .build();
   }
 

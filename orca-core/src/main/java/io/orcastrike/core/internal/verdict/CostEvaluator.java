@@ -23,7 +23,7 @@ record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration met
   public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
     return List.of(
         run.costs().stream()
-            .filter(cost -> cost.name().equals(metric.name()) && cost.coverage() > 0)
+            .filter(cost -> cost.name().equals(metric.name()) && cost.perIteration().isPresent())
             .findFirst()
             .map(cost -> result(cost, missing, run.plan().measuredFrom() > 0))
             .orElseGet(
@@ -37,8 +37,9 @@ record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration met
 
   /** Judges a cost. After a warm-up, the iterations between the readings are an estimate. */
   ThresholdResult result(CostResult cost, long missing, boolean hasWarmUp) {
-    double observed = rounded(cost.perIteration());
-    double error = cost.standardError();
+    double amount = cost.perIteration().orElseThrow();
+    double observed = rounded(amount);
+    double error = cost.standardError().orElse(0);
     ThresholdResultDataBuilder result;
     if (!CostResultData.coversRun(cost)) {
       String share = Formats.percent(cost.coverage());
@@ -49,7 +50,7 @@ record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration met
     } else if (missing > 0) {
       result =
           result(State.INCONCLUSIVE, "it includes the cost of iterations that were not reported");
-    } else if (hasWarmUp && Math.abs(cost.perIteration() - threshold.bound()) < error) {
+    } else if (hasWarmUp && Math.abs(amount - threshold.bound()) < error) {
       result =
           result(
               State.INCONCLUSIVE,

@@ -11,6 +11,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +92,7 @@ record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements M
     }
     return of.scope() == Selector.Scope.ALL_REQUESTS
         ? key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key)
-        : Selection.matches(of, key);
+        : SelectedSeries.matches(of, key);
   }
 
   @Override

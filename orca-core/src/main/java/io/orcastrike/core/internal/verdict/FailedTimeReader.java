@@ -49,7 +49,8 @@ final class FailedTimeReader implements MetricReader {
     Sample inRequests = new Sample();
     for (SeriesStats series : second.counts().series(this::isFailure)) {
       double micros =
-          series.service().mean() + (double) series.pausedMicros() / Math.max(1, series.count());
+          series.service().mean().orElse(0)
+              + (double) series.pausedMicros() / Math.max(1, series.count());
       // An iteration that holds is measured even if it began in the warm-up, which is cut off here.
       // Counting up to the end of the second leaves all other measured iterations whole.
       double latest = series.key().warmUp() ? middle : second.end();
@@ -58,7 +59,7 @@ final class FailedTimeReader implements MetricReader {
       Sample lost = new Sample();
       lost.size = series.count();
       lost.count = seconds * series.count();
-      long delay = lag.delay(Selection.of(series.key()), series.service().max());
+      long delay = lag.delay(Selection.of(series.key()), series.service().max().orElse(0));
       double doubtful =
           second.counts().hasStuck()
               ? seconds * Math.min(series.count(), lag.timeouts(Selection.of(series.key())))

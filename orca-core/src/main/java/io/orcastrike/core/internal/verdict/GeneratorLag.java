@@ -145,7 +145,7 @@ record GeneratorLag(Second second, Duration maxLag) {
                     key.outcome() == IterationOutcome.FAILED
                         && key.kind() != SeriesKey.Kind.ALL_REQUESTS
                         && of.covers(key.scenario()));
-    long delay = during(failures.max()).wakeUp();
+    long delay = during(failures.max().orElse(0)).wakeUp();
     return Math.max(0, failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(2 * delay));
   }
 
@@ -163,7 +163,9 @@ record GeneratorLag(Second second, Duration maxLag) {
         second.counts().judged(key -> key.isIteration() && of.covers(key.scenario()));
     DelayHistory.Delay delay = during(longest(second.whole(), of));
     double longer =
-        micros.isEmpty() ? 1 : delay(iterations, micros.max()) / Math.max(1, micros.mean());
+        micros.isEmpty()
+            ? 1
+            : delay(iterations, micros.max().orElse(0)) / Math.max(1, micros.mean().orElse(0));
     double share =
         Math.max(delay.start(), delay.wakeUp()) / 1e6 + Math.min(longer, delay.stalled() / 1e6);
     return Math.min((double) dropped, Math.max(dropped, load.planned()) * share);

@@ -54,9 +54,9 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
     }
     AffectedWrites writes =
         switch (anomaly) {
-          case LOST -> found.lost();
-          case DUPLICATED -> found.duplicated();
-          case UNEXPECTED -> found.unexpected();
+          case LOST -> found.lost().orElseThrow();
+          case DUPLICATED -> found.duplicated().orElseThrow();
+          case UNEXPECTED -> found.unexpected().orElseThrow();
         };
     double count = (double) writes.count();
     String explanation = writes.count() == 0 ? "" : describe(anomaly, writes, found);
@@ -105,10 +105,10 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
     }
     String more = writes.count() > SHOWN_IDS ? ", …" : "";
     text.append(writes.ids().stream().limit(SHOWN_IDS).collect(joining(", ", ": ", more)));
-    if (anomaly == Anomaly.LOST && found.found() == 0) {
+    if (anomaly == Anomaly.LOST && found.found().orElseThrow() == 0) {
       text.append("; the reader found none of the writes, so check that it ")
           .append(
-              found.ignored() + found.unexpected().count() == 0
+              found.ignored().orElseThrow() + found.unexpected().orElseThrow().count() == 0
                   ? "reads where they are stored"
                   : "returns each id exactly as it was written");
     }

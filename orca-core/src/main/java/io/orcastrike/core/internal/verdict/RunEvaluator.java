@@ -13,7 +13,7 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * Evaluates a run. It receives each second once, and keeps only what its thresholds need, so that a
@@ -113,14 +114,32 @@ public final class RunEvaluator {
     all.stream()
         .filter(each -> each.workload().startsLater() && run.seconds(each) > 0)
         .forEach(each -> starts.put(each.workload().name(), each.start() / 1e9));
-    return new RatesData(
-        run.seconds(all),
-        seconds,
-        starts,
-        run.perSecond(all, name -> run.whole().totals(name::equals, false).planned()),
-        run.perSecond(all, name -> run.whole().totals(name::equals, false).started()),
-        slowdowns.throughput(run, Selector.ALL),
-        slowdowns.throughput(run, Selection.with(Selector.ALL, Selector.Scope.ALL_REQUESTS)));
+    if (run.seconds(all) == 0) {
+      return RatesDataBuilder.builder().workloadSeconds(seconds).build();
+    }
+    Map<String, Double> scenarios = new HashMap<>();
+    all.stream()
+        .filter(each -> run.seconds(each) > 0)
+        .flatMap(each -> each.workload().scenarios().stream())
+        .forEach(
+            each ->
+                scenarios.put(
+                    each.name(), slowdowns.throughput(run, Metric.throughput(each.name()).of())));
+    return RatesDataBuilder.builder()
+        .seconds(run.seconds(all))
+        .workloadSeconds(seconds)
+        .workloadStarts(starts)
+        .planned(
+            OptionalDouble.of(
+                run.perSecond(all, name -> run.whole().totals(name::equals, false).planned())))
+        .started(
+            OptionalDouble.of(
+                run.perSecond(all, name -> run.whole().totals(name::equals, false).started())))
+        .throughput(OptionalDouble.of(slowdowns.throughput(run, Selector.ALL)))
+        .scenarioThroughput(scenarios)
+        .requests(
+            OptionalDouble.of(slowdowns.throughput(run, Metric.throughput().allRequests().of())))
+        .build();
   }
 
   /** Returns the verdict of a run that has ended. */

@@ -9,9 +9,9 @@ import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,40 +21,12 @@ final class Selection {
 
   /** Matches the selected series with an outcome, excluding warm-up. */
   static Predicate<SeriesKey> series(Selector of, IterationOutcome outcome) {
-    return key -> !key.warmUp() && key.outcome() == outcome && matches(of, key);
+    return key -> !key.warmUp() && key.outcome() == outcome && SelectedSeries.matches(of, key);
   }
 
-  /** Tells whether a series is selected. A group stands for a step of its own name inside it. */
-  static boolean matches(Selector of, SeriesKey key) {
-    boolean isNamed = of.step().map(key.step()::equals).orElse(true);
-    return isNamed
-        && of.covers(key.scenario())
-        && switch (of.scope()) {
-          case ITERATIONS -> key.isIteration();
-          case STEP -> !key.step().equals(key.parent());
-          case ALL_REQUESTS -> key.kind() == SeriesKey.Kind.ALL_REQUESTS;
-          case EACH_REQUEST -> key.kind() == SeriesKey.Kind.REQUEST;
-        };
-  }
-
-  /**
-   * Matches the measured calls whose errors are those of a step. If it is inside a group of the
-   * same name, which may catch them, the group is left out.
-   */
+  /** Matches the measured calls whose errors are those of a step. */
   static Predicate<SeriesKey> calls(Selector step, MetricsAggregator run) {
-    Predicate<SeriesKey> named =
-        key ->
-            !key.warmUp()
-                && step.covers(key.scenario())
-                && step.step().orElseThrow().equals(key.step());
-    Set<String> withNamesake =
-        run.counts().stream()
-            .map(SeriesCount::key)
-            .filter(named.and(key -> key.step().equals(key.parent())))
-            .map(SeriesKey::scenario)
-            .collect(Collectors.toSet());
-    return named.and(
-        key -> key.kind() != SeriesKey.Kind.GROUP || !withNamesake.contains(key.scenario()));
+    return SelectedSeries.calls(step, run.counts().stream().map(SeriesCount::key));
   }
 
   /** Returns a selector for other series of the same scenarios. */
@@ -77,7 +49,10 @@ final class Selection {
     return workloads.stream()
         .filter(
             each ->
-                run.count(key -> key.workload().equals(each.workload().name()) && matches(of, key))
+                run.count(
+                        key ->
+                            key.workload().equals(each.workload().name())
+                                && SelectedSeries.matches(of, key))
                     > 0)
         .toList();
   }

@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.verdict.StepHistory.Allowance;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,7 +64,9 @@ final class Slowdowns {
           && series.pausedMicros() == 0) {
         Distribution micros = second.counts().judgedOf(key);
         long delay =
-            micros.max() > TimeCounts.FLOOR_MICROS ? lag.delay(Selection.of(key), micros.max()) : 0;
+            micros.max().orElse(0) > TimeCounts.FLOOR_MICROS
+                ? lag.delay(Selection.of(key), micros.max().orElse(0))
+                : 0;
         histories
             .computeIfAbsent(key, unused -> new StepHistory())
             .add(second, micros, delay, lastStart(series, workload, second));
@@ -183,7 +186,7 @@ final class Slowdowns {
                       its.and(
                           key ->
                               key.outcome() == IterationOutcome.SUCCEEDED
-                                  && Selection.matches(of, key)));
+                                  && SelectedSeries.matches(of, key)));
           if (of.scope() != Selector.Scope.ITERATIONS) {
             return served;
           }

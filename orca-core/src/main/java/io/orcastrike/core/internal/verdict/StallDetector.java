@@ -99,6 +99,9 @@ final class StallDetector {
   }
 
   private static long fast(Measurements run, SeriesKey step) {
-    return run.whole().judged(step.with(IterationOutcome.SUCCEEDED, false)::equals).percentile(5);
+    return run.whole()
+        .judged(step.with(IterationOutcome.SUCCEEDED, false)::equals)
+        .percentile(5)
+        .orElse(0);
   }
 }

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -78,7 +79,7 @@ final class StatisticReader implements MetricReader {
     Sample sample =
         Sample.of(
             threshold.comparison().isMinimum() ? values.count() - above : above,
-            statistic instanceof Statistic.Mean ? values.mean() * values.count() : 0);
+            statistic instanceof Statistic.Mean ? values.sum() : 0);
     sample.values.add(values);
     sample.size = values.count();
     sample.upper = above;
@@ -100,14 +101,14 @@ final class StatisticReader implements MetricReader {
       sample.excused =
           lag.excused(
               of,
-              micros.max(),
+              micros.max().orElse(0),
               sample.total,
               delay -> Math.min(sample.total, (double) delay * micros.count()));
     } else if (sample.count > 0) {
       sample.excused =
           lag.excused(
               of,
-              micros.max(),
+              micros.max().orElse(0),
               (double) micros.count(),
               delay -> sample.count - micros.countFrom(limit + delay));
     }
@@ -191,7 +192,7 @@ final class StatisticReader implements MetricReader {
         place < lower
             ? place * heldLower / lower
             : heldLower + (place - lower) * heldUpper / sample.upper;
-    return values.percentile(100 * held / values.count());
+    return values.percentile(100 * held / values.count()).orElse(0);
   }
 
   @Override
@@ -230,8 +231,8 @@ final class StatisticReader implements MetricReader {
       return false;
     }
     Selector requests = Selection.with(latency.of(), Selector.Scope.ALL_REQUESTS);
-    return run.whole().count(key -> Selection.matches(requests, key))
-        > run.whole().count(key -> Selection.matches(latency.of(), key));
+    return run.whole().count(key -> SelectedSeries.matches(requests, key))
+        > run.whole().count(key -> SelectedSeries.matches(latency.of(), key));
   }
 
   private static String advice(Measurements run) {

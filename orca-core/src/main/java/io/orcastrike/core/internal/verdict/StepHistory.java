@@ -90,7 +90,7 @@ final class StepHistory {
       coarsen();
     }
     List<Distribution.Bucket> buckets =
-        micros.max() <= TimeCounts.FLOOR_MICROS
+        micros.max().orElse(0) <= TimeCounts.FLOOR_MICROS
             ? List.of(new Distribution.Bucket(0, micros.count()))
             : micros.buckets();
     for (Distribution.Bucket bucket : buckets) {

@@ -8,6 +8,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +98,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
         threshold.metric() instanceof Metric.Latency ? of.scope() : Selector.Scope.STEP;
     return new EachRequestEvaluator(
         threshold,
-        key -> !key.warmUp() && Selection.matches(of, key),
+        key -> !key.warmUp() && SelectedSeries.matches(of, key),
         name -> reader.apply(new Selector(of.scenario(), scope, Optional.of(name))));
   }
 
@@ -122,7 +123,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case EACH_REQUEST ->
           new EachRequestEvaluator(
               threshold,
-              isLeftOut.negate().and(key -> Selection.matches(of, key)),
+              isLeftOut.negate().and(key -> SelectedSeries.matches(of, key)),
               name -> new ErrorRateReader(new Selector(of.scenario(), Optional.of(name))));
     };
   }

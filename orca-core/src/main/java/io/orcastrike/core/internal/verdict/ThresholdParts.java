@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class ThresholdParts {
 
   private static Predicate<SeriesKey> series(Selector part, Predicate<SeriesKey> requests) {
     return part.step().isPresent()
-        ? key -> Selection.matches(part, key)
+        ? key -> SelectedSeries.matches(part, key)
         : requests.and(key -> part.covers(key.scenario()));
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -83,7 +84,7 @@ final class TotalReader implements MetricReader {
   /** Returns the seconds that late pauses cost, weighted by each workload's part of the rate. */
   private double lateSeconds(List<Schedule> workloads, GeneratorLag lag) {
     MetricsAggregator whole = lag.second().whole();
-    Predicate<SeriesKey> selected = key -> Selection.matches(of, key);
+    Predicate<SeriesKey> selected = key -> SelectedSeries.matches(of, key);
     double seconds = 0;
     for (Schedule workload : workloads) {
       double late = lag.lateSeconds(workload);
@@ -101,7 +102,7 @@ final class TotalReader implements MetricReader {
     return of.scope() == Selector.Scope.ITERATIONS
         ? counts.count(Selection.series(of, IterationOutcome.SUCCEEDED))
         : counts.duringLoad(
-            key -> key.outcome() == IterationOutcome.SUCCEEDED && Selection.matches(of, key));
+            key -> key.outcome() == IterationOutcome.SUCCEEDED && SelectedSeries.matches(of, key));
   }
 
   @Override
@@ -206,7 +207,7 @@ final class TotalReader implements MetricReader {
   }
 
   private boolean isReachedOnlyLater(Measurements run) {
-    Predicate<SeriesKey> selected = key -> Selection.matches(of, key);
+    Predicate<SeriesKey> selected = key -> SelectedSeries.matches(of, key);
     return of.step().isPresent()
         && run.whole().duringLoad(selected) == 0
         && run.whole().count(selected.and(key -> !key.warmUp())) > 0;

@@ -207,11 +207,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
             run.whole().count(measured.and(SeriesKey::isRequestOrGroup)));
     double micros = run.userSeconds(workload) * 1e6;
     Distribution wakeUps = wakeUps();
-    if (micros == 0 || wakeUps.percentile(99) <= maxLag.toNanos() / 1_000) {
+    if (micros == 0 || wakeUps.percentile(99).orElse(0) <= maxLag.toNanos() / 1_000) {
       return 0;
     }
-    double late = 1 - wakeUps.shareAtOrBelow(DelayHistory.Delay.PROMPT_MICROS);
-    return Math.min(late, waits * wakeUps.mean() / micros);
+    double late = 1 - wakeUps.shareAtOrBelow(DelayHistory.Delay.PROMPT_MICROS).orElse(1);
+    return Math.min(late, waits * wakeUps.mean().orElse(0) / micros);
   }
 
   /** Returns the warnings about a drone, whether or not the run is valid. */

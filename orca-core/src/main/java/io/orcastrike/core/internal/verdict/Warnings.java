@@ -16,6 +16,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.SelectedSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -134,7 +135,7 @@ final class Warnings {
 
   private static double micros(Measurements run, Predicate<SeriesKey> selected) {
     Distribution times = run.whole().judged(selected.and(key -> !key.warmUp()));
-    return times.mean() * times.count();
+    return times.sum();
   }
 
   /**
@@ -160,7 +161,7 @@ final class Warnings {
             && run.whole()
                     .count(
                         key ->
-                            Selection.matches(of, key)
+                            SelectedSeries.matches(of, key)
                                 && key.outcome() == IterationOutcome.SUCCEEDED)
                 == 0) {
           warnings.add(

@@ -145,8 +145,8 @@ class IterationRunTest {
     MetricsSnapshot snapshot = bench.ended();
     SeriesStats series = snapshot.series().get(0);
 
-    assertThat(series.service().max()).isZero();
-    assertThat(series.response().max()).isZero();
+    assertThat(series.service().max().orElseThrow()).isZero();
+    assertThat(series.response().max().orElseThrow()).isZero();
     assertThat(series.pausedMicros()).isEqualTo(350_000);
     assertThat(snapshot.drone().pauses().values())
         .containsExactly(
@@ -169,7 +169,8 @@ class IterationRunTest {
     response.complete("here");
 
     assertThat(bench.ended().series())
-        .extracting(series -> series.key().step() + " " + series.service().max() / 1_000)
+        .extracting(
+            series -> series.key().step() + " " + series.service().max().orElseThrow() / 1_000)
         .containsExactlyInAnyOrder(" 300", "call 1", " 1");
   }
 
@@ -186,7 +187,7 @@ class IterationRunTest {
               assertThat(series.key().outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
               assertThat(series.key().kind()).isEqualTo(SeriesKey.Kind.PHASE);
               assertThat(series.service().count()).isEqualTo(1);
-              assertThat(series.service().max()).isBetween(70_000L, 70_100L);
+              assertThat(series.service().max().orElseThrow()).isBetween(70_000L, 70_100L);
             });
   }
 
@@ -253,7 +254,7 @@ class IterationRunTest {
             values -> {
               assertThat(values.name()).isEqualTo("size");
               assertThat(values.distribution().count()).isEqualTo(3);
-              assertThat(values.distribution().max()).isEqualTo(5);
+              assertThat(values.distribution().max().orElseThrow()).isEqualTo(5);
             });
   }
 

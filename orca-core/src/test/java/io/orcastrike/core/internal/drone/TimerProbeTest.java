@@ -29,7 +29,7 @@ class TimerProbeTest {
       seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
       Thread.yield();
     }
-    assertThat(seen.max()).isZero();
+    assertThat(seen.max().orElseThrow()).isZero();
     // It stood still for a second, in which it would have looked a hundred times.
     clock.set(from + 1_000 * Bench.MILLI);
     while (seen.count() < 101) {
@@ -38,8 +38,8 @@ class TimerProbeTest {
     }
     probe.stop();
 
-    assertThat(seen.max()).isBetween(989_000L, 991_000L);
-    assertThat(seen.percentile(50)).isBetween(489_000L, 501_000L);
+    assertThat(seen.max().orElseThrow()).isBetween(989_000L, 991_000L);
+    assertThat(seen.percentile(50).orElseThrow()).isBetween(489_000L, 501_000L);
   }
 
   @Test
@@ -67,7 +67,7 @@ class TimerProbeTest {
     }
     probe.stop();
 
-    assertThat(seen.max()).isBetween(5_000L, 5_050L);
+    assertThat(seen.max().orElseThrow()).isBetween(5_000L, 5_050L);
   }
 
   @ParameterizedTest
@@ -87,6 +87,6 @@ class TimerProbeTest {
     }
     probe.stop();
 
-    assertThat(seen.max()).isBetween(recordedMicros, recordedMicros + 5);
+    assertThat(seen.max().orElseThrow()).isBetween(recordedMicros, recordedMicros + 5);
   }
 }

@@ -36,7 +36,9 @@ class WaitingTest {
     assertThat(snapshot.errors()).isEmpty();
     assertThat(snapshot.series())
         .hasSize(2)
-        .allSatisfy(series -> assertThat(series.service().max()).isBetween(200_000L, 201_000L));
+        .allSatisfy(
+            series ->
+                assertThat(series.service().max().orElseThrow()).isBetween(200_000L, 201_000L));
   }
 
   @Test
@@ -118,7 +120,9 @@ class WaitingTest {
   void excludesPauseFromStepAroundIt() {
     MetricsSnapshot snapshot = run(it -> it.step("visit", () -> it.pause(ofMillis(300))), 300);
 
-    assertThat(snapshot.series()).hasSize(3).allMatch(series -> series.service().max() == 0);
+    assertThat(snapshot.series())
+        .hasSize(3)
+        .allMatch(series -> series.service().max().orElseThrow() == 0);
   }
 
   @Test
@@ -130,7 +134,9 @@ class WaitingTest {
     bench.at(0).until(() -> held.getNumberOfDependents() > 0).at(300);
     held.complete("t");
 
-    assertThat(bench.ended().series()).hasSize(3).allMatch(series -> series.service().max() == 0);
+    assertThat(bench.ended().series())
+        .hasSize(3)
+        .allMatch(series -> series.service().max().orElseThrow() == 0);
   }
 
   @Test

@@ -76,9 +76,9 @@ class UuidsTest {
     reading.accept(WriteIds.of("other", List.of(ORDERS)).series("orders", 10).id(11));
     LedgerResult result = reading.result(1);
 
-    assertThat(result.lost().ids()).containsExactly(log.id(11));
-    assertThat(result.duplicated().ids()).containsExactly(log.id(10));
-    assertThat(result.unexpected().ids()).isEqualTo(unexpected);
-    assertThat(result.ignored()).isEqualTo(3);
+    assertThat(result.lost().orElseThrow().ids()).containsExactly(log.id(11));
+    assertThat(result.duplicated().orElseThrow().ids()).containsExactly(log.id(10));
+    assertThat(result.unexpected().orElseThrow().ids()).isEqualTo(unexpected);
+    assertThat(result.ignored().orElseThrow()).isEqualTo(3);
   }
 }

@@ -111,16 +111,22 @@ class WriteHistoryTest {
   private void assertExact(LedgerResult result, int resolution) {
     assertThat(result.attempted()).isEqualTo(model.size());
     assertThat(result.acknowledged()).isEqualTo(ids(Write::acknowledged).size());
-    assertThat(result.found()).isEqualTo(ids(write -> write.copies() > 0).size());
-    assertThat(result.resent())
+    assertThat(result.found().orElseThrow()).isEqualTo(ids(write -> write.copies() > 0).size());
+    assertThat(result.resent().orElseThrow())
         .isEqualTo(ids(write -> write.resent() && write.copies() == 2).size());
-    assertThat(List.of(result.unexpected().count(), result.unreported(), result.ignored()))
+    assertThat(
+            List.of(
+                result.unexpected().orElseThrow().count(),
+                result.unreported().orElseThrow(),
+                result.ignored().orElseThrow()))
         .containsOnly(0L);
     assertThat(result.gap()).isEmpty();
-    assertExact(result.lost(), Write::isLost, resolution);
-    assertExact(result.duplicated(), Write::isDuplicated, resolution);
+    assertExact(result.lost().orElseThrow(), Write::isLost, resolution);
+    assertExact(result.duplicated().orElseThrow(), Write::isDuplicated, resolution);
     assertExact(
-        result.recovered(), write -> !write.acknowledged() && write.copies() > 0, resolution);
+        result.recovered().orElseThrow(),
+        write -> !write.acknowledged() && write.copies() > 0,
+        resolution);
   }
 
   private void assertExact(AffectedWrites found, Predicate<Write> which, int resolution) {
@@ -174,12 +180,13 @@ class WriteHistoryTest {
       for (Writes part : writeRandomly(1, 80, 1, new Random(seed))) {
         history.add(1, List.of(part));
         LedgerResult result = read(false);
-        assertThat(result.lost().ids()).allMatch(id -> model.get(id).isLost());
-        assertThat(result.duplicated().ids()).allMatch(id -> model.get(id).isDuplicated());
-        assertThat(result.unexpected().count()).isZero();
+        assertThat(result.lost().orElseThrow().ids()).allMatch(id -> model.get(id).isLost());
+        assertThat(result.duplicated().orElseThrow().ids())
+            .allMatch(id -> model.get(id).isDuplicated());
+        assertThat(result.unexpected().orElseThrow().count()).isZero();
         assertThat(result.gap()).isEqualTo("a drone's last writes were not reported");
       }
-      assertThat(read(false).lost().count()).isEqualTo(ids(Write::isLost).size());
+      assertThat(read(false).lost().orElseThrow().count()).isEqualTo(ids(Write::isLost).size());
     }
   }
 
@@ -195,9 +202,9 @@ class WriteHistoryTest {
     LedgerResult result = read(true);
 
     assertExact(result, 8);
-    assertThat(result.lost().count()).isGreaterThan(1_000);
-    assertThat(result.lost().periods()).hasSizeGreaterThan(1);
-    assertThat(result.lost().periods().getLast().toSecond()).isGreaterThan(4 * 4_096);
+    assertThat(result.lost().orElseThrow().count()).isGreaterThan(1_000);
+    assertThat(result.lost().orElseThrow().periods()).hasSizeGreaterThan(1);
+    assertThat(result.lost().orElseThrow().periods().getLast().toSecond()).isGreaterThan(4 * 4_096);
   }
 
   @Test
@@ -243,9 +250,10 @@ class WriteHistoryTest {
     LedgerResult result = read(true);
 
     assertThat(result.gap()).startsWith("the leader can verify only 100 writes per drone");
-    assertThat(result.unexpected().count()).isZero();
-    assertThat(result.duplicated().ids()).allMatch(id -> model.get(id).isDuplicated());
-    assertThat(result.lost().ids())
+    assertThat(result.unexpected().orElseThrow().count()).isZero();
+    assertThat(result.duplicated().orElseThrow().ids())
+        .allMatch(id -> model.get(id).isDuplicated());
+    assertThat(result.lost().orElseThrow().ids())
         .containsExactlyInAnyOrderElementsOf(
             ids(Write::isLost).stream().filter(id -> id.matches(".*-\\d\\d?")).toList());
   }
@@ -264,7 +272,8 @@ class WriteHistoryTest {
 
     LedgerResult result = read(true);
 
-    assertThat(List.of(result.acknowledged(), result.lost().count())).containsOnly(0L);
+    assertThat(List.of(result.acknowledged(), result.lost().orElseThrow().count()))
+        .containsOnly(0L);
     assertThat(result.gap()).startsWith("the leader can verify only 100 writes per drone");
   }
 
@@ -280,7 +289,7 @@ class WriteHistoryTest {
 
     assertThat(result.gap()).isNotEmpty();
     assertThat(result.attempted()).isEqualTo(100);
-    assertExact(result.lost(), Write::isLost, 1);
+    assertExact(result.lost().orElseThrow(), Write::isLost, 1);
   }
 
   @Test
@@ -325,11 +334,11 @@ class WriteHistoryTest {
 
     LedgerResult result = read(true, stored.toArray(String[]::new));
 
-    assertThat(result.lost().ids()).containsExactly(run + "b1-0");
-    assertThat(result.found()).isEqualTo(1);
-    assertThat(result.ignored()).isEqualTo(6);
-    assertThat(result.unexpected().count()).isEqualTo(unexpected.size() + 2);
-    assertThat(result.unexpected().ids())
+    assertThat(result.lost().orElseThrow().ids()).containsExactly(run + "b1-0");
+    assertThat(result.found().orElseThrow()).isEqualTo(1);
+    assertThat(result.ignored().orElseThrow()).isEqualTo(6);
+    assertThat(result.unexpected().orElseThrow().count()).isEqualTo(unexpected.size() + 2);
+    assertThat(result.unexpected().orElseThrow().ids())
         .containsAll(unexpected)
         .endsWith(run + "b1-0  [2J", run + "***");
   }
@@ -339,7 +348,7 @@ class WriteHistoryTest {
     String start = IDS.prefix() + "x" + "\ud83d\ude00".repeat(100);
     String[] stored = IntStream.range(0, 1_500).mapToObj(i -> start + i).toArray(String[]::new);
 
-    AffectedWrites unexpected = read(true, stored).unexpected();
+    AffectedWrites unexpected = read(true, stored).unexpected().orElseThrow();
 
     assertThat(unexpected.count()).isEqualTo(1_500);
     assertThat(unexpected.ids())
@@ -381,8 +390,13 @@ class WriteHistoryTest {
 
       LedgerResult result = reading.result(1);
       assertThat(result.attempted()).isEqualTo(80_000);
-      assertThat(List.of(result.acknowledged(), result.found())).containsOnly(40_000L);
-      assertThat(List.of(result.lost(), result.duplicated(), result.unexpected()))
+      assertThat(List.of(result.acknowledged(), result.found().orElseThrow()))
+          .containsOnly(40_000L);
+      assertThat(
+              List.of(
+                  result.lost().orElseThrow(),
+                  result.duplicated().orElseThrow(),
+                  result.unexpected().orElseThrow()))
           .containsOnly(AffectedWrites.NONE);
     }
   }

@@ -141,10 +141,10 @@ class ArrivalLoadTest {
     Counts counts = Counts.of(snapshot, sum(bench)).checkBalance();
     assertThat(counts.dropped().generator()).isZero();
     SeriesStats responses = series(snapshot, "", IterationOutcome.SUCCEEDED);
-    assertThat(responses.response().max()).isGreaterThanOrEqualTo(299_000);
-    assertThat(responses.service().max()).isLessThanOrEqualTo(210_000);
+    assertThat(responses.response().max().orElseThrow()).isGreaterThanOrEqualTo(299_000);
+    assertThat(responses.service().max().orElseThrow()).isLessThanOrEqualTo(210_000);
     assertThat(snapshot.series()).anyMatch(part -> part.key().step().equals(SeriesKey.WAITING));
-    assertThat(snapshot.drone().lag().max()).isLessThan(250_000);
+    assertThat(snapshot.drone().lag().max().orElse(0)).isLessThan(250_000);
   }
 
   @Test
@@ -178,7 +178,7 @@ class ArrivalLoadTest {
     bench.at(390).until(() -> begun.get() == 4);
     MetricsSnapshot snapshot = stopped(bench);
 
-    assertThat(snapshot.drone().lag().max()).isBetween(290_000L, 291_000L);
+    assertThat(snapshot.drone().lag().max().orElseThrow()).isBetween(290_000L, 291_000L);
     assertThat(snapshot.series()).noneMatch(part -> part.key().step().equals(SeriesKey.WAITING));
   }
 

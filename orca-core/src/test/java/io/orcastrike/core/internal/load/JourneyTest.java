@@ -127,9 +127,9 @@ class JourneyTest {
 
     SeriesStats all = of(bench.ended(), SeriesKey.Kind.ALL_REQUESTS).getFirst();
 
-    assertThat(all.response().min()).isZero();
-    assertThat(all.response().max()).isBetween(400_000L, 401_000L);
-    assertThat(all.service().max()).isZero();
+    assertThat(all.response().min().orElseThrow()).isZero();
+    assertThat(all.response().max().orElseThrow()).isBetween(400_000L, 401_000L);
+    assertThat(all.service().max().orElseThrow()).isZero();
   }
 
   @Test
@@ -320,7 +320,9 @@ class JourneyTest {
     awaitPause(bench.at(0), 2_000);
 
     assertThat(bench.at(2_000).ended().series())
-        .extracting(series -> series.key().kind(), series -> series.service().max() / 1_000_000)
+        .extracting(
+            series -> series.key().kind(),
+            series -> series.service().max().orElseThrow() / 1_000_000)
         .containsExactlyInAnyOrder(
             tuple(SeriesKey.Kind.ITERATION, 2L),
             tuple(SeriesKey.Kind.GROUP, 2L),

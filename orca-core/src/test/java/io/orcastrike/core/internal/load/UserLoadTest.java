@@ -130,9 +130,11 @@ class UserLoadTest {
     MetricsSnapshot snapshot = bench.ended();
 
     assertThat(Counts.of(snapshot, 0).checkBalance().succeeded()).isEqualTo(4);
-    assertThat(snapshot.series().get(0).response().max()).isBetween(699_000L, 701_000L);
+    assertThat(snapshot.series().get(0).response().max().orElseThrow())
+        .isBetween(699_000L, 701_000L);
     assertThat(snapshot.drone().lag().count()).isEqualTo(4);
-    assertThat(snapshot.series().get(0).response().percentile(75)).isBetween(199_000L, 201_000L);
+    assertThat(snapshot.series().get(0).response().percentile(75).orElseThrow())
+        .isBetween(199_000L, 201_000L);
   }
 
   @Test

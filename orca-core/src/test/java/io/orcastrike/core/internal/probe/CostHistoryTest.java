@@ -30,8 +30,8 @@ class CostHistoryTest {
   void countsFromLastReadingBeforeLoadToFirstOneAfterIt() {
     read("shop", -0.5, 12.5, time -> 50 * Math.clamp(time, 0, 10) + (time > 11 ? 999 : 0));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
-    assertThat(only().standardError()).isCloseTo(0, within(1e-6));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
+    assertThat(only().standardError().orElseThrow()).isCloseTo(0, within(1e-6));
     assertThat(only().coverage()).isEqualTo(1);
   }
 
@@ -41,7 +41,7 @@ class CostHistoryTest {
 
     read("shop", -0.5, 10.5, time -> 50 * Math.clamp(time, 0, 10) + 1_000 * Math.min(time, 4));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
     assertThat(only().coverage()).isCloseTo(4.0 / 6, within(1e-9));
   }
 
@@ -55,7 +55,7 @@ class CostHistoryTest {
     add(new Increase("shop", "late", 9.5, 10.5, 1)); // must not affect the other cost
     read("shop", -0.5, 13.5, time -> 50 * Math.clamp(time - pauseBeforeWork, 0, 10));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -66,7 +66,7 @@ class CostHistoryTest {
 
     read("shop", -0.5, 16.5, time -> 25 * (Math.clamp(time, 0, 4) + Math.clamp(time, 0, 16)));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -77,7 +77,7 @@ class CostHistoryTest {
 
     read("shop", -0.5, 30.5, time -> time > 20 ? 75 : 0);
 
-    assertThat(only().perIteration()).isCloseTo(75 / 80.0, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(75 / 80.0, within(1e-9));
   }
 
   @Test
@@ -93,7 +93,7 @@ class CostHistoryTest {
   void dividesOnlyByIterationsBetweenReadings() {
     read("shop", -0.5, 2.5, time -> 50 * Math.max(0, time));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
     assertThat(only().coverage()).isCloseTo(0.25, within(1e-9));
   }
 
@@ -102,7 +102,7 @@ class CostHistoryTest {
     read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
     read("two", -0.5, 5.5, time -> 20 * Math.clamp(time, 0, 10));
 
-    assertThat(only().perIteration()).isCloseTo(5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(5, within(1e-9));
   }
 
   @Test
@@ -112,7 +112,7 @@ class CostHistoryTest {
     add(new Increase("shop", "calls", -0.5, 7, 0));
     add(new Increase("shop", "calls", 7, 8, 30));
 
-    assertThat(only().perIteration()).isCloseTo(0.5, within(1e-9));
+    assertThat(only().perIteration().orElseThrow()).isCloseTo(0.5, within(1e-9));
   }
 
   @Test

@@ -26,7 +26,7 @@ class JourneyCostsTest {
   void knowsCostOfArrivals(int warmUp, int seconds) {
     CostHistory costs = run(IntStream.range(0, seconds).toArray(), warmUp, seconds + LENGTH);
 
-    assertThat(only(costs).perIteration()).isCloseTo(100, within(2.0));
+    assertThat(only(costs).perIteration().orElseThrow()).isCloseTo(100, within(2.0));
     assertThat(only(costs).coverage()).isGreaterThan(0.5);
     assertThat(costs.warning()).isEmpty();
   }
@@ -57,6 +57,7 @@ class JourneyCostsTest {
   }
 
   private static void assertUnknown(CostHistory costs) {
+    assertThat(only(costs).perIteration()).isEmpty();
     assertThat(only(costs).coverage()).isZero();
     assertThat(costs.warning()).get().asString().contains("only partly measured");
   }

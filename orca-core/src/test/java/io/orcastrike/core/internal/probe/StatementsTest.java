@@ -30,9 +30,9 @@ class StatementsTest {
   void knowsCallsOfEachStatementPerJourney(int warmUp, int seconds, int others) {
     List<StatementResult> statements = run(warmUp, seconds, others);
 
-    assertThat(statements.get(0).calls() / statements.get(0).iterations())
+    assertThat(statements.get(0).calls() / statements.get(0).iterations().orElseThrow())
         .isCloseTo(9, within(0.1));
-    assertThat(statements.get(1).calls() / statements.get(1).iterations())
+    assertThat(statements.get(1).calls() / statements.get(1).iterations().orElseThrow())
         .isCloseTo(1, within(0.02));
   }
 
@@ -57,12 +57,12 @@ class StatementsTest {
 
     StatementResult pay = Statements.of(buffer.takeTotals(), costs).getFirst();
     assertThat(pay.calls()).isEqualTo(9);
-    assertThat(pay.iterations()).isCloseTo(9, within(1e-9));
+    assertThat(pay.iterations().orElseThrow()).isCloseTo(9, within(1e-9));
   }
 
   @Test
   void keepsTotalsIfIterationsAreUnknown() {
-    assertThat(run(30, 60, 0)).isNotEmpty().allMatch(each -> each.iterations() == 0);
+    assertThat(run(30, 60, 0)).isNotEmpty().allMatch(each -> each.iterations().isEmpty());
   }
 
   @Test

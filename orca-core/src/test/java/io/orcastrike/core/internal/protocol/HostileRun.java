@@ -331,11 +331,19 @@ final class HostileRun {
     LedgerReading reading = history.reading("orders", IDS, leader::isContiguous, id -> id);
     stored.forEach(reading);
     LedgerResult result = reading.result(1);
-    assertThat(List.of(result.found(), result.acknowledged() - result.lost().count()))
+    assertThat(
+            List.of(
+                result.found().orElseThrow(),
+                result.acknowledged() - result.lost().orElseThrow().count()))
         .containsOnly(2L * HONEST * SECONDS);
-    assertThat(result.lost().count()).isGreaterThanOrEqualTo(HONEST * SECONDS);
-    assertThat(result.duplicated().ids()).containsExactlyInAnyOrderElementsOf(duplicated);
-    assertThat(List.of(result.unexpected().count(), result.recovered().count())).containsOnly(0L);
+    assertThat(result.lost().orElseThrow().count()).isGreaterThanOrEqualTo(HONEST * SECONDS);
+    assertThat(result.duplicated().orElseThrow().ids())
+        .containsExactlyInAnyOrderElementsOf(duplicated);
+    assertThat(
+            List.of(
+                result.unexpected().orElseThrow().count(),
+                result.recovered().orElseThrow().count()))
+        .containsOnly(0L);
   }
 
   private static long used() {

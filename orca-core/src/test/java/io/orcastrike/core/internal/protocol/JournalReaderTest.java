@@ -8,6 +8,7 @@ import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
 import io.orcastrike.result.internal.SwarmIntervalData;
@@ -83,7 +84,9 @@ class JournalReaderTest {
         .series(snapshot.series())
         .totals(snapshot.totals())
         .closes(number % 2 == 0)
-        .stats(new DroneStatsData(of.lag(), of.probe(), of.health(), of.inFlight()))
+        .stats(
+            new DroneStatsData(
+                of.lag(), of.probe(), DroneHealthData.ifKnown(of.health()), of.inFlight()))
         .build();
   }
 

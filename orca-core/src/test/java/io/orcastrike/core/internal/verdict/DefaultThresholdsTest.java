@@ -230,7 +230,7 @@ class DefaultThresholdsTest {
         .isEqualTo(
             "step \"pay\" of \"a\" slowed to 3 s; from 00:30 to 00:59 the target served 8.97/s of"
                 + " 10/s");
-    assertThat(run.report().rates().throughput()).isEqualTo(570.0 / 60);
+    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(570.0 / 60);
   }
 
   @Test
@@ -239,7 +239,7 @@ class DefaultThresholdsTest {
 
     assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(run.result("slowdown").observed()).hasValue(1);
-    assertThat(run.report().rates().throughput()).isEqualTo(10);
+    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(10);
   }
 
   @Test

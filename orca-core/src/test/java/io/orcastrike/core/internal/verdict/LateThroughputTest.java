@@ -66,7 +66,7 @@ class LateThroughputTest {
     assertThat(rates.seconds()).isEqualTo(18);
     assertThat(rates.workloadSeconds()).isEqualTo(Map.of("load", 10.0, "other", 8.0));
     assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
-    assertThat(rates.throughput()).isEqualTo(10);
+    assertThat(rates.throughput().orElseThrow()).isEqualTo(10);
     assertThat(run.state()).isEqualTo(State.PASSED);
   }
 
@@ -77,7 +77,8 @@ class LateThroughputTest {
     both.seconds(22, first(10)).seconds(8, second -> late(10).apply(first(10).apply(second)));
 
     // 10/s for 30 s, and another 10/s for 10 s
-    assertThat(both.report().rates().throughput()).isCloseTo(400 / 30.0, within(1e-9));
+    assertThat(both.report().rates().throughput().orElseThrow())
+        .isCloseTo(400 / 30.0, within(1e-9));
   }
 
   @Test

@@ -11,10 +11,12 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,67 @@ class MetricValuesTest {
   }
 
   @Test
+  void reportMeasuresWhatThresholdsObserve() {
+    SeriesKey warm = new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true);
+    content =
+        s ->
+            s.iterations(90, 10, 30)
+                .series(warm, 50, 900)
+                .requests("cart", 96, 0, 10)
+                .requests("card", 60, 40, 3);
+    RunReport report = ScriptedRun.of().second(content).report();
+
+    for (Metric.Latency metric :
+        List.of(
+            Metric.p95(),
+            Metric.max("a"),
+            Metric.mean().step("card"),
+            Metric.p95().allRequests(),
+            Metric.p50().eachRequest())) {
+      assertThat(report.measured(metric).orElseThrow().toNanos() / 1e6)
+          .as("%s", metric)
+          .isCloseTo(value(metric.below(BOUND)), within(1e-6));
+    }
+    for (Metric.ErrorRate metric :
+        List.of(
+            Metric.errorRate(),
+            Metric.errorRate("a").allRequests(),
+            Metric.errorRate().step("card"),
+            Metric.errorRate().eachRequest())) {
+      assertThat(report.measured(metric)).as("%s", metric).hasValue(value(metric.below(0.01)));
+    }
+    for (Metric.Throughput metric :
+        List.of(
+            Metric.throughput(),
+            Metric.throughput("a"),
+            Metric.throughput().allRequests(),
+            Metric.throughput("a").allRequests(),
+            Metric.throughput().step("cart"),
+            Metric.throughput().eachRequest())) {
+      assertThat(report.measured(metric))
+          .as("%s", metric)
+          .hasValue(value(metric.above(perSecond(1_000))));
+    }
+  }
+
+  @Test
+  void reportHasNoValueForWhatWasNotMeasured() {
+    RunReport report =
+        ScriptedRun.of()
+            .second(s -> s.failed(5, 30).step("cart", 5, 0, 3).step("card", 0, 5, 3))
+            .report();
+
+    assertThat(report.measured(Metric.p95())).isEmpty();
+    assertThat(report.measured(Metric.p95().step("card"))).isEmpty();
+    assertThat(report.measured(Metric.p95().eachRequest())).isEmpty();
+    assertThat(report.measured(Metric.errorRate().step("typo"))).isEmpty();
+    assertThat(report.measured(Metric.throughput().step("typo"))).isEmpty();
+    assertThat(report.measured(Metric.throughput("typo"))).isEmpty();
+    assertThat(report.measured(Metric.throughput().step("card"))).hasValue(0);
+    assertThat(ScriptedRun.of().report().measured(Metric.throughput())).isEmpty();
+  }
+
+  @Test
   void readsChecksOfAllScenarios() {
     content = s -> s.check("a", "ok", 8, 1).check("b", "ok", 0, 1).check("a", "x", 0, 9);
 
@@ -145,7 +208,11 @@ class MetricValuesTest {
 
     assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
     assertThat(run.report().rates())
-        .isEqualTo(new RatesData(10, Map.of("load", 10.0), Map.of(), 10, 10, 9.8, 0));
+        .isEqualTo(
+            RatesDataBuilder.builder(
+                    new RatesData(10, Map.of("load", 10.0), Map.of(), 10, 10, 9.8, 0))
+                .scenarioThroughput(Map.of("a", 9.8))
+                .build());
   }
 
   @Test

@@ -48,7 +48,7 @@ class RunResultsTest {
                 List.of()));
 
     assertThat(run.result().observed()).hasValue(0.5);
-    assertThat(run.report().rates().throughput()).isEqualTo(100);
+    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(100);
   }
 
   @Test
@@ -78,7 +78,7 @@ class RunResultsTest {
 
     assertThat(progress.recent()).hasSize(60).last().extracting(Interval::fromSecond).isEqualTo(69);
     assertThat(progress.totals().started()).isEqualTo(1_400);
-    assertThat(progress.rates().throughput()).isEqualTo(20);
+    assertThat(progress.rates().throughput().orElseThrow()).isEqualTo(20);
     assertThat(progress.series()).noneMatch(series -> series.key().warmUp());
     assertThat(progress.thresholds())
         .extracting(ThresholdResult::expression)

@@ -46,7 +46,7 @@ class UserSlowdownTest {
     assertThat(slowdown.explanation())
         .isEqualTo(
             "step \"pay\" of \"a\" slowed to 3 s; from 00:12 to 00:40 the target served 1.93/s");
-    assertThat(run.report().rates().throughput()).isEqualTo(1_260.0 / 40);
+    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(1_260.0 / 40);
   }
 
   @Test

@@ -35,7 +35,7 @@ class CountersTest {
               Cost.HTTP_CALLS, 1.0)
           .forEach(
               (cost, expected) ->
-                  assertThat(report.cost(cost.id()).orElseThrow().perIteration())
+                  assertThat(report.cost(cost.id()).orElseThrow().perIteration().orElseThrow())
                       .as(cost.id())
                       .isCloseTo(expected, withinPercentage(15)));
       assertThat(report.cost(Cost.ALLOCATED_BYTES.id()).orElseThrow().methods())

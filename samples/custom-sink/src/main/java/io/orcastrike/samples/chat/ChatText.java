@@ -39,7 +39,7 @@ final class ChatText {
     return switch (verdict) {
       case PASSED -> "✅";
       case FAILED, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR -> "❌";
-      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
+      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED, UNKNOWN -> "⚠️";
     };
   }
 
@@ -80,7 +80,7 @@ final class ChatText {
     if (!series.key().isIteration()) {
       place += " / " + series.key().step();
     }
-    double millis = series.judged().percentile(99) / 1_000.0;
+    double millis = series.judged().percentile(99).orElseThrow() / 1_000.0;
     return String.format(Locale.ROOT, "slowest: %s, p99 %.1f ms", plain(place), millis);
   }
 

@@ -71,8 +71,9 @@ class JdbcPageTest {
             .isEqualTo(report.totals().succeeded())
             .isEqualTo(pool.count())
             .isEqualTo(query.count());
-        assertThat(query.percentile(50)).isGreaterThanOrEqualTo(30_000);
-        assertThat(pool.percentile(50)).isGreaterThan(query.percentile(50));
+        assertThat(query.percentile(50).orElseThrow()).isGreaterThanOrEqualTo(30_000);
+        assertThat(pool.percentile(50).orElseThrow())
+            .isGreaterThan(query.percentile(50).orElseThrow());
       }
     }
   }

@@ -85,7 +85,7 @@ class OrderFaultsTest {
     evidence = Evidence.of(service, postgres);
     assertThat(report).isComplete().isBalanced();
     assertThat(orders.failure()).isEmpty();
-    assertThat(orders.unexpected().count()).isZero();
+    assertThat(orders.unexpected().orElseThrow().count()).isZero();
   }
 
   private void crashTwice(Entry entry) throws IOException {
@@ -100,7 +100,7 @@ class OrderFaultsTest {
     report = test("1s").start().await();
 
     assertThat(report).passed().checkRate("confirmed").isEqualTo(1);
-    assertThat(report.ledger("orders").orElseThrow().found()).isEqualTo(RATE);
+    assertThat(report.ledger("orders").orElseThrow().found().orElseThrow()).isEqualTo(RATE);
   }
 
   @Test
@@ -110,12 +110,12 @@ class OrderFaultsTest {
 
     assertThat(crashes).hasValue(2);
     assertThat(orders.acknowledged()).isEqualTo(evidence.acknowledged().size());
-    assertThat(orders.lost().ids())
+    assertThat(orders.lost().orElseThrow().ids())
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(evidence.missing());
-    assertThat(orders.lost().count()).isEqualTo(evidence.missing().size());
-    assertThat(orders.duplicated().count()).isZero();
-    assertTimesAgreeWithLog(orders.lost());
+    assertThat(orders.lost().orElseThrow().count()).isEqualTo(evidence.missing().size());
+    assertThat(orders.duplicated().orElseThrow().count()).isZero();
+    assertTimesAgreeWithLog(orders.lost().orElseThrow());
     assertThat(report)
         .hasVerdict(Verdict.FAILED)
         .hasThreshold(NONE_LOST, State.FAILED)
@@ -148,7 +148,7 @@ class OrderFaultsTest {
     assertThat(crashes).hasValue(2);
     assertThat(evidence.missing()).isEmpty();
     assertThat(orders.acknowledged()).isEqualTo(evidence.acknowledged().size());
-    assertThat(orders.recovered().ids())
+    assertThat(orders.recovered().orElseThrow().ids())
         .containsExactlyInAnyOrderElementsOf(evidence.storedAnyway());
     assertThat(report)
         .hasThreshold(NONE_LOST, State.PASSED)
@@ -174,11 +174,11 @@ class OrderFaultsTest {
     run(test("1s"), service.url());
 
     assertThat(evidence.missing()).hasSize(10).hasSameElementsAs(deleted);
-    assertThat(orders.lost().ids())
+    assertThat(orders.lost().orElseThrow().ids())
         .hasSize(5)
         .isSubsetOf(deleted)
         .doesNotContainAnyElementsOf(unanswered);
-    assertThat(orders.recovered().ids()).hasSize(20).isSubsetOf(unanswered);
+    assertThat(orders.recovered().orElseThrow().ids()).hasSize(20).isSubsetOf(unanswered);
     assertThat(report).hasThreshold(STOCK_ADDS_UP, State.FAILED); // the items were not put back
   }
 
@@ -195,11 +195,11 @@ class OrderFaultsTest {
       run(test("2s"), proxy.url());
     }
 
-    assertThat(orders.duplicated().ids())
+    assertThat(orders.duplicated().orElseThrow().ids())
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(evidence.duplicates());
-    assertThat(orders.lost().count()).isZero();
-    assertTimesAgreeWithLog(orders.duplicated());
+    assertThat(orders.lost().orElseThrow().count()).isZero();
+    assertTimesAgreeWithLog(orders.duplicated().orElseThrow());
     assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders)");
   }
 
@@ -217,7 +217,7 @@ class OrderFaultsTest {
     assertThat(report).hasError("Timeout");
     assertNothingAcknowledgedOrLost();
     // A commit may come after Orca has read the table.
-    assertThat(orders.recovered().ids()).isNotEmpty().isSubsetOf(evidence.rows());
+    assertThat(orders.recovered().orElseThrow().ids()).isNotEmpty().isSubsetOf(evidence.rows());
   }
 
   @Test
@@ -233,7 +233,7 @@ class OrderFaultsTest {
 
     assertThat(report).hasError("503");
     assertNothingAcknowledgedOrLost();
-    assertThat(orders.recovered().ids())
+    assertThat(orders.recovered().orElseThrow().ids())
         .hasSize(10)
         .containsExactlyInAnyOrderElementsOf(evidence.rows());
   }
@@ -241,8 +241,8 @@ class OrderFaultsTest {
   private void assertNothingAcknowledgedOrLost() {
     assertThat(orders.attempted()).isEqualTo(20);
     assertThat(orders.acknowledged()).isZero();
-    assertThat(orders.lost().count()).isZero();
-    assertThat(orders.duplicated().count()).isZero();
+    assertThat(orders.lost().orElseThrow().count()).isZero();
+    assertThat(orders.duplicated().orElseThrow().count()).isZero();
     assertThat(report).hasVerdict(Verdict.FAILED).hasThreshold(NONE_LOST, State.NO_DATA);
   }
 }

@@ -109,16 +109,16 @@ class OrderSwarmTest {
 
       assertThat(report).isComplete().isBalanced().hasVerdict(Verdict.FAILED);
       assertThat(orders.acknowledged()).isEqualTo(evidence.acknowledged().size());
-      assertThat(orders.lost().ids())
+      assertThat(orders.lost().orElseThrow().ids())
           .isNotEmpty()
           .containsExactlyInAnyOrderElementsOf(evidence.missing());
-      assertThat(orders.duplicated().ids())
+      assertThat(orders.duplicated().orElseThrow().ids())
           .isNotEmpty()
           .containsExactlyInAnyOrderElementsOf(evidence.duplicates());
-      assertThat(orders.recovered().ids())
+      assertThat(orders.recovered().orElseThrow().ids())
           .containsExactlyInAnyOrderElementsOf(evidence.storedAnyway());
-      assertThat(orders.unexpected().count()).isZero();
-      assertThat(orders.unreported()).isZero();
+      assertThat(orders.unexpected().orElseThrow().count()).isZero();
+      assertThat(orders.unreported().orElseThrow()).isZero();
     }
   }
 
@@ -133,11 +133,15 @@ class OrderSwarmTest {
 
       assertThat(report.losses()).hasSize(1);
       assertThat(evidence.missing()).isEmpty();
-      assertThat(List.of(orders.lost(), orders.duplicated(), orders.unexpected()))
+      assertThat(
+              List.of(
+                  orders.lost().orElseThrow(),
+                  orders.duplicated().orElseThrow(),
+                  orders.unexpected().orElseThrow()))
           .allMatch(writes -> writes.count() == 0);
-      assertThat(orders.unreported())
+      assertThat(orders.unreported().orElseThrow())
           .isPositive()
-          .isEqualTo(evidence.rows().size() - orders.found());
+          .isEqualTo(evidence.rows().size() - orders.found().orElseThrow());
       assertThat(report)
           .doesNotHaveVerdict(Verdict.PASSED)
           .hasThreshold("lost(orders) <= 0 by default", State.INCONCLUSIVE);

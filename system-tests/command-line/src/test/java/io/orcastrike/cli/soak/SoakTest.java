@@ -62,7 +62,8 @@ class SoakTest {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.totals().ended()).isEqualTo(iterations);
     assertThat(report.deliveries().getFirst().text()).isEqualTo(Long.toString(iterations));
-    assertThat(report.ledgers().getFirst().found()).isEqualTo(iterations / SoakPlan.WRITE_EVERY);
+    assertThat(report.ledgers().getFirst().found().orElseThrow())
+        .isEqualTo(iterations / SoakPlan.WRITE_EVERY);
     assertShowsStall(report, stall);
     assertOpensInBrowser(folder.resolve("run/report.html"));
 
@@ -79,7 +80,7 @@ class SoakTest {
   private static void assertShowsStall(RunReport report, int stall) {
     int end = stall + SoakRun.STALL_SECONDS;
     assertThat(report.timeline())
-        .filteredOn(interval -> interval.response().max() >= 5_000_000)
+        .filteredOn(interval -> interval.response().max().orElse(0) >= 5_000_000)
         .singleElement()
         .matches(interval -> interval.fromSecond() <= end && end < interval.toSecond());
     assertThat(report.findings().getFirst().text()).contains("paused for garbage collection");

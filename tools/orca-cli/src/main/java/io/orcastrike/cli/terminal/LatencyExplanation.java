@@ -20,8 +20,8 @@ public final class LatencyExplanation {
     Distribution response = sum(report, true);
     Distribution service = sum(report, false);
     for (double percent : new double[] {90, 95, 99}) {
-      long responded = response.percentile(percent);
-      long served = service.percentile(percent);
+      long responded = response.percentile(percent).orElse(0);
+      long served = service.percentile(percent).orElse(0);
       if (responded > CLEARLY * served && responded - served > NOTICEABLE_MICROS) {
         return String.format(
             Locale.ROOT,

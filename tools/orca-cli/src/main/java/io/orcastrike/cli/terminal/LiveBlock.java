@@ -1,6 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.text.Bar;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** The block that shows a run's progress: at most 14 lines, none wider than the terminal. */
 public final class LiveBlock {
@@ -278,7 +280,7 @@ public final class LiveBlock {
   }
 
   private String drones() {
-    DroneHealth worst = now.worstHealth();
+    Optional<DroneHealth> worst = now.worstHealth();
     boolean made = progress.invalid().isEmpty();
     boolean isUnknown = made && !progress.hasCurrentData();
     String validity = made ? "as planned" : "not as planned";
@@ -289,8 +291,8 @@ public final class LiveBlock {
         "  %s late".formatted(now.late()), now.late() > 0 ? TextStyle.DOUBTFUL : TextStyle.PLAIN);
     line.add("  %s lost".formatted(now.lost()), now.lost() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
     line.add("   lag p99 %s ms".formatted(Formats.millis(now.lagP99())));
-    line.add("   cpu max " + Formats.percent(worst.cpuShare()));
-    line.add("   gc max " + Formats.percent(worst.gcShare()));
+    line.add("   cpu max " + Formats.percent(RunTables.cpuShare(worst)));
+    line.add("   gc max " + Formats.percent(RunTables.gcShare(worst)));
     TextStyle style = made ? TextStyle.GOOD : TextStyle.BAD;
     return line + (isUnknown ? TextStyle.DOUBTFUL : style).on(load, capabilities);
   }

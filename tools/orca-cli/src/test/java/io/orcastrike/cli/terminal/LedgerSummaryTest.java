@@ -15,7 +15,9 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LedgerSummaryTest {
@@ -24,17 +26,24 @@ class LedgerSummaryTest {
           + " abcdefghij-a0-301";
   private static final String REASON = "threshold failed: lost(orders) was 2 (limit 0)";
 
-  private static LedgerResultDataBuilder ledger(String name) {
+  private static LedgerResultDataBuilder unread(String name) {
     return LedgerResultDataBuilder.builder()
         .name(name)
+        .prefix("p-")
         .attempted(1_200)
         .acknowledged(1_190)
-        .lost(new AffectedWrites(2, List.of(), List.of()))
-        .duplicated(AffectedWrites.NONE)
-        .unexpected(AffectedWrites.NONE)
-        .recovered(AffectedWrites.NONE)
-        .failure("")
+        .failure("the reader failed")
         .gap("");
+  }
+
+  private static LedgerResultDataBuilder ledger(String name) {
+    return unread(name)
+        .found(OptionalLong.of(0))
+        .lost(Optional.of(new AffectedWrites(2, List.of(), List.of())))
+        .duplicated(Optional.of(AffectedWrites.NONE))
+        .unexpected(Optional.of(AffectedWrites.NONE))
+        .recovered(Optional.of(AffectedWrites.NONE))
+        .failure("");
   }
 
   private static RunReport report(int limit, State state, Notice... reasons) {
@@ -49,7 +58,7 @@ class LedgerSummaryTest {
         .ledgers(
             List.of(
                 ledger("orders").build(),
-                ledger("mails").failure("the reader failed").build(),
+                unread("mails").build(),
                 ledger("refunds").gap("a drone died").build()))
         .build();
   }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class ProgressLogTest {
@@ -110,7 +111,9 @@ class ProgressLogTest {
     List<Progress.DroneStatus> silent =
         Examples.progress().drones().stream()
             .<Progress.DroneStatus>map(
-                drone -> new DroneStatusData(drone.name(), false, false, 0, drone.health(), 0))
+                drone ->
+                    new DroneStatusData(
+                        drone.name(), false, false, 0, drone.health(), OptionalLong.of(0)))
             .toList();
 
     assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown note=\"no current data\"");
@@ -120,7 +123,11 @@ class ProgressLogTest {
   void showsNoRatesWhileOneDroneIsBehind() {
     Progress.DroneStatus first = Examples.progress().drones().getFirst();
     Progress progress =
-        at(10, List.of(first, new DroneStatusData("d2", true, true, 0, first.health(), 0)));
+        at(
+            10,
+            List.of(
+                first,
+                new DroneStatusData("d2", true, true, 0, first.health(), OptionalLong.of(0))));
 
     assertThat(line(progress))
         .startsWith("t=10s target=- started=- ")

@@ -85,8 +85,7 @@ public record Journey(Duration length, double requests) {
   private static double totalSeconds(RunReport report, Predicate<SeriesKey> selected) {
     return report.series().stream()
         .filter(series -> selected.test(series.key()))
-        .mapToDouble(
-            series -> (series.service().mean() * series.count() + series.pausedMicros()) / 1e6)
+        .mapToDouble(series -> (series.service().sum() + series.pausedMicros()) / 1e6)
         .sum();
   }
 

@@ -3,16 +3,18 @@ package io.orcastrike.report.internal.capacity;
 import io.orcastrike.report.capacity.Capacity;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 
 /** The implementation of {@link Capacity.Trial}. */
 @RecordBuilder
 public record TrialData(
     double rate,
     double achieved,
-    long p50Micros,
-    long p95Micros,
-    long p99Micros,
-    double errorRate,
+    OptionalLong p50Micros,
+    OptionalLong p95Micros,
+    OptionalLong p99Micros,
+    OptionalDouble errorRate,
     Capacity.Outcome outcome,
     String reason,
     List<String> diagnosis,

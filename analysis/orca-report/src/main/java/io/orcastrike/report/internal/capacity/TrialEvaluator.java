@@ -18,6 +18,7 @@ import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,7 +69,14 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
           Optional.of(trial(rate, report, Outcome.FAILED, isFull ? full : reason(report)));
       case INCONCLUSIVE, INVALID ->
           Optional.of(trial(rate, report, Outcome.INVALID, reason(report)));
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+      case INTERNAL_ERROR,
+          USAGE,
+          NO_QUORUM,
+          NOT_PREPARED,
+          NOT_COMPLETED,
+          INTERRUPTED,
+          TERMINATED,
+          UNKNOWN ->
           Optional.empty();
     };
   }
@@ -106,14 +114,14 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
         .achieved(
             seconds <= 0
                 ? 0
-                : Math.min(Math.min(arrived, report.rates().started()), served(report)))
+                : Math.min(Math.min(arrived, report.rates().started().orElse(0)), served(report)))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))
         .errorRate(
-            Math.max(
-                errorRate(report, SeriesKey.Kind.ITERATION),
-                errorRate(report, SeriesKey.Kind.ALL_REQUESTS)))
+            Stream.of(SeriesKey.Kind.ITERATION, SeriesKey.Kind.ALL_REQUESTS)
+                .flatMapToDouble(kind -> errorRate(report, kind).stream())
+                .max())
         .outcome(outcome)
         .reason(reason)
         .diagnosis(diagnosis(report))
@@ -143,7 +151,7 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
       return requests / journey.requests() / seconds;
     }
     // A target that fell behind finished some iterations only after the load.
-    return report.rates().throughput()
+    return report.rates().throughput().orElse(0)
         + count(report, SeriesKey.Kind.ITERATION, TrialEvaluator::hasFailed) / seconds;
   }
 
@@ -168,9 +176,11 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
         .reduce(Distribution.EMPTY, Distribution::plus);
   }
 
-  private static double errorRate(RunReport report, SeriesKey.Kind kind) {
+  private static OptionalDouble errorRate(RunReport report, SeriesKey.Kind kind) {
     long ended = count(report, kind, key -> key.outcome() != IterationOutcome.INTERRUPTED);
-    return ended == 0 ? 0 : (double) count(report, kind, TrialEvaluator::hasFailed) / ended;
+    return ended == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of((double) count(report, kind, TrialEvaluator::hasFailed) / ended);
   }
 
   private static boolean hasFailed(SeriesKey key) {

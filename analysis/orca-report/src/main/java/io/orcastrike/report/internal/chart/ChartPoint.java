@@ -26,7 +26,7 @@ public record ChartPoint(Interval interval, Percentiles percentiles, Buckets hea
   }
 
   private static long at(Distribution times, double percent) {
-    return times.isEmpty() ? -1 : times.percentile(percent);
+    return times.percentile(percent).orElse(-1);
   }
 
   public int fromSecond() {

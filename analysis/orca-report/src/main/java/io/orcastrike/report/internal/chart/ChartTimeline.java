@@ -4,7 +4,6 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.AffectedWrites;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
@@ -14,6 +13,7 @@ import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -62,10 +62,13 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   /** Marks when writes with one outcome began. Only a ledger's first period has a label. */
   private static List<Mark> periods(
-      RunReport report, String outcome, ChartColor ink, Function<LedgerResult, AffectedWrites> of) {
+      RunReport report,
+      String outcome,
+      ChartColor ink,
+      Function<LedgerResult, Optional<AffectedWrites>> of) {
     List<Mark> marks = new ArrayList<>();
     for (LedgerResult ledger : report.ledgers()) {
-      AffectedWrites writes = of.apply(ledger);
+      AffectedWrites writes = of.apply(ledger).orElse(AffectedWrites.NONE);
       String label =
           "%s: %s%s %s"
               .formatted(
@@ -144,11 +147,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   /** Returns a percentile of each interval's requests in milliseconds; NaN where nothing ended. */
   double[] millis(double percent) {
-    return each(
-        interval -> {
-          Distribution times = interval.requests();
-          return times.isEmpty() ? Double.NaN : times.percentile(percent) / 1e3;
-        });
+    return each(interval -> Formats.orNaN(interval.requests().percentile(percent)) / 1e3);
   }
 
   double[] each(ToDoubleFunction<Interval> figure) {

@@ -20,8 +20,8 @@ public final class PercentileCurve {
     double high = 0;
     for (Line line : lines) {
       if (!line.times().isEmpty()) {
-        low = Math.min(low, Math.max(1, line.times().min()) / 1e3);
-        high = Math.max(high, line.times().max() / 1e3);
+        low = Math.min(low, Math.max(1, line.times().min().orElseThrow()) / 1e3);
+        high = Math.max(high, line.times().max().orElseThrow() / 1e3);
       }
     }
     SvgChart plot =
@@ -42,7 +42,7 @@ public final class PercentileCurve {
     for (int i = 0; i < points; i++) {
       xs[i] = (double) i / POINTS_A_DECADE;
       double share = 1 - Math.pow(10, -xs[i]);
-      ys[i] = Math.max(1, line.times().percentile(Math.max(1e-9, 100 * share))) / 1e3;
+      ys[i] = Math.max(1, line.times().percentile(Math.max(1e-9, 100 * share)).orElse(0)) / 1e3;
     }
     plot.line(line.name(), line.ink(), line.isDashed(), xs, ys);
   }

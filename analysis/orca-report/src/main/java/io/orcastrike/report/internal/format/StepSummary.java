@@ -123,8 +123,8 @@ public record StepSummary(
           continue;
         }
       }
-      responseMicros += series.response().mean() * series.response().count();
-      serviceMicros += series.service().mean() * series.service().count();
+      responseMicros += series.response().sum();
+      serviceMicros += series.service().sum();
     }
     return StepSummaryBuilder.builder()
         .key(key)
@@ -150,11 +150,11 @@ public record StepSummary(
       SeriesKey key = series.key();
       long ofIterations = key.warmUp() ? 0 : series.count();
       long count = key.isIteration() ? ofIterations : series.duringLoad();
-      double rate = rates.perSecond(key.workload(), count);
+      double rate = rates.perSecond(key.workload(), count).orElse(0);
       if (rate > 0) {
         hasRate = true;
         if (isCombined && key.kind() == Kind.ALL_REQUESTS) {
-          requests = rates.requests();
+          requests = rates.requests().orElse(0);
         } else if (key.outcome() == IterationOutcome.SUCCEEDED) {
           perSecond += isCombined ? count / rates.seconds() : rate;
         }

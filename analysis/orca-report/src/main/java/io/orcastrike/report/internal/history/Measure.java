@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.history;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.CostChange;
@@ -73,7 +74,7 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
     String name = StepSummary.nameOf(key);
     String subject = report.workloads().size() > 1 ? key.workload() + ": " + name : name;
     double errors = (double) failed / (failed + times.count());
-    double rate = report.rates().perSecond(key.workload(), duringLoad);
+    double rate = report.rates().perSecond(key.workload(), duringLoad).orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
     return Stream.of(
         new Measure(Kind.P50, subject, millis(times, 50), level(its, Change.Kind.LATENCY, "p50")),
@@ -88,7 +89,7 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
             .filter(change -> change.name().equals(cost.name()))
             .mapToDouble(CostChange::before)
             .findFirst();
-    return new Measure(Kind.COST, cost.name(), cost.perIteration(), level);
+    return new Measure(Kind.COST, cost.name(), cost.perIteration().orElseThrow(), level);
   }
 
   /** Returns the level of a figure, which may be left empty if the kind has only one. */
@@ -104,6 +105,6 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
   }
 
   private static double millis(Distribution micros, double percent) {
-    return micros.isEmpty() ? Double.NaN : micros.percentile(percent) / 1e3;
+    return Formats.orNaN(micros.percentile(percent)) / 1e3;
   }
 }

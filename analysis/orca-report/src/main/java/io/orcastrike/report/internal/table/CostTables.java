@@ -26,7 +26,9 @@ public final class CostTables {
             cost ->
                 amount(
                     cost.name(),
-                    CostResultData.coversRun(cost) ? cost.perIteration() : Double.NaN));
+                    CostResultData.coversRun(cost)
+                        ? cost.perIteration().orElseThrow()
+                        : Double.NaN));
   }
 
   /**
@@ -37,7 +39,7 @@ public final class CostTables {
    */
   public static Table<StatementResult> statements(
       List<StatementResult> statements, int maxRows, int maxText) {
-    double iterations = statements.isEmpty() ? 0 : statements.getFirst().iterations();
+    double iterations = statements.isEmpty() ? 0 : statements.getFirst().iterations().orElse(0);
     double divisor = iterations > 0 ? iterations : 1;
     return Table.first(maxRows, statements, "more statements")
         .number("calls", each -> each.calls() / divisor, Formats::number)

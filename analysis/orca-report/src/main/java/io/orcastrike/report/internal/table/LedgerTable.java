@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,25 +39,26 @@ public final class LedgerTable {
 
     /** Tells whether there are writes that did not end as they should. */
     public boolean standsOut(LedgerResult ledger) {
-      return affected(ledger).isPresent() && count(ledger) > 0;
+      return affected(ledger).filter(writes -> writes.count() > 0).isPresent();
     }
 
     private Optional<AffectedWrites> affected(LedgerResult ledger) {
       return switch (this) {
-        case LOST -> Optional.of(ledger.lost());
-        case DUPLICATED -> Optional.of(ledger.duplicated());
-        case UNEXPECTED -> Optional.of(ledger.unexpected());
-        case RECOVERED -> Optional.of(ledger.recovered());
+        case LOST -> ledger.lost();
+        case DUPLICATED -> ledger.duplicated();
+        case UNEXPECTED -> ledger.unexpected();
+        case RECOVERED -> ledger.recovered();
         case ATTEMPTED, ACKNOWLEDGED, FOUND, RESENT, UNREPORTED, IGNORED -> Optional.empty();
       };
     }
 
-    private long count(LedgerResult ledger) {
+    private OptionalLong count(LedgerResult ledger) {
       return switch (this) {
-        case ATTEMPTED -> ledger.attempted();
-        case ACKNOWLEDGED -> ledger.acknowledged();
+        case ATTEMPTED -> OptionalLong.of(ledger.attempted());
+        case ACKNOWLEDGED -> OptionalLong.of(ledger.acknowledged());
         case FOUND -> ledger.found();
-        case LOST, DUPLICATED, UNEXPECTED, RECOVERED -> affected(ledger).orElseThrow().count();
+        case LOST, DUPLICATED, UNEXPECTED, RECOVERED ->
+            affected(ledger).stream().mapToLong(AffectedWrites::count).findAny();
         case RESENT -> ledger.resent();
         case UNREPORTED -> ledger.unreported();
         case IGNORED -> ledger.ignored();
@@ -65,7 +67,7 @@ public final class LedgerTable {
 
     /** Most counts depend on the reader, which may have failed. */
     private boolean isKnown(LedgerResult ledger) {
-      return this == ATTEMPTED || this == ACKNOWLEDGED || ledger.failure().isEmpty();
+      return count(ledger).isPresent();
     }
 
     private boolean isRare() {
@@ -85,7 +87,9 @@ public final class LedgerTable {
             writes.name().toLowerCase(Locale.ROOT),
             Kind.NUMBER,
             ledger ->
-                writes.isKnown(ledger) ? Table.count(writes.count(ledger)) : new Cell.Text("?"));
+                writes.isKnown(ledger)
+                    ? Table.count(writes.count(ledger).orElseThrow())
+                    : new Cell.Text("?"));
       }
     }
     return table;
@@ -100,11 +104,12 @@ public final class LedgerTable {
     if (!ledger.gap().isEmpty()) {
       notes.add("the counts are incomplete");
     }
-    if (ledger.unreported() > 0) {
-      notes.add(Formats.count(ledger.unreported()) + " found but unreported");
+    if (ledger.unreported().orElse(0) > 0) {
+      notes.add(Formats.count(ledger.unreported().orElseThrow()) + " found but unreported");
     }
-    if (ledger.resent() > 0) {
-      notes.add(Formats.count(ledger.resent()) + " found twice after Orca resent them");
+    if (ledger.resent().orElse(0) > 0) {
+      notes.add(
+          Formats.count(ledger.resent().orElseThrow()) + " found twice after Orca resent them");
     }
     return String.join("; ", notes);
   }
@@ -114,11 +119,13 @@ public final class LedgerTable {
     List<Writes> rows =
         Stream.of(Writes.values())
             .filter(
-                writes -> writes.isKnown(ledger) && (!writes.isRare() || writes.count(ledger) > 0))
+                writes ->
+                    writes.isKnown(ledger)
+                        && (!writes.isRare() || writes.count(ledger).orElseThrow() > 0))
             .toList();
     return Table.of(rows)
         .word("writes", writes -> writes)
-        .count("count", writes -> writes.count(ledger))
+        .count("count", writes -> writes.count(ledger).orElseThrow())
         .text("meaning", writes -> writes.meaning)
         .text("examples", writes -> writes.affected(ledger).map(LedgerTable::examples).orElse(""));
   }

@@ -6,6 +6,7 @@ import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -25,7 +27,7 @@ public final class RunTables {
   /** Incomplete drones first, then those with the most lag. */
   private static final Comparator<DroneResult> NOTABLE =
       Comparator.comparing(DroneResult::state, Comparator.reverseOrder())
-          .thenComparingLong(drone -> -drone.lagMicros(99));
+          .thenComparingLong(drone -> -drone.lagMicros(99).orElse(0));
 
   /** A counter or, with values, a distribution. */
   public record CustomMetric(String name, long count, Optional<Distribution> values) {
@@ -39,7 +41,7 @@ public final class RunTables {
     }
 
     private long at(double percent) {
-      return values.orElseThrow().percentile(percent);
+      return values.orElseThrow().percentile(percent).orElse(0);
     }
   }
 
@@ -123,20 +125,39 @@ public final class RunTables {
         .detail()
         .count("dropped by drone", drone -> drone.totals().dropped().generator())
         .detail()
-        .millis("lag p99 ms", drone -> drone.lagMicros(99))
-        .millis("lag max ms", drone -> drone.lagMicros(100))
-        .millis("start skew ms", DroneResult::startSkewMicros)
+        .millisIfKnown("lag p99 ms", drone -> drone.lagMicros(99))
+        .millisIfKnown("lag max ms", drone -> drone.lagMicros(100))
+        .millisIfKnown("start skew ms", DroneResult::startSkewMicros)
         .detail()
-        .share("CPU max", drone -> drone.health().cpuShare())
-        .share("GC max", drone -> drone.health().gcShare())
-        .count("heap MB", drone -> drone.health().heapMegabytes())
+        .share("CPU max", drone -> cpuShare(drone.health()))
+        .share("GC max", drone -> gcShare(drone.health()))
+        .number(
+            "heap MB",
+            drone -> drone.health().map(it -> (double) it.heapMegabytes()).orElse(Double.NaN),
+            Formats::number)
         .detail();
   }
 
   /** Returns the lag of the worst drone, such as {@code lag p99 0.99 ms}. */
   public static String worstLag(List<DroneResult> drones) {
-    long micros = drones.stream().mapToLong(drone -> drone.lagMicros(99)).max().orElse(0);
+    OptionalLong micros =
+        drones.stream().flatMapToLong(drone -> drone.lagMicros(99).stream()).max();
     return "lag p99 %s ms".formatted(Formats.millis(micros));
+  }
+
+  /** Returns the worst health of the drones that reported any. */
+  public static Optional<DroneHealth> worstHealth(List<DroneResult> drones) {
+    return drones.stream().flatMap(drone -> drone.health().stream()).reduce(DroneHealth::worst);
+  }
+
+  /** Returns the CPU usage, 0 to 1; NaN if it is unknown. */
+  public static double cpuShare(Optional<DroneHealth> health) {
+    return health.map(DroneHealth::cpuShare).orElse(Double.NaN);
+  }
+
+  /** Returns the share of garbage collection, 0 to 1; NaN if it is unknown. */
+  public static double gcShare(Optional<DroneHealth> health) {
+    return health.map(DroneHealth::gcShare).orElse(Double.NaN);
   }
 
   /** Returns the drones of a run that is in progress. */
@@ -145,8 +166,8 @@ public final class RunTables {
         .name("drone", Progress.DroneStatus::name)
         .text("is", drone -> !drone.working() ? "silent" : drone.late() ? "late" : "working")
         .count("in flight", Progress.DroneStatus::inFlight)
-        .millis("lag p99 ms", Progress.DroneStatus::lagP99Micros)
-        .share("CPU", drone -> drone.health().cpuShare())
-        .share("GC", drone -> drone.health().gcShare());
+        .millisIfKnown("lag p99 ms", Progress.DroneStatus::lagP99Micros)
+        .share("CPU", drone -> cpuShare(drone.health()))
+        .share("GC", drone -> gcShare(drone.health()));
   }
 }

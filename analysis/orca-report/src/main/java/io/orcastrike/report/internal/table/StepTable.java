@@ -144,7 +144,7 @@ public final class StepTable {
   private static List<Row> slowestInPlace(List<Row> all, int max) {
     Set<Integer> slowest =
         all.stream()
-            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99)))
+            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99).orElse(0)))
             .limit(max)
             .map(Row::index)
             .collect(toSet());
@@ -233,7 +233,7 @@ public final class StepTable {
     return table
         .number(
             "mean" + unit,
-            row -> row.micros().isEmpty() ? Double.NaN : row.micros().mean() / 1e3,
+            row -> row.micros().mean().orElse(Double.NaN) / 1e3,
             Formats::threeDigits)
         .latencies(percents, unit, Row::micros);
   }
@@ -250,8 +250,8 @@ public final class StepTable {
         || PERCENTS.stream()
             .allMatch(
                 percent -> {
-                  long responded = scenario.response().percentile(percent);
-                  long apart = responded - scenario.service().percentile(percent);
+                  long responded = scenario.response().percentile(percent).orElseThrow();
+                  long apart = responded - scenario.service().percentile(percent).orElse(0);
                   return apart <= SAME_MICROS || apart <= SAME_SHARE * responded;
                 });
   }

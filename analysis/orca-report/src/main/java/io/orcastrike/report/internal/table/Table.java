@@ -7,6 +7,7 @@ import io.orcastrike.result.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -120,6 +121,11 @@ public final class Table<R> {
     return number(title, row -> micros.applyAsLong(row) / 1e3, Formats::threeDigits);
   }
 
+  /** Adds microseconds that may be unknown as milliseconds. */
+  Table<R> millisIfKnown(String title, Function<R, OptionalLong> micros) {
+    return number(title, row -> Formats.orNaN(micros.apply(row)) / 1e3, Formats::threeDigits);
+  }
+
   /** Adds a time since the start of the run. */
   Table<R> clock(String title, ToLongFunction<R> second) {
     return number(title, row -> (double) second.applyAsLong(row), at -> Formats.clock((long) at));
@@ -156,7 +162,7 @@ public final class Table<R> {
   }
 
   static double millisAt(double percent, Distribution micros) {
-    return micros.isEmpty() ? Double.NaN : micros.percentile(percent) / 1e3;
+    return Formats.orNaN(micros.percentile(percent)) / 1e3;
   }
 
   static String title(double percent) {

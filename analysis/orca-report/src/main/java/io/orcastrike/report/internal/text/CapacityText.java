@@ -100,12 +100,14 @@ public record CapacityText(
         result.capacity().trials().stream()
             .sorted(Comparator.comparingDouble(Trial::rate))
             .toList();
-    long max = trials.stream().mapToLong(Trial::p95Micros).max().orElse(0);
+    long max = trials.stream().flatMapToLong(trial -> trial.p95Micros().stream()).max().orElse(0);
     Table<Trial> table =
         TrialTable.addTo(Table.of(trials).text("", trial -> mark(trial.outcome(), capabilities)))
             .withoutDetails()
             .text(
-                "p95", trial -> bar(max == 0 ? 0 : (double) trial.p95Micros() / max, capabilities));
+                "p95",
+                trial ->
+                    bar(max == 0 ? 0 : (double) trial.p95Micros().orElse(0) / max, capabilities));
     return TextTable.layOut(table, capabilities, BAR, trial -> paint(trial.outcome()));
   }
 

@@ -11,10 +11,10 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
@@ -147,14 +147,14 @@ public record ProgressSummary(Progress progress) {
     return progress.drones().stream().filter(drone -> !drone.working()).count();
   }
 
-  public DroneHealth worstHealth() {
+  public Optional<DroneHealth> worstHealth() {
     return progress.drones().stream()
-        .map(DroneStatus::health)
-        .reduce(DroneHealthData.UNKNOWN, DroneHealth::worst);
+        .flatMap(drone -> drone.health().stream())
+        .reduce(DroneHealth::worst);
   }
 
-  public long lagP99() {
-    return progress.drones().stream().mapToLong(DroneStatus::lagP99Micros).max().orElse(0);
+  public OptionalLong lagP99() {
+    return progress.drones().stream().flatMapToLong(drone -> drone.lagP99Micros().stream()).max();
   }
 
   public long thresholdsPassed() {

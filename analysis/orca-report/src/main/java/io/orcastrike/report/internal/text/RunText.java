@@ -137,9 +137,9 @@ public record RunText(RunReport report) implements Summary {
   private static String rates(Rates rates) {
     return "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
         .formatted(
-            Formats.number(rates.planned()),
-            Formats.number(rates.started()),
-            Formats.number(rates.throughput()),
+            Formats.number(rates.planned().orElse(Double.NaN)),
+            Formats.number(rates.started().orElse(Double.NaN)),
+            Formats.number(rates.throughput().orElse(Double.NaN)),
             Formats.threeDigits(rates.seconds()));
   }
 

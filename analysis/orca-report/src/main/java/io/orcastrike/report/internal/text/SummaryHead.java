@@ -6,7 +6,6 @@ import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -15,9 +14,9 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
-import io.orcastrike.result.internal.DroneHealthData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The top of the summary: verdict, validity and where the time went. */
@@ -164,18 +163,15 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     }
     long complete =
         report.drones().stream().filter(drone -> drone.state() == State.COMPLETE).count();
-    DroneHealth worst =
-        report.drones().stream()
-            .map(DroneResult::health)
-            .reduce(DroneHealthData.UNKNOWN, DroneHealth::worst);
+    Optional<DroneHealth> worst = RunTables.worstHealth(report.drones());
     String figures =
         "  drones  %s of %s complete  %s  Orca's cpu max %s, gc %s"
             .formatted(
                 complete,
                 report.drones().size(),
                 RunTables.worstLag(report.drones()),
-                Formats.percent(worst.cpuShare()),
-                Formats.percent(worst.gcShare()));
+                Formats.percent(RunTables.cpuShare(worst)),
+                Formats.percent(RunTables.gcShare(worst)));
     Validity validity = Validity.of(report);
     return List.of(
         figures + paint(validity).on(capabilities.text("  → ", "  -> ") + validity, capabilities));
@@ -193,7 +189,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   private static TextStyle paint(Validity validity) {
     return switch (validity) {
       case AS_PLANNED -> TextStyle.GOOD;
-      case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD -> TextStyle.DOUBTFUL;
+      case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD, UNKNOWN -> TextStyle.DOUBTFUL;
       case NOT_AS_PLANNED -> TextStyle.BAD;
     };
   }

@@ -124,9 +124,13 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   /** Describes the drones' start skew and its uncertainty. */
   private Optional<String> start() {
     LongSummaryStatistics skews =
-        report.drones().stream().mapToLong(DroneResult::startSkewMicros).summaryStatistics();
+        report.drones().stream()
+            .flatMapToLong(drone -> drone.startSkewMicros().stream())
+            .summaryStatistics();
     LongSummaryStatistics bounds =
-        report.drones().stream().mapToLong(DroneResult::startSkewBoundMicros).summaryStatistics();
+        report.drones().stream()
+            .flatMapToLong(drone -> drone.startSkewBoundMicros().stream())
+            .summaryStatistics();
     return skews.getCount() < 2 || bounds.getMax() == 0
         ? Optional.empty()
         : Optional.of(

@@ -158,17 +158,25 @@ final class SimLedger {
         write -> write.reportedAt <= mergedTo.getOrDefault(write.drone, 0);
     Predicate<Write> isDuplicated = write -> write.copies > write.timesSent();
     boolean hasAll = IntStream.range(0, truth.team().size()).allMatch(isComplete);
-    compare("lost", result.lost(), ids(isReported.and(Write::isLost)), ids(Write::isLost));
+    compare(
+        "lost",
+        result.lost().orElseThrow(),
+        ids(isReported.and(Write::isLost)),
+        ids(Write::isLost));
     compare(
         "duplicated",
-        result.duplicated(),
+        result.duplicated().orElseThrow(),
         ids(
             isReported
                 .and(isDuplicated)
                 .and(write -> write.isAcknowledged || isComplete.test(write.drone))),
         ids(isDuplicated));
     Set<String> unexpected = Set.copyOf(invented);
-    compare("unexpected", result.unexpected(), hasAll ? unexpected : Set.of(), unexpected);
+    compare(
+        "unexpected",
+        result.unexpected().orElseThrow(),
+        hasAll ? unexpected : Set.of(),
+        unexpected);
     truth.check(result.gap().isEmpty() == hasAll, "missing writes are a gap", "'%s'", result.gap());
     long acknowledged = ids(isReported.and(write -> write.isAcknowledged)).size();
     truth.check(
@@ -179,8 +187,8 @@ final class SimLedger {
         acknowledged,
         result.attempted(),
         writes.size());
-    world.counts.faultyStores += hasAll && result.lost().count() > 0 ? 1 : 0;
-    world.counts.unreportedWrites += !isFaulty && result.unreported() > 0 ? 1 : 0;
+    world.counts.faultyStores += hasAll && result.lost().orElseThrow().count() > 0 ? 1 : 0;
+    world.counts.unreportedWrites += !isFaulty && result.unreported().orElseThrow() > 0 ? 1 : 0;
   }
 
   private Set<String> ids(Predicate<Write> which) {

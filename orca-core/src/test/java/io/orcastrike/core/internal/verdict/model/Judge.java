@@ -159,9 +159,10 @@ public final class Judge {
       long notFailed =
           run.history().measured().filter(trip -> trip.outcome != IterationOutcome.FAILED).count();
       double truth = notFailed / run.history().seconds(run.design().loads().getFirst());
-      if (Math.abs(report.rates().throughput() - truth) > 1e-4 * truth) {
+      if (Math.abs(report.rates().throughput().orElse(0) - truth) > 1e-4 * truth) {
         return Optional.of(
-            "the throughput was %s, not %s".formatted(truth, report.rates().throughput()));
+            "the throughput was %s, not %s"
+                .formatted(truth, report.rates().throughput().orElse(0)));
       }
     }
     return problemIf(!report.totals().balanced(), "the counts do not balance");

@@ -30,9 +30,10 @@ final class RequestLog {
         logged.getOrDefault(ALL + " served", 0L)
             / run.history().seconds(run.design().loads().getFirst());
     return run.design().loads().size() == 1
-            && Math.abs(report.rates().requests() - rate) > 1e-4 * rate
+            && Math.abs(report.rates().requests().orElse(0) - rate) > 1e-4 * rate
         ? Optional.of(
-            "the rate of requests was %s, not %s".formatted(rate, report.rates().requests()))
+            "the rate of requests was %s, not %s"
+                .formatted(rate, report.rates().requests().orElse(0)))
         : Optional.empty();
   }
 

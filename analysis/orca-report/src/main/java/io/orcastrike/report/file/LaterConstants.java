@@ -1,0 +1,94 @@
+package io.orcastrike.report.file;
+
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads a result that may have enum constants of a later version. None becomes a pass. */
+final class LaterConstants extends DeserializationProblemHandler {
+  /** What stands in for an unknown constant of the same type. */
+  private static final List<Enum<?>> SUBSTITUTES =
+      List.of(
+          Verdict.UNKNOWN,
+          ThresholdResult.State.INCONCLUSIVE,
+          ThresholdResult.Origin.PLAN,
+          Threshold.Kind.OTHER,
+          Threshold.Unit.NONE,
+          DroneResult.State.INCOMPLETE,
+          IterationOutcome.FAILED,
+          Notice.Kind.OTHER,
+          Finding.Kind.OTHER,
+          TargetMetric.Kind.NUMBER);
+
+  private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]{0,63}");
+  private static final int MAX_NAMED = 10;
+
+  private final Set<String> unknown = new TreeSet<>();
+
+  private LaterConstants() {}
+
+  /** Returns the report in a document, with a warning if it has unknown constants. */
+  static RunReport read(JsonNode document) throws IOException {
+    LaterConstants later = new LaterConstants();
+    later.removeUnknownKinds(document.path("series"));
+    later.removeUnknownKinds(document.path("timeSeries"));
+    RunReport report =
+        ReportMapper.JSON.reader().withHandler(later).treeToValue(document, RunReport.class);
+    if (later.unknown.isEmpty()) {
+      return report;
+    }
+    Notice warning =
+        new Notice(
+            Notice.Kind.RUN,
+            "",
+            "the result has values that this version of Orca does not know: "
+                + later.unknown.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")),
+            "read it with the version that wrote it");
+    return RunReportData.toBuilder(report)
+        .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
+        .build();
+  }
+
+  /** Under any other kind, such a series would be added to figures that it is no part of. */
+  private void removeUnknownKinds(JsonNode series) {
+    for (Iterator<JsonNode> each = series.iterator(); each.hasNext(); ) {
+      String kind = each.next().path("key").path("kind").asText();
+      if (Stream.of(SeriesKey.Kind.values()).noneMatch(known -> known.name().equals(kind))
+          && CONSTANT.matcher(kind).matches()) {
+        unknown.add(kind);
+        each.remove();
+      }
+    }
+  }
+
+  @Override
+  public Object handleWeirdStringValue(
+      DeserializationContext context, Class<?> type, String value, String failure) {
+    for (Enum<?> substitute : SUBSTITUTES) {
+      if (substitute.getDeclaringClass() == type && CONSTANT.matcher(value).matches()) {
+        unknown.add(value);
+        return substitute;
+      }
+    }
+    return NOT_HANDLED;
+  }
+}
