@@ -2,6 +2,7 @@ package io.orcastrike.core;
 
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -124,7 +125,7 @@ public final class DroneBuilder {
             .transport(swarm.transport())
             .loader(loader)
             .clock(clock)
-            .timing(swarm.timing())
+            .timing(ProtocolTiming.of(swarm))
             .secrets(secrets)
             .warmUp(new DroneWarmUp(clock, jvmWarmUp))
             .unsent(new UnsentBatches(folder))

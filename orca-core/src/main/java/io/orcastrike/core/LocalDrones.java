@@ -53,7 +53,7 @@ final class LocalDrones implements AutoCloseable {
         .transport(swarm.transport())
         .loader(asked.loader)
         .clock(asked.clock)
-        .timing(swarm.timing())
+        .timing(ProtocolTiming.IN_PROCESS)
         .secrets(leader::secret)
         .warmUp(warmUp)
         .unsent(new UnsentBatches(Optional.empty()))
@@ -63,7 +63,7 @@ final class LocalDrones implements AutoCloseable {
   }
 
   Swarm swarm() {
-    return new Swarm(transport, "local", ProtocolTiming.IN_PROCESS);
+    return Swarm.on(transport).namespace("local");
   }
 
   void start() {

@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.bundle.BundleLock;
@@ -88,6 +89,7 @@ final class StartedRun implements Run {
             id,
             test,
             asked.swarm.orElseGet(local::swarm),
+ asked.swarm.map(ProtocolTiming::of).orElse(ProtocolTiming.IN_PROCESS),
             asked.clock,
             log,
             asked.bundle,

@@ -11,7 +11,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.JvmWarmUp;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.RunReport;
@@ -113,8 +112,8 @@ class LazyConnectionTest {
   }
 
   private void assertNoQuorum(Transport transport, String reason) throws Exception {
-    ProtocolTiming brief = ProtocolTiming.SWARM.withQuorumWithin(Duration.ofMillis(300));
-    RunReport report = Orca.test(() -> TEST).on(Swarm.on(transport).timing(brief)).start().await();
+Swarm brief = Swarm.on(transport).quorumWithin(Duration.ofMillis(300));
+    RunReport report = Orca.test(() -> TEST).on(brief).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons().getFirst().text())

@@ -7,7 +7,6 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -95,7 +94,7 @@ public class Http2RunsTest {
         FrameServer server = new FrameServer(ANSWERING)) {
       Swarm swarm =
           Swarm.on(transport)
-              .timing(ProtocolTiming.SWARM.scaled(0.05).withQuorumWithin(Duration.ofSeconds(30)));
+              .timeScale(0.05).quorumWithin(Duration.ofSeconds(30));
       SwarmDrone drone = Orca.drone(loader, swarm).name("drone").start();
       try {
         for (int i = 0; i < 50; i++) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -43,11 +42,9 @@ class ManyRunsTest {
   void droneKeepsNoLoadersOrThreads(@TempDir Path folder) throws Exception {
     String jar = jar(folder).toString();
     int threads = Thread.getAllStackTraces().size();
-    ProtocolTiming timing =
-        ProtocolTiming.SWARM.scaled(0.05).withQuorumWithin(Duration.ofSeconds(30));
     try (InProcessTransport transport = new InProcessTransport();
         TlsServer server = new TlsServer("server", "TLSv1.3", Line::greet)) {
-      Swarm swarm = Swarm.on(transport).timing(timing);
+      Swarm swarm = Swarm.on(transport).timeScale(0.05).quorumWithin(Duration.ofSeconds(30));
       SwarmDrone drone = Orca.drone(watched(), swarm).start();
       try (drone) {
         for (int i = 0; i < RUNS; i++) {

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.LossPolicy.Kind;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -77,7 +76,7 @@ class TestSwarmTest {
   @Test
   void continuesWithoutKilledDrone() throws Exception {
     try (TestSwarm swarm = swarm(3, ofSeconds(4))) {
-      Run run = swarm.test().onLoss(new LossPolicy(Kind.CARRY_ON, 0.5)).start();
+      Run run = swarm.test().onLoss(LossPolicy.carryOn(0.5)).start();
       iterations.acquire(20);
       swarm.drone(3).kill();
       RunReport report = run.await();

@@ -1,6 +1,5 @@
 package io.orcastrike.spring;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
@@ -70,10 +69,8 @@ public final class OrcaAutoConfiguration {
   @ConditionalOnMissingBean
   Swarm orcaSwarm(Transport transport, OrcaProperties properties) throws IOException {
     Path key = properties.signWith();
-    return new Swarm(
-        key == null ? transport : new SigningTransport(transport, SigningKeys.readPrivate(key)),
-        properties.namespace(),
-        ProtocolTiming.SWARM.withQuorumWithin(properties.quorumWithin()));
+    Transport signed = key == null ? transport : new SigningTransport(transport, SigningKeys.readPrivate(key));
+    return Swarm.on(signed).namespace(properties.namespace()).quorumWithin(properties.quorumWithin());
   }
 
   @Bean

@@ -67,7 +67,7 @@ class OrcaAutoConfigurationTest {
               Swarm swarm = context.getBean(Swarm.class);
               assertThat(context.getBean(RedisTransport.class).isConnected()).isFalse();
               assertThat(swarm.namespace()).isEqualTo("shop");
-              assertThat(swarm.timing().quorumWithin()).hasSeconds(5);
+              assertThat(swarm.quorumWithin()).hasSeconds(5);
             });
   }
 

@@ -23,7 +23,7 @@ public final class TestDrone {
   }
 
   static TestDrone start(String name, FaultyTransport link, TestLoader loader) throws IOException {
-    Swarm swarm = Swarm.on(link).timing(TestSwarm.TIMING);
+    Swarm swarm = TestSwarm.swarm(link);
     return new TestDrone(name, link, Orca.drone(loader, swarm).name(name).start());
   }
 

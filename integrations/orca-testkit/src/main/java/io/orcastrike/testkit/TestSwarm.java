@@ -2,7 +2,6 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * <pre>{@code
  * ProgressWatch watch = new ProgressWatch();
  * try (TestSwarm swarm = TestSwarm.of(3, ShopTest::new)) {
- *   Run run = swarm.test().onLoss(new LossPolicy(CARRY_ON, 0.5)).sink(watch).start();
+ *   Run run = swarm.test().onLoss(LossPolicy.carryOn(0.5)).sink(watch).start();
  *   watch.await(progress -> progress.totals().succeeded() > 20);
  *   swarm.drone(2).kill();
  *   assertThat(run.await()).isBalanced().hasWarning("drone-2 was lost");
@@ -33,10 +32,6 @@ import java.util.function.Supplier;
  * <p>Used by one thread at a time.
  */
 public final class TestSwarm implements AutoCloseable {
-  /** Ten times as fast as a real swarm, but with the usual time to load and prepare a test. */
-  static final ProtocolTiming TIMING =
-      ProtocolTiming.SWARM.scaled(0.1).withQuorumWithin(ProtocolTiming.SWARM.quorumWithin());
-
   /** A generous lag limit, since these tests are not about measurement accuracy. */
   private static final Duration WIDE = Duration.ofHours(1);
 
@@ -89,7 +84,7 @@ public final class TestSwarm implements AutoCloseable {
    */
   public Orca.Builder test() {
     return Orca.test(loader, test)
-        .on(Swarm.on(leader).timing(TIMING))
+        .on(swarm(leader))
         .drones(drones.size())
         .maxLag(WIDE);
   }
@@ -122,5 +117,11 @@ public final class TestSwarm implements AutoCloseable {
       drone.close();
     }
     leader.close();
+  }
+
+  /** Ten times as fast as a real swarm, but with the usual time to load and prepare a test. */
+  static Swarm swarm(Transport transport) {
+    Swarm usual = Swarm.on(transport);
+    return usual.timeScale(0.1).quorumWithin(usual.quorumWithin());
   }
 }

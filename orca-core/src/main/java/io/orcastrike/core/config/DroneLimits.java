@@ -2,6 +2,7 @@ package io.orcastrike.core.config;
 
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,47 +11,111 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /**
  * Limits on the runs that a drone joins, whatever a leader requests. Rates and users apply to the
  * whole run, not to this drone's share.
  *
- * <p>Immutable.
+ * <p>Immutable. Start with {@link #NONE}:
  *
- * @param targets where load may go; empty: anywhere
- * @param maxRate the maximum total arrival rate per second; empty: unlimited
- * @param maxUsers the maximum users across all workloads; empty: unlimited
- * @param maxDuration the maximum load duration; empty: unlimited
+ * <pre>{@code
+ * DroneLimits.NONE.targets(List.of("*.test.acme.com")).maxRate(500)
+ * }</pre>
  */
-public record DroneLimits(
-    List<TargetPattern> targets,
-    OptionalDouble maxRate,
-    OptionalInt maxUsers,
-    Optional<Duration> maxDuration) {
-
+public final class DroneLimits {
   /** No limits. */
   public static final DroneLimits NONE =
       new DroneLimits(List.of(), OptionalDouble.empty(), OptionalInt.empty(), Optional.empty());
 
-  /**
-   * Checks the limits, and copies the list.
-   *
-   * @throws IllegalArgumentException if one is not above 0
-   */
-  public DroneLimits {
-    targets = List.copyOf(targets);
-    if (maxRate.isPresent() && !(maxRate.getAsDouble() > 0 && maxRate.getAsDouble() < 1e12)) {
-      throw new IllegalArgumentException("maxRate must be positive, was " + maxRate.getAsDouble());
-    }
-    if (maxUsers.isPresent() && maxUsers.getAsInt() < 1) {
-      throw new IllegalArgumentException("maxUsers must be >= 1, was " + maxUsers.getAsInt());
-    }
-    if (maxDuration.isPresent() && !maxDuration.get().isPositive()) {
-      throw new IllegalArgumentException("maxDuration must be positive, was " + maxDuration.get());
-    }
+  private final List<TargetPattern> targets;
+  private final OptionalDouble maxRate;
+  private final OptionalInt maxUsers;
+  private final Optional<Duration> maxDuration;
+
+  private DroneLimits(
+      List<TargetPattern> targets,
+      OptionalDouble maxRate,
+      OptionalInt maxUsers,
+      Optional<Duration> maxDuration) {
+    this.targets = targets;
+    this.maxRate = maxRate;
+    this.maxUsers = maxUsers;
+    this.maxDuration = maxDuration;
   }
 
+  /**
+   * Returns a copy that allows load only to these targets, or anywhere if there are none.
+   *
+   * @param patterns each {@code host} or {@code host:port}. The prefix {@code *.} matches
+   *     subdomains, and an IPv6 address goes in brackets.
+   * @throws IllegalArgumentException if a pattern has another form
+   */
+  @CheckReturnValue
+  public DroneLimits targets(List<String> patterns) {
+    List<TargetPattern> parsed = patterns.stream().map(TargetPattern::of).toList();
+    return new DroneLimits(parsed, maxRate, maxUsers, maxDuration);
+  }
+
+  /** Returns where load may go; empty if anywhere. */
+  public List<String> targets() {
+    return targets.stream().map(TargetPattern::toString).toList();
+  }
+
+  /**
+   * Returns a copy that limits the total arrival rate.
+   *
+   * @throws IllegalArgumentException if the rate is not positive
+   */
+  @CheckReturnValue
+  public DroneLimits maxRate(double perSecond) {
+    if (!(perSecond > 0 && perSecond < 1e12)) {
+      throw new IllegalArgumentException("maxRate must be positive, was " + perSecond);
+    }
+    return new DroneLimits(targets, OptionalDouble.of(perSecond), maxUsers, maxDuration);
+  }
+
+  /** Returns the maximum total arrival rate per second; empty if unlimited. */
+  public OptionalDouble maxRate() {
+    return maxRate;
+  }
+
+  /**
+   * Returns a copy that limits the users across all workloads.
+   *
+   * @throws IllegalArgumentException if the number is not positive
+   */
+  @CheckReturnValue
+  public DroneLimits maxUsers(int users) {
+    if (users < 1) {
+      throw new IllegalArgumentException("maxUsers must be >= 1, was " + users);
+    }
+    return new DroneLimits(targets, maxRate, OptionalInt.of(users), maxDuration);
+  }
+
+  /** Returns the maximum users across all workloads; empty if unlimited. */
+  public OptionalInt maxUsers() {
+    return maxUsers;
+  }
+
+  /**
+   * Returns a copy that limits the duration of the load.
+   *
+   * @throws IllegalArgumentException if the duration is not positive
+   */
+  @CheckReturnValue
+  public DroneLimits maxDuration(Duration limit) {
+    if (!limit.isPositive()) {
+      throw new IllegalArgumentException("maxDuration must be positive, was " + limit);
+    }
+    return new DroneLimits(targets, maxRate, maxUsers, Optional.of(limit));
+  }
+
+  /** Returns the maximum duration of the load; empty if unlimited. */
+  public Optional<Duration> maxDuration() {
+    return maxDuration;
+  }
+
+  /** Tells whether load may go to the target. */
   public boolean permits(Target target) {
     return targets.isEmpty() || targets.stream().anyMatch(pattern -> pattern.permits(target));
   }
@@ -64,8 +129,8 @@ public record DroneLimits(
     }
   }
 
-  public String targetsText() {
-    return targets.stream().map(TargetPattern::toString).collect(Collectors.joining(", "));
+  private String targetsText() {
+    return String.join(", ", targets());
   }
 
   /** Describes the limits for the drone's operator. */

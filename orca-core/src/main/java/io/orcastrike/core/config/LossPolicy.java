@@ -31,6 +31,24 @@ public record LossPolicy(Kind kind, double tolerated) {
     }
   }
 
+  /**
+   * Returns the policy that the other drones carry on with their own load.
+   *
+   * @param tolerated the largest fraction of the team that may be lost, 0 to below 1
+   */
+  public static LossPolicy carryOn(double tolerated) {
+    return new LossPolicy(Kind.CARRY_ON, tolerated);
+  }
+
+  /**
+   * Returns the policy that the other drones take up the load of a lost one.
+   *
+   * @param tolerated the largest fraction of the team that may be lost, 0 to below 1
+   */
+  public static LossPolicy respread(double tolerated) {
+    return new LossPolicy(Kind.RESPREAD, tolerated);
+  }
+
   public boolean canContinue(int lost, int team) {
     return kind != Kind.STOP && lost < team && lost <= tolerated * team;
   }

@@ -90,6 +90,11 @@ public record ProtocolTiming(
           .steerAhead(Duration.ofSeconds(1))
           .build();
 
+  /** Returns the timing that a swarm's settings ask for. */
+  public static ProtocolTiming of(Swarm swarm) {
+    return SWARM.scaled(swarm.timeScale()).withQuorumWithin(swarm.quorumWithin());
+  }
+
   /** Returns how long a leader waits for drones to confirm their release. */
   public Duration releaseWithin() {
     return lease.plus(joinCounts);

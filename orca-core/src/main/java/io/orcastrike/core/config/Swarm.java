@@ -1,26 +1,39 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.spi.Transport;
+import java.time.Duration;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection settings shared by a leader and drones in different processes.
  *
  * <p>Immutable. The caller keeps ownership of the transport.
- *
- * @param transport carries the messages
- * @param namespace keeps swarms on one transport apart
- * @param timing the protocol timing; must be the same for all participants
  */
-public record Swarm(Transport transport, String namespace, ProtocolTiming timing) {
+public final class Swarm {
   /** The default namespace. */
   public static final String DEFAULT_NAMESPACE = "default";
 
   private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+  private static final Duration QUORUM_WITHIN = Duration.ofSeconds(60);
 
-  /** Checks the namespace. */
-  public Swarm {
-    requireNamespace(namespace);
+  private final Transport transport;
+  private final String namespace;
+  private final @Nullable Duration quorumWithin;
+  private final double timeScale;
+
+  private Swarm(
+      Transport transport, String namespace, @Nullable Duration quorumWithin, double timeScale) {
+    this.transport = transport;
+    this.namespace = namespace;
+    this.quorumWithin = quorumWithin;
+    this.timeScale = timeScale;
+  }
+
+  /** Returns a swarm on the transport, with default settings. */
+  public static Swarm on(Transport transport) {
+    return new Swarm(transport, DEFAULT_NAMESPACE, null, 1);
   }
 
   /**
@@ -37,18 +50,56 @@ public record Swarm(Transport transport, String namespace, ProtocolTiming timing
     return namespace;
   }
 
-  /** Returns a swarm on the transport, with default settings. */
-  public static Swarm on(Transport transport) {
-    return new Swarm(transport, DEFAULT_NAMESPACE, ProtocolTiming.SWARM);
+  /** Returns the transport, which carries the messages. */
+  public Transport transport() {
+    return transport;
   }
 
-  /** Returns a copy with another namespace, separate from other swarms on the transport. */
+  /**
+   * Returns a copy with another namespace, separate from other swarms on the transport.
+   *
+   * @throws IllegalArgumentException unless it is 1 to 64 letters, digits, dots, underscores or
+   *     hyphens
+   */
+  @CheckReturnValue
   public Swarm namespace(String name) {
-    return new Swarm(transport, name, timing);
+    return new Swarm(transport, requireNamespace(name), quorumWithin, timeScale);
   }
 
-  /** Returns a copy with another protocol timing. */
-  public Swarm timing(ProtocolTiming times) {
-    return new Swarm(transport, namespace, times);
+  /** Returns the namespace. */
+  public String namespace() {
+    return namespace;
+  }
+
+  /** Returns a copy whose leader waits this long for enough drones. The default is 60 s. */
+  @CheckReturnValue
+  public Swarm quorumWithin(Duration limit) {
+    return new Swarm(transport, namespace, limit, timeScale);
+  }
+
+  /** Returns how long a leader waits for enough drones. */
+  public Duration quorumWithin() {
+    return quorumWithin != null
+        ? quorumWithin
+        : Duration.ofNanos((long) (QUORUM_WITHIN.toNanos() * timeScale));
+  }
+
+  /**
+   * Returns a copy whose heartbeats and default timeouts are multiplied by a factor, for tests. At
+   * 0.1, a lost drone is noticed ten times as fast. Leader and drones must use the same factor.
+   *
+   * @throws IllegalArgumentException if the factor is not positive and finite
+   */
+  @CheckReturnValue
+  public Swarm timeScale(double factor) {
+    if (!(factor > 0 && Double.isFinite(factor))) {
+      throw new IllegalArgumentException("timeScale must be positive and finite, was " + factor);
+    }
+    return new Swarm(transport, namespace, quorumWithin, factor);
+  }
+
+  /** Returns the factor for heartbeats and default timeouts. */
+  public double timeScale() {
+    return timeScale;
   }
 }

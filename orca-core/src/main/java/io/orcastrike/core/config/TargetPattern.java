@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param below whether to match subdomains instead of the host itself
  * @param port 0: any
  */
-public record TargetPattern(String host, boolean below, int port) {
+record TargetPattern(String host, boolean below, int port) {
   private static final Pattern FORM =
       Pattern.compile("(\\*\\.)?(?:\\[([^]]+)]|([^:\\[\\]*]+))(?::(\\d{1,5}))?");
   private static final Pattern IPV4 = Pattern.compile("[0-9.]+");
@@ -24,7 +24,7 @@ public record TargetPattern(String host, boolean below, int port) {
    *
    * @throws IllegalArgumentException if the text has another form
    */
-  public static TargetPattern of(String text) {
+  static TargetPattern of(String text) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches() || (parts.group(1) != null && isAddress(parts))) {
       throw new IllegalArgumentException(

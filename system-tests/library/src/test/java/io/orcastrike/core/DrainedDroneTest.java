@@ -5,7 +5,6 @@ import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -27,7 +26,7 @@ class DrainedDroneTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.3));
+  private final Swarm swarm = Swarm.on(transport).timeScale(0.3);
   private final CountDownLatch loading = new CountDownLatch(1);
   private final CountDownLatch mayEnd = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
@@ -81,7 +80,7 @@ class DrainedDroneTest {
     drone.drain(LONG);
 
     assertThat(drone.await()).isFalse();
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMillis(500)));
+    Swarm hasty = swarm.quorumWithin(Duration.ofMillis(500));
     assertThat(lead().on(hasty).start().await().verdict()).isEqualTo(Verdict.NO_QUORUM);
   }
 

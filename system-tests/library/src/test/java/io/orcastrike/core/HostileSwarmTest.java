@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -37,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 @Tag("machine")
 class HostileSwarmTest {
-  private static final LossPolicy CARRY_ON = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
+  private static final LossPolicy CARRY_ON = LossPolicy.carryOn(0.5);
 
   private final KeyPair key = SigningKeys.generate();
   private final InProcessTransport bus = new InProcessTransport();
@@ -76,7 +75,7 @@ class HostileSwarmTest {
   }
 
   private static Swarm on(Transport transport) {
-    return Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
+    return Swarm.on(transport).timeScale(0.1);
   }
 
   private void drone(String name, UnaryOperator<String> change) throws IOException {

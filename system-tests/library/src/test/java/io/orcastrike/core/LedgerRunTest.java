@@ -11,7 +11,6 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.loader.ClassPathLoader;
@@ -380,7 +379,7 @@ class LedgerRunTest {
             .build();
     ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
     try (InProcessTransport transport = new InProcessTransport()) {
-      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
+      Swarm swarm = Swarm.on(transport).timeScale(0.1);
       try (SwarmDrone drone = Orca.drone(loader, swarm).start()) {
         Orca.test(loader, loader.name()).on(swarm).folder(folder).start().await();
       }

@@ -11,11 +11,9 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.config.TargetPattern;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Notice;
@@ -26,9 +24,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -39,17 +34,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LimitedDroneTest {
   private static final DroneLimits LIMITS =
-      new DroneLimits(
-          List.of(TargetPattern.of("*.test.example")),
-          OptionalDouble.of(60),
-          OptionalInt.empty(),
-          Optional.empty());
+DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
 
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
       Swarm.on(transport)
           .namespace("tests")
-          .timing(ProtocolTiming.SWARM.scaled(0.1).withQuorumWithin(Duration.ofSeconds(30)));
+          .timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
   private final CountDownLatch loading = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
@@ -112,7 +103,7 @@ class LimitedDroneTest {
   @Test
   void refusesBeforePreparingAndReportsReason() throws Exception {
     target = "https://shop.example";
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(5)));
+    Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(5));
     RunReport report = Orca.test(loader, loader.name()).on(hasty).scale(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
@@ -144,7 +135,7 @@ class LimitedDroneTest {
     length = Duration.ofMinutes(10);
     drone.close();
     drone.await();
-    Swarm boundless = new Swarm(new Boundless(transport), swarm.namespace(), swarm.timing());
+    Swarm boundless = Swarm.on(new Boundless(transport)).namespace(swarm.namespace()).timeScale(swarm.timeScale()).quorumWithin(swarm.quorumWithin());
     try (SwarmDrone deceived = Orca.drone(loader, boundless).name("d2").limits(LIMITS).start()) {
       Run run = lead(1);
       loading.await();

@@ -97,9 +97,7 @@ class ManyTestsTest {
   @Test
   void leaksNoClassLoadersThreadsOrFiles() throws Exception {
     InProcessTransport transport = new InProcessTransport();
-    ProtocolTiming timing =
-        ProtocolTiming.SWARM.scaled(0.05).withQuorumWithin(Duration.ofSeconds(30));
-    Swarm swarm = Swarm.on(transport).timing(timing);
+    Swarm swarm = Swarm.on(transport).timeScale(0.05).quorumWithin(Duration.ofSeconds(30));
     SwarmDrone drone = Orca.drone(loader, swarm).name("drone").start();
     try {
       run(swarm, 0);

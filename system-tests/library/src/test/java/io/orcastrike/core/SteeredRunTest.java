@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -101,7 +100,7 @@ class SteeredRunTest {
     CountDownLatch changed = new CountDownLatch(1);
     RunReport live;
     try (InProcessTransport transport = new InProcessTransport()) {
-      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.3));
+      Swarm swarm = Swarm.on(transport).timeScale(0.3);
       try (SwarmDrone drone = Orca.drone(loader, swarm).start();
           Run run =
               Orca.test(loader, loader.name())

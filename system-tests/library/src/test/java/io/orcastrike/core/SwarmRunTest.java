@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.LossPolicy.Kind;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Header;
@@ -39,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SwarmRunTest {
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
-      Swarm.on(transport).namespace("tests").timing(ProtocolTiming.SWARM.scaled(0.1));
+      Swarm.on(transport).namespace("tests").timeScale(0.1);
   private final List<SwarmDrone> drones = new ArrayList<>();
   private final Queue<Long> numbers = new ConcurrentLinkedQueue<>();
   private final CountDownLatch loading = new CountDownLatch(3);
@@ -110,7 +108,7 @@ class SwarmRunTest {
   void listsJoinedDronesWhenQuorumIsNotReached() throws Exception {
     drone("a");
     lead(1).start().await(); // the first preparation in a JVM can take seconds
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));
+    Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(3));
     RunReport report = lead(2).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons()).map(Notice::toString).containsExactly("1 of 2 drones joined (a)");
@@ -124,7 +122,7 @@ class SwarmRunTest {
           throw new TestNotFoundException("this drone may not run " + test);
         };
     drones.add(Orca.drone(strict, swarm).name("strict").start());
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(2)));
+    Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(2));
     RunReport report = lead(1).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
@@ -156,7 +154,7 @@ class SwarmRunTest {
   @Test
   void isolatesNamespaces() throws Exception {
     drone("a");
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMillis(500)));
+    Swarm hasty = swarm.quorumWithin(Duration.ofMillis(500));
     RunReport report = lead(1).on(hasty.namespace("others")).start().await();
     assertThat(report.reasons())
         .map(Notice::toString)
@@ -195,7 +193,7 @@ class SwarmRunTest {
     SwarmDrone stopped = drone("a");
     drone("b");
     drone("c");
-    Run run = lead(3).onLoss(new LossPolicy(Kind.RESPREAD, 0.5)).start();
+    Run run = lead(3).onLoss(LossPolicy.respread(0.5)).start();
     loading.await();
     stopped.close();
     RunReport report = run.await();

@@ -1,28 +1,59 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 
 /**
  * The minimum size of a change that matters, regardless of statistical significance.
  *
- * <p>Immutable.
- *
- * @param minChange the smallest change that matters, as a share of the figure before; 0 to 1
- * @param minDifference the smallest change of a latency that matters
+ * <p>Immutable. Start with {@link #DEFAULT}.
  */
-public record CompareSettings(double minChange, Duration minDifference) {
+public final class CompareSettings {
   /** 10% and 1 ms. */
   public static final CompareSettings DEFAULT = new CompareSettings(0.1, Duration.ofMillis(1));
 
-  /** Checks the values. */
-  public CompareSettings {
-    if (!(minChange >= 0 && minChange <= 1)) {
-      throw new IllegalArgumentException(
-          "min-change must be 0% to 100%, was " + minChange * 100 + "%");
+  private final double minChange;
+  private final Duration minDifference;
+
+  private CompareSettings(double minChange, Duration minDifference) {
+    this.minChange = minChange;
+    this.minDifference = minDifference;
+  }
+
+  /**
+   * Returns a copy with another smallest change that matters, as a share of the figure before.
+   *
+   * @throws IllegalArgumentException if the share is not 0 to 1
+   */
+  @CheckReturnValue
+  public CompareSettings minChange(double share) {
+    if (!(share >= 0 && share <= 1)) {
+      throw new IllegalArgumentException("min-change must be 0% to 100%, was " + share * 100 + "%");
     }
-    if (minDifference.isNegative()) {
-      throw new IllegalArgumentException("min-difference must be >= 0, was " + minDifference);
+    return new CompareSettings(share, minDifference);
+  }
+
+  /** Returns the smallest change that matters, as a share of the figure before. */
+  public double minChange() {
+    return minChange;
+  }
+
+  /**
+   * Returns a copy with another smallest change of a latency that matters.
+   *
+   * @throws IllegalArgumentException if it is negative
+   */
+  @CheckReturnValue
+  public CompareSettings minDifference(Duration difference) {
+    if (difference.isNegative()) {
+      throw new IllegalArgumentException("min-difference must be >= 0, was " + difference);
     }
+    return new CompareSettings(minChange, difference);
+  }
+
+  /** Returns the smallest change of a latency that matters. */
+  public Duration minDifference() {
+    return minDifference;
   }
 
   double minDifferenceMicros() {

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -48,6 +49,7 @@ public final class Leader {
   private final String runId;
   private final TestLifecycle test;
   private final Swarm swarm;
+  private final ProtocolTiming timing;
   private final Clock clock;
   private final JournalWriter log;
   private final Optional<InlineBundle> bundle;
@@ -79,6 +81,7 @@ public final class Leader {
       String runId,
       TestLifecycle test,
       Swarm swarm,
+      ProtocolTiming timing,
       Clock clock,
       JournalWriter log,
       Optional<InlineBundle> bundle,
@@ -88,6 +91,7 @@ public final class Leader {
     this.runId = runId;
     this.test = test;
     this.swarm = swarm;
+    this.timing = timing;
     this.clock = clock;
     this.log = log;
     this.bundle = bundle;
@@ -126,7 +130,7 @@ public final class Leader {
         Map<String, String> values = test.setUp(control::hasEnding);
         probes.start();
         probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
-        long notAfter = clock.wallNanos() + swarm.timing().quorumWithin().toNanos();
+        long notAfter = clock.wallNanos() + timing.quorumWithin().toNanos();
         run(test.settings().announcement(values, notAfter));
         finish();
       }
@@ -187,7 +191,7 @@ public final class Leader {
         .canonical(test.plan().canonical())
         .everyone(everyone)
         .losses(test.settings().losses())
-        .timing(swarm.timing().withStartLead(test.plan().startLead()))
+        .timing(timing.withStartLead(test.plan().startLead()))
         .channels(channels)
         .build();
   }

@@ -11,14 +11,11 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.TargetPattern;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class LimitRulesTest {
@@ -26,11 +23,10 @@ class LimitRulesTest {
   private static final LoadProfile HUNDRED = arrivalRate(perSecond(100)).hold(MINUTE);
 
   private static DroneLimits limits(double rate, int users, Duration longest, String... targets) {
-    return new DroneLimits(
-        List.of(targets).stream().map(TargetPattern::of).toList(),
-        rate == 0 ? OptionalDouble.empty() : OptionalDouble.of(rate),
-        users == 0 ? OptionalInt.empty() : OptionalInt.of(users),
-        Optional.of(longest).filter(Duration::isPositive));
+    DroneLimits limits = DroneLimits.NONE.targets(List.of(targets));
+    limits = rate == 0 ? limits : limits.maxRate(rate);
+    limits = users == 0 ? limits : limits.maxUsers(users);
+    return longest.isZero() ? limits : limits.maxDuration(longest);
   }
 
   private static Plan.Builder plan(LoadProfile... profiles) {

@@ -42,7 +42,7 @@ class StuckWarmUpTest {
   @Test
   void droneJoinsAlthoughWarmUpOfClientIgnoresInterrupts() throws Exception {
     try (InProcessTransport transport = new InProcessTransport()) {
-      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.IN_PROCESS);
+      Swarm swarm = Swarm.on(transport).timeScale(0.1).quorumWithin(Duration.ofMinutes(1));
       Drone drone = new Drone(settings(swarm), "secret");
       Thread thread = Thread.ofPlatform().start(drone);
       try (drone) {
@@ -63,7 +63,7 @@ class StuckWarmUpTest {
         .transport(swarm.transport())
         .loader(loader)
         .clock(Clock.system())
-        .timing(swarm.timing())
+        .timing(ProtocolTiming.of(swarm))
         .secrets(secret -> Optional.empty())
         .warmUp(new DroneWarmUp(Clock.system(), JvmWarmUp.CODE, Duration.ofMillis(10)))
         .unsent(new UnsentBatches(Optional.empty()))

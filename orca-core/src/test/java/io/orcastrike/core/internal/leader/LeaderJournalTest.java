@@ -157,7 +157,7 @@ class LeaderJournalTest {
         new Leader(
             "run",
             test,
-            new Swarm(new NotingTransport(), NAMESPACE, ProtocolTiming.IN_PROCESS),
+            Swarm.on(new NotingTransport()).namespace(NAMESPACE), ProtocolTiming.IN_PROCESS,
             Clock.system(),
             new NotingLog(),
             Optional.empty(),

@@ -7,7 +7,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalReader;
@@ -196,7 +195,7 @@ class RecordSinkRunTest {
                         iterations(10).users(1),
                         it -> it.step("wait", () -> it.pause(Duration.ofMillis(20)))));
     try (InProcessTransport transport = new InProcessTransport()) {
-      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
+      Swarm swarm = Swarm.on(transport).timeScale(0.1);
       RunReport first;
       Path copy = folder.resolve("copy");
       try (SwarmDrone drone = Orca.drone(loader, swarm).name("a").start()) {

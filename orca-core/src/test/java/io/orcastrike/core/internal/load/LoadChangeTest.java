@@ -71,7 +71,7 @@ class LoadChangeTest extends LeaderFixture {
 
   @Test
   void rejectsChangeUntilLostLoadIsRedistributed() {
-    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    losses = LossPolicy.respread(0.5);
     running();
     pass(16, "a");
     assertThatThrownBy(() -> leader.steer(at(300), times.now()))

@@ -32,7 +32,7 @@ class FinishedWorkloadsTest extends LeaderFixture {
 
   @Test
   void waitsUntilALostDroneHasSurelyStopped() {
-    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    losses = LossPolicy.respread(0.5);
     running();
     pass(17, "a");
 

@@ -179,7 +179,7 @@ final class HostileRun {
       honest.add(new Honest(i));
     }
     Message.Announcement announce = Times.announce(HONEST + 1, HONEST + 1, times.in(60_000));
-    LossPolicy losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
+    LossPolicy losses = LossPolicy.carryOn(0.5);
     leader =
         new LeaderStateMachine(
             LeaderSettingsBuilder.builder()

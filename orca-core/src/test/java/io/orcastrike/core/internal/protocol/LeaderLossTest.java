@@ -121,7 +121,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void notifiesLostDroneOfRemoval() {
-    losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
+    losses = LossPolicy.carryOn(0.5);
     running();
     pass(16, "a");
     assertThat(
@@ -136,7 +136,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void mergesLateDataFromLostDrone() {
-    losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
+    losses = LossPolicy.carryOn(0.5);
     running();
     pass(16, "a");
     assertThat(only(hear("b", batch(1, 1)), Effect.Merge.class)).hasSize(1);
@@ -144,7 +144,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void journalsLossBeforeAnnouncingItAndContinues() {
-    losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
+    losses = LossPolicy.carryOn(0.5);
     running();
     List<Effect> effects = pass(16, "a");
     Effect.Lost lost = only(effects, Effect.Lost.class).getFirst();
@@ -160,7 +160,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void endsWhenLossesExceedToleratedShare() {
-    losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.4);
+    losses = LossPolicy.carryOn(0.4);
     running();
     pass(16, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b was lost");
@@ -168,7 +168,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void endsWhenAllDronesAreLost() {
-    losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.99);
+    losses = LossPolicy.carryOn(0.99);
     running();
     pass(16);
     assertThat(leader.failure()).isPresent();
@@ -177,7 +177,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void redistributesLoadOnlyAfterLostDroneHasStopped() {
-    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    losses = LossPolicy.respread(0.5);
     running("a", "b", "c");
     List<Effect> effects = pass(16, "a", "c");
     Loss loss = only(effects, Effect.Lost.class).getFirst().loss();
@@ -188,7 +188,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void assignsNoLoadToFinishedDrone() {
-    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    losses = LossPolicy.respread(0.5);
     running("a", "b", "c");
     hear("c", lastBatch(1, 1));
     Loss loss = only(pass(16, "a"), Effect.Lost.class).getFirst().loss();
@@ -223,7 +223,7 @@ class LeaderLossTest extends LeaderFixture {
 
   @Test
   void takesElapsedTimeFromDrones() {
-    losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
+    losses = LossPolicy.respread(0.5);
     running();
     hear(
         "a",

@@ -49,7 +49,7 @@ final class Messages {
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
                 .maxLag(Duration.ofNanos(5))
-                .losses(new LossPolicy(Kind.RESPREAD, 0.5))
+                .losses(LossPolicy.respread(0.5))
                 .min(1)
                 .max(1_000)
                 .build()),

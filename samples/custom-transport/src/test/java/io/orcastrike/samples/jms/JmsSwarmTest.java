@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.DroneResult;
@@ -54,7 +53,7 @@ class JmsSwarmTest {
   private Swarm swarm() throws IOException {
     Transport transport = broker.connect();
     opened.push(transport);
-    return Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.5));
+    return Swarm.on(transport).timeScale(0.5);
   }
 
   @AfterEach

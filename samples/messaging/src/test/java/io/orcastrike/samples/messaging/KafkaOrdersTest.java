@@ -8,7 +8,6 @@ import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.maven.Artifact;
@@ -68,7 +67,7 @@ class KafkaOrdersTest {
   @Test
   void runsOnTwoDronesByCoordinates(@TempDir Path folder) throws Exception {
     String repository = publish(folder).url();
-    Swarm swarm = Swarm.on(new InProcessTransport()).timing(ProtocolTiming.SWARM.scaled(0.5));
+    Swarm swarm = Swarm.on(new InProcessTransport()).timeScale(0.5);
     String test = "com.acme:orders:1#" + KafkaOrders.class.getName();
     long before = ordersInBroker();
     try (var a = Orca.drone(loader(folder.resolve("a"), repository), swarm).start();

@@ -79,7 +79,7 @@ class OrderSwarmTest {
           Orca.test(OrdersTest::new)
               .on(Swarm.on(transport))
               .drones(3)
-              .onLoss(new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5))
+              .onLoss(LossPolicy.carryOn(0.5))
               .parameters(Map.of("server", server, "database", postgres.url(), "duration", "6s"))
               .maxLag(Duration.ofHours(1))
               .start()

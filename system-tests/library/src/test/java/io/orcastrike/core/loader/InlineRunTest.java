@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InlineRunTest {
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
-      Swarm.on(transport).namespace("tests").timing(ProtocolTiming.SWARM.scaled(0.1));
+      Swarm.on(transport).namespace("tests").timeScale(0.1);
   private final List<SwarmDrone> drones = new ArrayList<>();
   @TempDir Path folder;
 
@@ -97,7 +96,7 @@ class InlineRunTest {
 
     try (Run run =
         Orca.test(bundle, same)
-            .on(swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMinutes(1))))
+            .on(swarm.quorumWithin(Duration.ofMinutes(1)))
             .drones(2)
             .maxLag(Duration.ofHours(1))
             .sink(refusals)
@@ -150,7 +149,7 @@ class InlineRunTest {
   void endsAtOnceWhenItsOnlyDroneRejectsInlineTests() throws Exception {
     InlineBundle bundle = Packed.shop(folder, 1);
     drones.add(Orca.drone(InlineRunTest::nothing, swarm).name("a").start());
-    Swarm patient = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofHours(1)));
+    Swarm patient = swarm.quorumWithin(Duration.ofHours(1));
     RunReport report = Orca.test(bundle).on(patient).swarmSize(1).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons().toString()).contains("a refused: this drone has no test");

@@ -155,7 +155,7 @@ final class SwarmConnector {
   /** Returns the swarm on a transport. */
   Swarm swarm(Transport transport) throws CliException {
     try {
-      return new Swarm(transport, options.namespace, options.timing());
+      return options.swarm(transport);
     } catch (IllegalArgumentException e) {
       throw usageError(String.valueOf(e.getMessage()), "--namespace shop");
     }

@@ -22,7 +22,7 @@ public final class CompareOptions {
 
   public CompareSettings settings() throws CliException {
     try {
-      return new CompareSettings(minChange, minDifference);
+      return CompareSettings.DEFAULT.minChange(minChange).minDifference(minDifference);
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--" + e.getMessage(), "orca compare --help");
     }

@@ -2,13 +2,9 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.TargetPattern;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,11 +38,10 @@ public final class LimitOptions {
 
   public DroneLimits limits() throws CliException {
     try {
-      return new DroneLimits(
-          targets.stream().map(TargetPattern::of).toList(),
-          maxRate == null ? OptionalDouble.empty() : OptionalDouble.of(maxRate),
-          maxUsers == null ? OptionalInt.empty() : OptionalInt.of(maxUsers),
-          Optional.ofNullable(maxDuration));
+      DroneLimits limits = DroneLimits.NONE.targets(targets);
+      limits = maxRate == null ? limits : limits.maxRate(maxRate);
+      limits = maxUsers == null ? limits : limits.maxUsers(maxUsers);
+      return maxDuration == null ? limits : limits.maxDuration(maxDuration);
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca drone --help");
     }

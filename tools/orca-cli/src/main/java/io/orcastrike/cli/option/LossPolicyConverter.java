@@ -1,7 +1,6 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.LossPolicy.Kind;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -24,7 +23,7 @@ public final class LossPolicyConverter implements ITypeConverter<LossPolicy> {
               .formatted(text));
     }
     double share = parts.group(2) == null ? TOLERATED : Double.parseDouble(parts.group(2));
-    return new LossPolicy(parts.group(1).equals("respread") ? Kind.RESPREAD : Kind.CARRY_ON, share);
+    return parts.group(1).equals("respread") ? LossPolicy.respread(share) : LossPolicy.carryOn(share);
   }
 
   static String text(LossPolicy policy) {

@@ -59,8 +59,13 @@ public final class SwarmOptions {
     return PluginOptions.settings(console, this);
   }
 
+  /** Returns the swarm on a transport. */
+  public Swarm swarm(Transport transport) {
+    return Swarm.on(transport).namespace(namespace).timeScale(timeScale);
+  }
+
   public ProtocolTiming timing() {
-    return timeScale == 1 ? ProtocolTiming.SWARM : ProtocolTiming.SWARM.scaled(timeScale);
+    return ProtocolTiming.SWARM.scaled(timeScale);
   }
 
   /** Returns these options as flags, without credentials. */

@@ -69,8 +69,7 @@ public final class TeamOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    ProtocolTiming timing = swarm.timing().withQuorumWithin(quorumWithin(swarm.timing()));
-    builder.swarmSize(swarmSize).onLoss(losses).on(swarm.timing(timing));
+    builder.swarmSize(swarmSize).onLoss(losses).on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
     builder.sink(new RefusalPrinter(console.screen()));
   }
 

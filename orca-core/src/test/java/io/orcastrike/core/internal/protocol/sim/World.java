@@ -110,8 +110,8 @@ final class World {
     LossPolicy losses =
         switch (random.nextInt(4)) {
           case 0 -> LossPolicy.STOP;
-          case 1 -> new LossPolicy(LossPolicy.Kind.CARRY_ON, random.nextDouble(0.2, 0.9));
-          default -> new LossPolicy(LossPolicy.Kind.RESPREAD, random.nextDouble(0.2, 0.9));
+          case 1 -> LossPolicy.carryOn(random.nextDouble(0.2, 0.9));
+          default -> LossPolicy.respread(random.nextDouble(0.2, 0.9));
         };
     String run = String.format(Locale.ROOT, "run-%03d", number);
     int everyone = random.nextInt(3) == 0 ? team : 0;
