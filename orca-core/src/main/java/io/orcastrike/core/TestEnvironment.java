@@ -16,7 +16,7 @@ import java.util.function.Function;
  * ORCA_SECRET_<NAME>_FILE}, minus a trailing line break. A secret's name matches as is, or in upper
  * case with underscores.
  *
- * <p>As a function it returns secrets by name, for {@link Orca.Builder#secrets}.
+ * <p>As a function it returns secrets by name, for {@code Orca.Builder.secrets}.
  *
  * <p>Immutable.
  */

@@ -4,9 +4,9 @@ import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.ClassPathFile;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.core.loader.TestAddress;
 import io.orcastrike.core.loader.TestFiles;
+import io.orcastrike.core.loader.TestJar;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -56,7 +56,7 @@ public final class TestArgument {
       return TestFiles.of(ClassPathFile.read(file), address.className())::find;
     }
     TestAddress jar = new TestAddress(file, address.className());
-    return any -> JarLoader.files(jar).find(any);
+    return any -> TestJar.files(jar).find(any);
   }
 
   /** Returns a loader that resolves any test name. */
