@@ -17,5 +17,5 @@ module io.orcastrike.elasticsearch {
   exports io.orcastrike.elasticsearch.kibana;
 
   provides io.orcastrike.spi.SinkProvider with
-      io.orcastrike.elasticsearch.ElasticsearchSinkProvider;
+      io.orcastrike.elasticsearch.internal.plugin.ElasticsearchSinkProvider;
 }

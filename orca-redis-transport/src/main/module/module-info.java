@@ -14,5 +14,5 @@ module io.orcastrike.redis {
   exports io.orcastrike.redis;
 
   provides io.orcastrike.spi.TransportProvider with
-      io.orcastrike.redis.RedisTransportProvider;
+      io.orcastrike.redis.internal.RedisTransportProvider;
 }

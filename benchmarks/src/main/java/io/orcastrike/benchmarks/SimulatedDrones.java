@@ -1,7 +1,6 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -16,6 +15,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;

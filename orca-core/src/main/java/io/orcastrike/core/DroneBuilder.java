@@ -2,7 +2,6 @@ package io.orcastrike.core;
 
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -10,6 +9,7 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.protocol.Identity;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;

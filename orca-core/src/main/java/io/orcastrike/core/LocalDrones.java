@@ -1,7 +1,6 @@
 package io.orcastrike.core;
 
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -9,6 +8,7 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.TestLifecycle;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.transport.InProcessTransport;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.orcastrike.core;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.bundle.BundleLock;
@@ -10,6 +9,7 @@ import io.orcastrike.core.internal.leader.RunFolder;
 import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;

@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.internal.ErrorMessage;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.orcastrike.elasticsearch;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import co.elastic.clients.transport.rest_client.RestClientTransport;
+import io.orcastrike.elasticsearch.internal.TrustedCertificates;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.ThreadFactory;

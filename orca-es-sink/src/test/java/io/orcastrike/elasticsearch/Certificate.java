@@ -2,6 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.elasticsearch.internal.TrustedCertificates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.orcastrike.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.elasticsearch.internal.plugin.ElasticsearchSinkProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;

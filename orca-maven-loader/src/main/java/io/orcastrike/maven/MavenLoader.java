@@ -1,7 +1,7 @@
 package io.orcastrike.maven;
 
 import io.orcastrike.api.internal.Addresses;
-import io.orcastrike.core.loader.TestFiles;
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.maven.ArtifactResolver.Resolved;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestBundle;

@@ -1,6 +1,6 @@
 package io.orcastrike.probes;
 
-import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.report.InvalidSearchException.Subject;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.Journey;

@@ -2,7 +2,7 @@ package io.orcastrike.junit;
 
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
-import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.orcastrike.junit;
 
-import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.result.RunReport;
 import java.lang.reflect.Method;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.TextSummary;

@@ -2,6 +2,7 @@ package io.orcastrike.core.loader;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.core.internal.loader.TestAddress;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;

@@ -2,6 +2,7 @@ package io.orcastrike.core.loader;
 
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;

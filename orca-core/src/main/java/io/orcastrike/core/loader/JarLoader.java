@@ -1,5 +1,7 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.core.internal.loader.TestAddress;
+import io.orcastrike.core.internal.loader.TestJar;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.orcastrike.elasticsearch.kibana.DashboardFiles;
+import io.orcastrike.elasticsearch.internal.kibana.DashboardFiles;
 import io.orcastrike.fixtures.FreePort;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

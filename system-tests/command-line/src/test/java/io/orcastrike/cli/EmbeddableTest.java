@@ -71,8 +71,8 @@ class EmbeddableTest {
           "io.orcastrike.http.internal.warmup.HttpWarmUp.isHttp2Loaded",
           "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
-          "io.orcastrike.core.loader.SecurityProviders.DEFINED",
-          "io.orcastrike.core.loader.SecurityProviders.ROUTER",
+          "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
+          "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
           "io.orcastrike.api.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");

@@ -2,8 +2,8 @@ package io.orcastrike.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.Compiled;
-import io.orcastrike.core.loader.TestFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
@@ -16,6 +15,7 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;

@@ -1,7 +1,7 @@
 package io.orcastrike.testkit.loader;
 
-import io.orcastrike.core.loader.TestAddress;
-import io.orcastrike.core.loader.TestFiles;
+import io.orcastrike.core.internal.loader.TestAddress;
+import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.testkit.SampleTestFiles;
 import io.orcastrike.testkit.TestLoaderContract;

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.core.config.DroneLimits;
-import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;

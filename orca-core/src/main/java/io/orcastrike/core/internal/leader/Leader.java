@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -18,6 +17,7 @@ import io.orcastrike.core.internal.protocol.LeaderSettings;
 import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.Notice;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
@@ -13,6 +12,7 @@ import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.LeaderSettings;
 import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Notice;

@@ -4,7 +4,6 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.config.SteadyLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

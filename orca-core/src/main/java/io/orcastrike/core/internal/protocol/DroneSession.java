@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.util.ArrayList;
 import java.util.Collections;

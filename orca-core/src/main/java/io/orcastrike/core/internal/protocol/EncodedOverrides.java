@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.SteadyLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 

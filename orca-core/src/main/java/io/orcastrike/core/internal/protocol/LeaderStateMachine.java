@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;

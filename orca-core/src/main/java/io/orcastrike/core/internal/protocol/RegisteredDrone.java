@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

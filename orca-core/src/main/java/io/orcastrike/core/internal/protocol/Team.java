@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.ProtocolTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
-import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,6 @@ import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;

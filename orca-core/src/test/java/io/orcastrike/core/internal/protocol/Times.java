@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.PluginOptions;
 import io.orcastrike.cli.option.SwarmOptions;
@@ -7,12 +8,11 @@ import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
 import io.orcastrike.core.transport.VerifyingTransport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.RefusedException;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
 import io.orcastrike.cli.doctor.MachineChecks.PortsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.ProcessorsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.TemporaryFolderCheck;
-import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.redis.RedisAcl;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.spi.PluginSettings;

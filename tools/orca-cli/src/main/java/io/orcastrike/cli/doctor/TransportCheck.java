@@ -1,6 +1,6 @@
 package io.orcastrike.cli.doctor;
 
-import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

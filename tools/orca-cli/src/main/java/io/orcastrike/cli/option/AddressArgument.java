@@ -1,10 +1,10 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 

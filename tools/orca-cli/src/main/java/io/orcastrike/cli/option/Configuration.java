@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

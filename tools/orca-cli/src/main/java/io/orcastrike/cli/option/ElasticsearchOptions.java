@@ -4,7 +4,7 @@ import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.elasticsearch.ElasticsearchAddress;
-import io.orcastrike.elasticsearch.kibana.KibanaInstaller;
+import io.orcastrike.elasticsearch.internal.kibana.KibanaInstaller;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,11 +1,11 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.cli.process.ClassPathFile;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.plugin.Plugins;
+import io.orcastrike.core.internal.plugin.Plugins;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.PluginSettings;
 import java.io.File;
 import java.io.IOException;

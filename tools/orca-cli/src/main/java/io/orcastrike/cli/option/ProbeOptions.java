@@ -4,7 +4,7 @@ import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
-import io.orcastrike.elasticsearch.TrustedCertificates;
+import io.orcastrike.elasticsearch.internal.TrustedCertificates;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;

@@ -2,7 +2,7 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.plugin.Plugins;
+import io.orcastrike.core.internal.plugin.Plugins;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.PluginSettings;

@@ -2,9 +2,9 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.core.internal.plugin.Endpoint;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.process;
 
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an error that the user can fix. Printed without a stack trace. */

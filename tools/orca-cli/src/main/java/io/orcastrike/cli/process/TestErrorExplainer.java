@@ -2,8 +2,8 @@ package io.orcastrike.cli.process;
 
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
+import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;

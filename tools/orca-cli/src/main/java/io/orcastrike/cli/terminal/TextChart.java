@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.Preview.WorkloadPreview;
+import io.orcastrike.core.internal.load.Preview.WorkloadPreview;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import java.util.ArrayList;
 import java.util.List;

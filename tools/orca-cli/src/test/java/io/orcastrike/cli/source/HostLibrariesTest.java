@@ -3,7 +3,7 @@ package io.orcastrike.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.core.loader.HostLibrary;
+import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.loader.InlineBundle;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

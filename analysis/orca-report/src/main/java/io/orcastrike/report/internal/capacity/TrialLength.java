@@ -8,7 +8,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.load.SteadyLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.DoubleStream;

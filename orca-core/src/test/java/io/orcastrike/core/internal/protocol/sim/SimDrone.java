@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.SimulatedLoad;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -13,6 +12,7 @@ import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -14,6 +13,7 @@ import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Order;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import java.util.ArrayList;
 import java.util.HashMap;

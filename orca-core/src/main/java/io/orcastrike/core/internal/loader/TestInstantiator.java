@@ -1,0 +1,211 @@
+package io.orcastrike.core.internal.loader;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Finds a test's class in its files and instantiates it. */
+final class TestInstantiator {
+  private static final int MAX_NAMES = 10;
+
+  private final TestFiles files;
+  private final TestClassLoader loader;
+  private final TestClassScanner candidates;
+
+  TestInstantiator(TestFiles files, TestClassLoader loader, TestClassScanner candidates) {
+    this.files = files;
+    this.loader = loader;
+    this.candidates = candidates;
+  }
+
+  LoadTest make() throws TestNotFoundException, IOException {
+    Class<?> found = named(files.className().isPresent() ? files.className().get() : only());
+    checkType(found);
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      return make(found);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private LoadTest make(Class<?> found) throws TestNotFoundException {
+    try {
+      return (LoadTest) found.getConstructor().newInstance();
+    } catch (NoSuchMethodException e) {
+      throw notFound(
+          "class %s has no public no-argument constructor".formatted(found.getName()),
+          "each drone instantiates the test and cannot pass constructor arguments",
+          "add \"public %s() {}\" and read values from Parameters".formatted(found.getSimpleName()),
+          e);
+    } catch (InvocationTargetException e) {
+      Throwable thrown = e.getCause() == null ? e : e.getCause();
+      throw thrown instanceof MissingModuleError
+          ? unlinked(found.getName(), thrown)
+          : constructorThrew(found, thrown);
+    } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
+      throw unlinked(found.getName(), e);
+    }
+  }
+
+  private Class<?> named(String name) throws TestNotFoundException, IOException {
+    try {
+      return Class.forName(name, false, loader);
+    } catch (ClassNotFoundException e) {
+      if (e.getCause() instanceof IOException unreadable) {
+        throw unreadable;
+      }
+      checkUnpacked();
+      List<String> tests = candidates.tests();
+      throw notFound(
+          "class not found: %s".formatted(name),
+          tests.isEmpty()
+              ? "the wrong file: it contains no load tests"
+              : "a typo in the name; available load tests: " + some(tests),
+          tests.isEmpty() ? "another file" : address(tests.get(0)),
+          e);
+    } catch (LinkageError | SecurityException e) {
+      throw unlinked(name, e);
+    }
+  }
+
+  private String only() throws TestNotFoundException, IOException {
+    List<String> tests = candidates.declared();
+    if (tests.isEmpty()) {
+      tests = candidates.tests();
+    }
+    if (tests.size() == 1) {
+      return tests.get(0);
+    }
+    if (!tests.isEmpty()) {
+      throw notFound(
+          "found %s load tests; specify which one to run".formatted(tests.size()),
+          "the file contains several tests: " + some(tests),
+          address(tests.get(0)),
+          null);
+    }
+    checkUnpacked();
+    int classes = candidates.classes().size();
+    if (classes == 0 && files.isFolder()) {
+      throw notFound(
+          "no classes found in this folder",
+          "it is not a Maven module (it has no pom.xml), or it was not compiled",
+          "ls " + files.main().toAbsolutePath(),
+          null);
+    }
+    throw notFound(
+        classes == 1
+            ? "its only class is not a load test"
+            : String.format(Locale.ROOT, "none of the %,d classes is a load test", classes),
+        "the class does not implement %s, or is not public".formatted(LoadTest.class.getName()),
+        "declare it \"public final class MyTest implements LoadTest\"",
+        null);
+  }
+
+  /** Rejects repackaged Spring Boot jars, which only Spring Boot's own loader can read. */
+  private void checkUnpacked() throws TestNotFoundException {
+    if (candidates.classes().stream().anyMatch(name -> name.startsWith("BOOT-INF."))) {
+      throw notFound(
+          "this is a Spring Boot executable jar, with its classes in BOOT-INF/",
+          "it was built by spring-boot:repackage or bootJar",
+          "use the plain jar instead: *.jar.original (Maven) or *-plain.jar (Gradle)",
+          null);
+    }
+  }
+
+  private void checkType(Class<?> type) throws TestNotFoundException, IOException {
+    String name = type.getName();
+    if (!LoadTest.class.isAssignableFrom(type)) {
+      List<String> tests = candidates.tests();
+      throw notFound(
+          "class %s is not a load test".formatted(name),
+          "it does not implement %s".formatted(LoadTest.class.getName())
+              + (tests.isEmpty() ? "" : "; available load tests: " + some(tests)),
+          tests.isEmpty()
+              ? "declare it \"public final class %s implements LoadTest\""
+                  .formatted(type.getSimpleName())
+              : address(tests.get(0)),
+          null);
+    }
+    if (!isInstantiable(type)) {
+      throw notFound(
+          "cannot instantiate class %s".formatted(name),
+          "it is abstract or not public",
+          "declare it \"public final class %s implements LoadTest\""
+              .formatted(type.getSimpleName()),
+          null);
+    }
+  }
+
+  private static boolean isInstantiable(Class<?> type) {
+    int modifiers = type.getModifiers();
+    return Modifier.isPublic(modifiers) && !Modifier.isAbstract(modifiers);
+  }
+
+  private TestNotFoundException constructorThrew(Class<?> type, Throwable thrown) {
+    String place = "";
+    for (StackTraceElement frame : thrown.getStackTrace()) {
+      if (frame.getClassName().equals(type.getName())) {
+        place = " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber());
+        break;
+      }
+    }
+    return notFound(
+        "the constructor of %s threw %s%s".formatted(type.getName(), thrown, place),
+        "it does work that belongs in prepare()",
+        "move that work to prepare(DroneContext)",
+        thrown);
+  }
+
+  private TestNotFoundException unlinked(String name, Throwable thrown) {
+    if (thrown instanceof MissingModuleError missing) {
+      return notFound(
+          "class %s needs %s".formatted(name, missing.needed()),
+          "a test gets Orca's modules only from the application that loads it",
+          missing.remedy(),
+          thrown);
+    }
+    if (thrown instanceof UnsupportedClassVersionError) {
+      return notFound(
+          "cannot load class %s: %s".formatted(name, thrown.getMessage()),
+          "it was compiled for a newer Java version",
+          "compile with --release 21",
+          thrown);
+    }
+    boolean untrusted = thrown instanceof SecurityException;
+    return notFound(
+        "cannot load class %s: %s".formatted(name, thrown),
+        untrusted
+            ? "a jar was modified after it was signed or sealed"
+            : "a required library is neither in the jar nor on its manifest's Class-Path",
+        untrusted
+            ? "rebuild the jar"
+            : "with Maven, run the module folder; with Gradle, list the libraries in the manifest",
+        thrown);
+  }
+
+  private TestNotFoundException notFound(
+      String what, String cause, String remedy, @Nullable Throwable thrown) {
+    return TestNotFoundException.of(what, files.main(), cause, remedy, thrown);
+  }
+
+  private String address(String className) {
+    return "%s#%s".formatted(files.main(), className);
+  }
+
+  private static String some(List<String> names) {
+    return names.size() <= MAX_NAMES
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, MAX_NAMES))
+            + " and "
+            + (names.size() - MAX_NAMES)
+            + " more";
+  }
+}

@@ -1,0 +1,150 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.Swarm;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+/**
+ * The protocol's intervals and timeouts.
+ *
+ * <p>Immutable.
+ *
+ * @param repeat how often unanswered messages are retransmitted
+ * @param heartbeat how often leader and drones send heartbeats
+ * @param startLead how far ahead T0 is set
+ * @param confirmBy how long before T0 all must have confirmed
+ * @param goRepeat how often GO is sent until T0
+ * @param late how long after T0 a drone that learns of GO still begins
+ * @param joinCounts how long a JOIN stays valid
+ * @param quorumWithin how long to wait for a quorum
+ * @param unanswered how long a drone without load waits for a response before leaving the run
+ * @param lease how long after the leader sent its last answer a drone may start iterations
+ * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
+ *     long to wait for an aborted drone to end
+ * @param maxOutage how long the leader may miss its own heartbeats on the transport before it ends
+ *     the run
+ * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
+ *     as late
+ * @param lostAfterHeartbeats the number after which it counts as lost
+ * @param keep how long a drone keeps data that nobody acknowledges
+ * @param steerAhead how far in advance every drone should know of a load change
+ */
+@RecordBuilder
+public record ProtocolTiming(
+    Duration repeat,
+    Duration heartbeat,
+    Duration startLead,
+    Duration confirmBy,
+    Duration goRepeat,
+    Duration late,
+    Duration joinCounts,
+    Duration quorumWithin,
+    Duration unanswered,
+    Duration lease,
+    Duration unacknowledged,
+    Duration maxOutage,
+    int suspectAfterHeartbeats,
+    int lostAfterHeartbeats,
+    Duration keep,
+    Duration steerAhead) {
+
+  /** The timing for separate processes. */
+  public static final ProtocolTiming SWARM =
+      ProtocolTimingBuilder.builder()
+          .repeat(Duration.ofMillis(250))
+          .heartbeat(Duration.ofSeconds(1))
+          .startLead(Duration.ofSeconds(3))
+          .confirmBy(Duration.ofSeconds(1))
+          .goRepeat(Duration.ofMillis(100))
+          .late(Duration.ofSeconds(2))
+          .joinCounts(Duration.ofSeconds(5))
+          .quorumWithin(Duration.ofSeconds(60))
+          .unanswered(Duration.ofSeconds(30))
+          .lease(Duration.ofSeconds(30))
+          .unacknowledged(Duration.ofSeconds(60))
+          .maxOutage(Duration.ofSeconds(60))
+          .suspectAfterHeartbeats(5)
+          .lostAfterHeartbeats(15)
+          .keep(Duration.ofMinutes(10))
+          .steerAhead(Duration.ofSeconds(5))
+          .build();
+
+  /** The timing within one process, without unnecessary waits. */
+  public static final ProtocolTiming IN_PROCESS =
+      ProtocolTimingBuilder.builder()
+          .repeat(SWARM.repeat)
+          .heartbeat(SWARM.heartbeat)
+          .startLead(Duration.ofMillis(50))
+          .confirmBy(Duration.ZERO)
+          .goRepeat(Duration.ofMillis(20))
+          .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
+          .joinCounts(SWARM.joinCounts)
+          .quorumWithin(SWARM.quorumWithin)
+          .unanswered(SWARM.unacknowledged)
+          .lease(SWARM.unacknowledged)
+          .unacknowledged(SWARM.unacknowledged)
+          .maxOutage(SWARM.maxOutage)
+          .suspectAfterHeartbeats(SWARM.suspectAfterHeartbeats)
+          .lostAfterHeartbeats(SWARM.lostAfterHeartbeats)
+          .keep(Duration.ofSeconds(1))
+          .steerAhead(Duration.ofSeconds(1))
+          .build();
+
+  /** Returns the timing that a swarm's settings ask for. */
+  public static ProtocolTiming of(Swarm swarm) {
+    return SWARM.scaled(swarm.timeScale()).withQuorumWithin(swarm.quorumWithin());
+  }
+
+  /** Returns how long a leader waits for drones to confirm their release. */
+  public Duration releaseWithin() {
+    return lease.plus(joinCounts);
+  }
+
+  /**
+   * Returns a copy with the durations scaled by a factor. Snapshots still cover whole seconds.
+   * {@code late} stays at least one second, which a machine needs when many processes start at
+   * once.
+   */
+  public ProtocolTiming scaled(double factor) {
+    UnaryOperator<Duration> scale =
+        time -> Duration.ofNanos(Math.max(1_000_000, (long) (time.toNanos() * factor)));
+    return ProtocolTimingBuilder.builder()
+        .repeat(scale.apply(repeat))
+        .heartbeat(scale.apply(heartbeat))
+        .startLead(scale.apply(startLead))
+        .confirmBy(scale.apply(confirmBy))
+        .goRepeat(scale.apply(goRepeat))
+        .late(minLate(scale.apply(late)))
+        .joinCounts(scale.apply(joinCounts))
+        .quorumWithin(scale.apply(quorumWithin))
+        .unanswered(scale.apply(unanswered))
+        .lease(scale.apply(lease))
+        .unacknowledged(scale.apply(unacknowledged))
+        .maxOutage(scale.apply(maxOutage))
+        .suspectAfterHeartbeats(suspectAfterHeartbeats)
+        .lostAfterHeartbeats(lostAfterHeartbeats)
+        .keep(scale.apply(keep))
+        .steerAhead(scale.apply(steerAhead))
+        .build();
+  }
+
+  private static Duration minLate(Duration scaled) {
+    Duration second = Duration.ofSeconds(1);
+    return scaled.compareTo(second) < 0 ? second : scaled;
+  }
+
+  /** Returns a copy with another quorum timeout. */
+  public ProtocolTiming withQuorumWithin(Duration limit) {
+    return with(startLead, limit);
+  }
+
+  /** Returns this timing with T0 set at least the given time ahead. */
+  public ProtocolTiming withStartLead(Duration min) {
+    return startLead.compareTo(min) < 0 ? with(min, quorumWithin) : this;
+  }
+
+  private ProtocolTiming with(Duration lead, Duration quorum) {
+    return ProtocolTimingBuilder.builder(this).startLead(lead).quorumWithin(quorum).build();
+  }
+}

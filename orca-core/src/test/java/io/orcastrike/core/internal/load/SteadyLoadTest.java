@@ -1,0 +1,174 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.ArrivalRate.Spacing;
+import io.orcastrike.api.ArrivalRate.WhenFull;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.InvalidPlanException;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SteadyLoadTest {
+  private static final Feeder<String> FEEDER = Feeder.of("f", List.of("a", "b"));
+  private static final Plan PLAN =
+      Plan.named("shop")
+          .load(
+              "shoppers",
+              arrivalRate(perSecond(0))
+                  .rampTo(perSecond(90), ofSeconds(60))
+                  .poisson()
+                  .grace(ofSeconds(7)))
+          .scenario("browse", 8, it -> {})
+          .feed(FEEDER)
+          .scenario("checkout", 2, it -> {})
+          .load(
+              "robots",
+              arrivalRate(perSecond(10))
+                  .spike(perSecond(30), ofSeconds(5))
+                  .maxInFlight(50, WhenFull.QUEUE))
+          .scenario("crawl", it -> {})
+          .load("office", users(1).rampTo(5, ofSeconds(60)).pacing(ofSeconds(1)))
+          .scenario("export", it -> {})
+          .load("nightly", iterations(40).users(2))
+          .scenario("clean", it -> {})
+          .threshold(Metric.p95().below(ofSeconds(1)))
+          .build();
+
+  @Test
+  void splitsRateInProportionToPeakRates() {
+    RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
+    Schedule shoppers = run.schedules().get(0);
+    Schedule robots = run.schedules().get(1);
+    assertThat(SteadyLoad.highest(PLAN)).isEqualTo(120);
+    assertThat(shoppers.target(2)).isEqualTo(90);
+    assertThat(shoppers.target(4)).isEqualTo(180);
+    assertThat(shoppers.target(23.9)).isEqualTo(180);
+    assertThat(robots.target(10)).isEqualTo(60);
+    assertThat(robots.planned()).hasValue(60 * 22);
+    assertThat(run.duration()).isEqualTo(ofSeconds(24));
+  }
+
+  @Test
+  void preservesSettingsOtherThanRate() {
+    RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
+    ArrivalRate shoppers = (ArrivalRate) profile(run, 0);
+    assertThat(shoppers.spacing()).isEqualTo(Spacing.POISSON);
+    assertThat(shoppers.bounds().grace()).contains(ofSeconds(7));
+    ArrivalRate robots = (ArrivalRate) profile(run, 1);
+    assertThat(robots.spacing()).isEqualTo(Spacing.EVEN);
+    assertThat(robots.maxInFlight()).isEqualTo(50);
+    assertThat(robots.whenFull()).isEqualTo(WhenFull.QUEUE);
+    assertThat(run.plan().workloads().get(0).scenarios())
+        .isEqualTo(PLAN.workloads().get(0).scenarios());
+    assertThat(run.plan().name()).isEqualTo("shop");
+    assertThat(run.plan().thresholds()).isEqualTo(PLAN.thresholds());
+  }
+
+  @Test
+  void keepsUsersAndFixedIterationsAsBackgroundLoad() {
+    RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
+    assertThat(profile(run, 2))
+        .isEqualTo(users(5).pacing(ofSeconds(1)).hold(ofSeconds(24)).warmUp(ofSeconds(4)));
+    assertThat(profile(run, 3))
+        .isEqualTo(iterations(40).users(2).maxDuration(ofSeconds(24)).warmUp(ofSeconds(4)));
+  }
+
+  @Test
+  void startsAtFullRateWithoutSettleTime() {
+    Schedule shoppers =
+        shaped(PLAN, new SteadyLoad(120, Duration.ZERO, ofSeconds(3))).schedules().get(0);
+    assertThat(shoppers.target(0)).isEqualTo(90);
+    assertThat(shoppers.duration()).isEqualTo(ofSeconds(3));
+  }
+
+  @Test
+  void replacesPlanThresholds() {
+    Threshold other = Metric.errorRate("crawl").below(0.1);
+    RunPlan run = RunPlan.of(PLAN, overrides(Optional.empty(), other), getClass().getClassLoader());
+    assertThat(run.plan().thresholds()).containsExactly(other);
+    assertThat(run.canonical()).contains("threshold errorRate(crawl) < 10%");
+    assertThat(profile(run, 0)).isEqualTo(PLAN.workloads().get(0).profile());
+  }
+
+  @Test
+  void preservesTargets() {
+    Threshold other = Metric.errorRate().below(0.1);
+    RunPlan run =
+        RunPlan.of(
+            Plans.to("a:1", "[::1]:2"),
+            overrides(Optional.empty(), other),
+            getClass().getClassLoader());
+    assertThat(run.plan().targets()).isEqualTo(Plans.to("a:1", "[::1]:2").targets());
+  }
+
+  @Test
+  void rejectsThresholdsThatDoNotMatchPlan() {
+    Threshold unknown = Metric.p95("chekout").below(ofSeconds(1));
+    assertThatThrownBy(
+            () ->
+                RunPlan.of(PLAN, overrides(Optional.empty(), unknown), getClass().getClassLoader()))
+        .isInstanceOf(InvalidPlanException.class)
+        .hasMessageContaining("unknown scenario")
+        .hasMessageContaining("\"chekout\"");
+  }
+
+  @Test
+  void rejectsLateWorkload() {
+    Plan late =
+        Plan.named("late")
+            .load("l", arrivalRate(perSecond(5)).hold(ofSeconds(9)))
+            .startAfter(ofSeconds(1))
+            .scenario("s", it -> {})
+            .build();
+    assertThatThrownBy(() -> shaped(late, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
+        .hasMessageStartingWith("cannot hold a steady rate: workload \"l\" has startAfter(...)");
+  }
+
+  @Test
+  void rejectsPlanWithoutArrivals() {
+    Plan closed =
+        Plan.named("closed").load("l", users(5).hold(ofSeconds(9))).scenario("s", it -> {}).build();
+    assertThatThrownBy(() -> shaped(closed, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
+        .hasMessage(
+            "cannot hold a steady rate: plan \"closed\" has no workload with an arrival rate");
+  }
+
+  @Test
+  void rejectsInvalidArguments() {
+    assertThatThrownBy(() -> new SteadyLoad(0, ofSeconds(1), ofSeconds(1)))
+        .hasMessage("steady rate must be positive, was 0.0");
+    assertThatThrownBy(() -> new SteadyLoad(Double.NaN, ofSeconds(1), ofSeconds(1)))
+        .hasMessageStartingWith("steady rate must be positive");
+    assertThatThrownBy(() -> new SteadyLoad(1, ofSeconds(1), Duration.ZERO))
+        .hasMessageStartingWith("settle must be >= 0 and hold must be > 0");
+    assertThatThrownBy(() -> new SteadyLoad(1, ofMillis(1).plusNanos(1), ofSeconds(1)))
+        .hasMessageStartingWith("settle and hold must be whole milliseconds");
+  }
+
+  private static LoadProfile profile(RunPlan run, int load) {
+    return run.schedules().get(load).profile();
+  }
+
+  private static RunPlan shaped(Plan plan, SteadyLoad load) {
+    return RunPlan.of(plan, overrides(Optional.of(load)), SteadyLoadTest.class.getClassLoader());
+  }
+
+  private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
+    return new PlanOverrides(1, 1, 1, Optional.empty(), load, List.of(thresholds));
+  }
+}

@@ -1,0 +1,213 @@
+package io.orcastrike.core.internal.loader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.core.loader.Compiled;
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TestFilesTest {
+  private static final String SHOP = Compiled.test("public class Shop implements LoadTest", "");
+
+  @TempDir Path folder;
+
+  @Test
+  void findsTheOnlyTest() throws Exception {
+    try (LoadedBundle loaded = open(Map.of("Shop.java", SHOP, "Other.java", "class Other {}"))) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
+      assertThat(loaded.test().getClass().getClassLoader()).isSameAs(loaded.classLoader());
+    }
+  }
+
+  @Test
+  void findsTestWithOnlyInheritedMethods() throws Exception {
+    String base = Compiled.test("public abstract class Base implements LoadTest", "");
+    String only = "public class Only extends Base {}";
+    try (LoadedBundle loaded = open(Map.of("Base.java", base, "Only.java", only))) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("Only");
+    }
+  }
+
+  @Test
+  void isolatesClassesOfEachOpen() throws Exception {
+    TestFiles files = files(Map.of("Shop.java", SHOP), Optional.empty());
+    try (LoadedBundle one = files.open();
+        LoadedBundle other = files.open()) {
+      assertThat(one.test().getClass()).isNotSameAs(other.test().getClass());
+    }
+  }
+
+  @Test
+  void exposesOnlyApiFromHost() throws Exception {
+    try (LoadedBundle loaded = open(Map.of("Shop.java", SHOP))) {
+      ClassLoader loader = loaded.classLoader();
+      assertThat(loader.loadClass("io.orcastrike.api.Plan")).isSameAs(io.orcastrike.api.Plan.class);
+      assertThat(loader.loadClass("org.slf4j.Logger")).isSameAs(org.slf4j.Logger.class);
+      for (String hidden : List.of("io.orcastrike.spi.TestLoader", "org.HdrHistogram.Histogram")) {
+        assertThatThrownBy(() -> loader.loadClass(hidden))
+            .isInstanceOf(ClassNotFoundException.class);
+      }
+    }
+  }
+
+  @Test
+  void copiesJacksonInsteadOfSharingIt() throws Exception {
+    try (LoadedBundle loaded = open(Map.of("Shop.java", SHOP))) {
+      Class<?> mapper =
+          loaded.classLoader().loadClass("com.fasterxml.jackson.databind.ObjectMapper");
+      assertThat(mapper.getClassLoader()).isSameAs(loaded.classLoader());
+    }
+  }
+
+  @Test
+  void changesLockWhenContentChanges() throws Exception {
+    TestFiles files = files(Map.of("Shop.java", SHOP), Optional.empty());
+    String before = lock(files);
+    Files.writeString(files.main().resolve("users.csv"), "name\nada\n");
+    String with = lock(files);
+    Files.writeString(files.main().resolve("users.csv"), "name\neva\n");
+    assertThat(List.of(before, with, lock(files)))
+        .doesNotHaveDuplicates()
+        .allMatch(hex -> hex.length() == 64);
+  }
+
+  @Test
+  void listsCandidatesWhenAmbiguous() throws Exception {
+    String cart = SHOP.replace("Shop", "Cart");
+    refused(Map.of("Shop.java", SHOP, "Cart.java", cart), "")
+        .hasMessageContaining("found 2 load tests; specify which one to run")
+        .hasMessageContaining("Cart, Shop")
+        .hasMessageContaining("#Cart");
+    try (LoadedBundle loaded =
+        files(Map.of("Shop.java", SHOP, "Cart.java", cart), Optional.of("Cart")).open()) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("Cart");
+    }
+  }
+
+  @Test
+  void listsCandidatesWhenClassIsMissing() throws Exception {
+    refused(Map.of("Shop.java", SHOP), "Shpo")
+        .hasMessageContaining("class not found: Shpo")
+        .hasMessageContaining("available load tests: Shop")
+        .hasMessageContaining("#");
+  }
+
+  @Test
+  void rejectsClassThatIsNotLoadTest() throws Exception {
+    refused(Map.of("Other.java", "public class Other {}"), "")
+        .hasMessageContaining("its only class is not a load test");
+    refused(Map.of("Other.java", "public class Other {}", "Shop.java", SHOP), "Other")
+        .hasMessageContaining("class Other is not a load test")
+        .hasMessageContaining("does not implement io.orcastrike.api.LoadTest")
+        .hasMessageContaining("Shop");
+  }
+
+  @Test
+  void rejectsNonInstantiableClass() throws Exception {
+    String hidden = Compiled.test("class Hidden implements LoadTest", "");
+    refused(Map.of("Hidden.java", hidden), "Hidden")
+        .hasMessageContaining("cannot instantiate class Hidden")
+        .hasMessageContaining("not public");
+    String picky =
+        Compiled.test("public class Picky implements LoadTest", "public Picky(int i) {}");
+    refused(Map.of("Picky.java", picky), "")
+        .hasMessageContaining("class Picky has no public no-argument constructor")
+        .hasMessageContaining("add \"public Picky() {}\"");
+  }
+
+  @Test
+  void reportsWhereConstructorThrew() throws Exception {
+    String broken =
+        Compiled.test(
+            "public class Broken implements LoadTest",
+            "public Broken() { throw new IllegalStateException(\"no target\"); }");
+    refused(Map.of("Broken.java", broken), "")
+        .hasMessageContaining("the constructor of Broken threw")
+        .hasMessageContaining("no target (Broken.java:3)");
+  }
+
+  @Test
+  void reportsMissingLibrary() throws Exception {
+    String needs =
+        Compiled.test("public class Needs implements LoadTest", "final Lib lib = new Lib();");
+    TestFiles files =
+        files(Map.of("Needs.java", needs, "Lib.java", "class Lib {}"), Optional.of("Needs"));
+    Files.delete(files.main().resolve("Lib.class"));
+    assertThatThrownBy(files::open)
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageContaining("Lib");
+  }
+
+  @Test
+  void rejectsFolderWithoutClasses() {
+    assertThatThrownBy(TestFiles.of(List.of(folder), Optional.empty())::open)
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageContaining("no classes found in this folder");
+  }
+
+  @Test
+  void loadsInMemoryClasses() throws Exception {
+    TestFiles onDisk = files(Map.of("Shop.java", SHOP), Optional.empty());
+    byte[] bytes = Files.readAllBytes(onDisk.main().resolve("Shop.class"));
+    Path source = Files.writeString(folder.resolve("Shop.java"), SHOP);
+    TestFiles files =
+        TestFiles.compiled(source, Map.of("Shop", bytes), List.of(), Optional.empty());
+    try (LoadedBundle loaded = files.open()) {
+      assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
+      assertThat(files.find("any").lock())
+          .singleElement()
+          .satisfies(file -> assertThat(file.name()).isEqualTo("Shop.java"));
+    }
+  }
+
+  @Test
+  void includesAdjacentAndReferencedDataFiles() throws Exception {
+    String named = SHOP.replace("throw", "Feeder.csv(\"./data/users.csv\"); throw");
+    byte[] bytes =
+        Files.readAllBytes(
+            Compiled.folder(folder, Map.of("Shop.java", named)).resolve("Shop.class"));
+    Path place = Files.createDirectories(folder.resolve("place/data")).getParent();
+    Path source = Files.writeString(place.resolve("Shop.java"), named);
+    for (String data : List.of("users.CSV", "data/users.csv", "data/other.csv", "notes.txt")) {
+      Files.writeString(place.resolve(data), data);
+    }
+    TestFiles files =
+        TestFiles.compiled(source, Map.of("Shop", bytes), List.of(place), Optional.empty());
+    assertThat(files.find("any").lock())
+        .extracting(LockedFile::name)
+        .containsExactly("Shop.java", "data/users.csv", "users.CSV");
+    try (LoadedBundle loaded = files.open()) {
+      assertThat(loaded.classLoader().getResource("users.CSV")).isNotNull();
+      assertThat(loaded.classLoader().getResource("data/users.csv")).isNotNull();
+    }
+  }
+
+  private AbstractThrowableAssert<?, ? extends Throwable> refused(
+      Map<String, String> sources, String className) throws IOException {
+    Optional<String> name = className.isEmpty() ? Optional.empty() : Optional.of(className);
+    return assertThatThrownBy(files(sources, name)::open).isInstanceOf(TestNotFoundException.class);
+  }
+
+  private LoadedBundle open(Map<String, String> sources) throws Exception {
+    return files(sources, Optional.empty()).open();
+  }
+
+  private TestFiles files(Map<String, String> sources, Optional<String> name) throws IOException {
+    return TestFiles.of(List.of(Compiled.folder(folder, sources)), name);
+  }
+
+  private static String lock(TestFiles files) throws Exception {
+    return files.find("any").lock().get(0).sha256();
+  }
+}

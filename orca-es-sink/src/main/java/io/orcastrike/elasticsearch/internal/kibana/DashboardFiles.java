@@ -1,0 +1,41 @@
+package io.orcastrike.elasticsearch.internal.kibana;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The dashboards, as the files that Kibana 8.9 and Grafana 10, or newer ones, import. To change
+ * one, import it, edit it there, export it, and put the export in place of the file; the ids must
+ * stay, so that an import replaces the dashboards of an earlier version.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class DashboardFiles {
+  /** The id of the overview dashboard. */
+  static final String OVERVIEW = "2cdcb57a-02b4-30c2-9dc6-2b0a332ba6c9";
+
+  private DashboardFiles() {}
+
+  /** Returns Kibana's data views and dashboards: one saved object in each line (NDJSON). */
+  public static String kibana() {
+    return read("kibana.ndjson");
+  }
+
+  /** Returns Grafana's dashboard; it asks for the Elasticsearch data source when it is imported. */
+  public static String grafana() {
+    return read("grafana.json");
+  }
+
+  private static String read(String name) {
+    try (InputStream file = DashboardFiles.class.getResourceAsStream(name)) {
+      if (file == null) {
+        throw new IllegalStateException("missing resource: " + name);
+      }
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException("reading " + name, e);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.orcastrike.elasticsearch.internal.kibana;
+
+import io.orcastrike.api.internal.Addresses;
+import java.net.URI;
+import java.util.regex.Pattern;
+
+/**
+ * The URL of a Kibana server and one of its spaces.
+ *
+ * <p>Immutable.
+ */
+record KibanaAddress(URI kibana, String space) {
+  static final String DEFAULT_SPACE = "default";
+
+  private static final Pattern SPACE = Pattern.compile("[a-z0-9_-]+");
+
+  KibanaAddress {
+    String scheme = String.valueOf(kibana.getScheme());
+    if (kibana.getRawUserInfo() != null) {
+      throw new IllegalArgumentException(
+          "Kibana address must not contain credentials, because it is displayed and logged; was "
+              + Addresses.rejected(kibana.toString()));
+    }
+    if (!(scheme.equals("http") || scheme.equals("https"))
+        || kibana.getHost() == null
+        || kibana.getRawQuery() != null
+        || kibana.getRawFragment() != null) {
+      throw new IllegalArgumentException(
+          "Kibana address must be http[s]://host[:port][/path], was "
+              + Addresses.rejected(kibana.toString()));
+    }
+    if (!SPACE.matcher(space).matches()) {
+      throw new IllegalArgumentException(
+          "space must be a space ID (a-z, 0-9, _ and -) as in /s/{space}, was " + space);
+    }
+  }
+
+  URI imports() {
+    return at("/api/saved_objects/_import?overwrite=true");
+  }
+
+  URI dashboard(String id) {
+    return at("/app/dashboards#/view/" + id);
+  }
+
+  private URI at(String path) {
+    String base = kibana.toString().replaceFirst("/+$", "");
+    return URI.create(base + (space.equals(DEFAULT_SPACE) ? "" : "/s/" + space) + path);
+  }
+}

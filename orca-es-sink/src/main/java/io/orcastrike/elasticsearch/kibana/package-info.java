@@ -1,5 +1,0 @@
-/** Dashboards for Kibana and Grafana, which are files beside these classes, and their import. */
-@NullMarked
-package io.orcastrike.elasticsearch.kibana;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,256 @@
+package io.orcastrike.elasticsearch.internal.kibana;
+
+import static java.util.stream.Collectors.summingDouble;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.orcastrike.elasticsearch.RealRun;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.ThresholdResult;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the panels ask of a real server, and whether its answers are the report of the run. */
+@Timeout(300)
+@Tag("machine")
+class PanelValuesTest {
+  private static final String OVERVIEW = "Orca: run overview";
+  private static final String COMPARE = "Orca: compare runs";
+  private static final String TREND = "Orca: trend";
+  private static final String HEALTH = "Orca: swarm health";
+  private static final String ERRORS = "Orca: errors";
+  private static final Offset<Double> NEAR = Offset.offset(1e-6);
+
+  /** What did not happen in this run. */
+  private static final List<String> MAY_BE_EMPTY =
+      List.of("Runs with lost drones", "Runs with failed thresholds");
+
+  private final RealRun run = RealRun.shared();
+  private final RunReport report = run.report();
+
+  @Test
+  void everyPanelReturnsData() {
+    assertThat(PanelQuery.all())
+        .hasSizeGreaterThan(60)
+        .allSatisfy(
+            query -> {
+              JsonNode answer = PanelAnswer.of(query).json();
+              assertThat(answer.at("/_shards/failed").asInt(-1)).as("%s", query).isZero();
+              if (!MAY_BE_EMPTY.contains(query.panel())) {
+                assertThat(answer.at("/hits/total/value").asInt()).as("%s", query).isPositive();
+              }
+            });
+  }
+
+  @Test
+  void countsIterations() {
+    Predicate<SeriesStats> judged = one -> one.key().isIteration() && !one.key().warmUp();
+    assertThat(PanelAnswer.of(OVERVIEW, "Iterations").number("m0")).isEqualTo(count(judged));
+    assertThat(PanelAnswer.of(OVERVIEW, "Failed").number("m0"))
+        .isEqualTo(count(judged.and(PanelValuesTest::isFailure)))
+        .isPositive();
+    assertThat(PanelAnswer.of(OVERVIEW, "Drones").number("m0")).isEqualTo(3);
+    assertThat(PanelAnswer.of(OVERVIEW, "Outcomes").sums("b1", "m0"))
+        .isEqualTo(
+            counts(
+                one -> one.key().isIteration(),
+                one -> one.key().outcome().name().toLowerCase(Locale.ROOT)));
+  }
+
+  @Test
+  void showsWorstIntervalForRatesUsersAndPercentiles() {
+    PanelAnswer rate = PanelAnswer.of(OVERVIEW, "Rate");
+    assertThat(rate.greatest("m0"))
+        .isCloseTo(worst(interval -> interval.target() / (double) interval.seconds()), NEAR);
+    assertThat(rate.greatest("m1"))
+        .isCloseTo(worst(interval -> interval.started() / (double) interval.seconds()), NEAR);
+    assertThat(PanelAnswer.of(OVERVIEW, "Active users").greatest("m0"))
+        .isEqualTo(worst(Interval::inFlight));
+    PanelAnswer response = PanelAnswer.of(OVERVIEW, "Response, worst interval");
+    assertThat(response.greatest("m1"))
+        .isCloseTo(worst(interval -> interval.response().percentile(95).orElse(0) / 1e3), NEAR)
+        .isPositive();
+    assertThat(response.greatest("m3"))
+        .isCloseTo(worst(interval -> interval.response().max().orElse(0) / 1e3), NEAR);
+  }
+
+  @Test
+  void showsRequestsErrorsAndTheirLatency() {
+    double requests =
+        worst(each -> (each.requests().count() + each.failedRequests()) / (double) each.seconds());
+    double errors = worst(each -> each.failedRequests() / (double) each.seconds());
+    double p95 = worst(each -> each.requests().percentile(95).orElse(0) / 1e3);
+
+    PanelAnswer rates = PanelAnswer.of(OVERVIEW, "Requests and errors");
+    assertThat(rates.greatest("m0")).isCloseTo(requests, NEAR);
+    assertThat(rates.greatest("m1")).isCloseTo(errors, NEAR).isPositive();
+    assertThat(PanelAnswer.of(OVERVIEW, "Request latency, worst interval").greatest("m1"))
+        .isCloseTo(p95, NEAR);
+    assertThat(PanelAnswer.of(OVERVIEW, "Requests per second").sums("b1", "m0"))
+        .isEqualTo(
+            counts(one -> one.key().kind() == SeriesKey.Kind.REQUEST, one -> one.key().scenario()));
+    assertThat(PanelAnswer.of("Grafana", "Requests and errors A").greatest("1"))
+        .isCloseTo(requests, NEAR);
+    assertThat(PanelAnswer.of("Grafana", "Requests and errors B").greatest("1"))
+        .isCloseTo(errors, NEAR);
+    assertThat(PanelAnswer.of("Grafana", "Request latency, worst interval B").greatest("1"))
+        .isCloseTo(p95, NEAR);
+  }
+
+  @Test
+  void showsRunVerdictsAndTotals() {
+    PanelAnswer runs = PanelAnswer.of(COMPARE, "Runs");
+    String id = report.info().runId();
+    assertThat(runs.sums("b0", "m0")).isEqualTo(Map.of(id, (double) report.totals().started()));
+    assertThat(runs.sums("b0", "m1")).isEqualTo(Map.of(id, (double) report.totals().failed()));
+    assertThat(runs.sums("b1", "m3")).isEqualTo(Map.of("shop", 1.0));
+    assertThat(runs.sums("b2", "m3")).isEqualTo(Map.of("failed", 1.0));
+    assertThat(PanelAnswer.of(TREND, "Verdicts").sums("b1", "m0")).isEqualTo(Map.of("failed", 1.0));
+  }
+
+  @Test
+  void showsThresholdStateAndObservedValue() {
+    PanelAnswer thresholds = PanelAnswer.of(COMPARE, "Thresholds");
+    assertThat(thresholds.sums("b0", "m0"))
+        .isEqualTo(
+            report.thresholds().stream()
+                .collect(
+                    toMap(ThresholdResult::expression, each -> each.observed().orElseThrow())));
+    assertThat(thresholds.sums("b2", "m1")).containsEntry("failed", 0.001);
+  }
+
+  @Test
+  void scenarioAndStepPercentilesMatchReport() {
+    assertThat(PanelAnswer.of(TREND, "Response p95 by scenario").sums("b1", "m0"))
+        .isEqualTo(p95s(one -> one.key().isIteration(), one -> one.key().scenario()));
+    assertThat(PanelAnswer.of(TREND, "Request p95 by scenario").sums("b1", "m0"))
+        .isEqualTo(
+            p95s(
+                one -> one.key().kind() == SeriesKey.Kind.ALL_REQUESTS,
+                one -> one.key().scenario()));
+    assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
+        .isEqualTo(p95s(one -> one.key().isRequestOrGroup(), one -> one.key().step()));
+  }
+
+  private Map<String, Double> p95s(
+      Predicate<SeriesStats> which, Function<SeriesStats, String> name) {
+    return report.series().stream()
+        .filter(which.and(one -> !isFailure(one) && !one.key().warmUp()))
+        .collect(toMap(name, one -> one.judged().percentile(95).orElse(0) / 1e3));
+  }
+
+  @Test
+  void showsShareOfEachDrone() {
+    assertThat(PanelAnswer.of(HEALTH, "Drone by drone").sums("b0", "m0"))
+        .hasSize(3)
+        .isEqualTo(
+            report.drones().stream()
+                .collect(toMap(DroneResult::name, one -> (double) one.totals().started())));
+    assertThat(PanelAnswer.of(HEALTH, "Drones").greatest("m0")).isEqualTo(3);
+  }
+
+  @Test
+  void countsAndListsErrorsOnce() {
+    Map<String, Double> errors =
+        report.errors().stream()
+            .collect(toMap(ErrorGroup::message, group -> (double) group.count()));
+    assertThat(errors).hasSize(1);
+    double all = errors.values().iterator().next();
+    assertThat(PanelAnswer.of(ERRORS, "Errors").number("m0")).isEqualTo(all);
+    assertThat(PanelAnswer.of(ERRORS, "Kinds").number("m0")).isEqualTo(1);
+    assertThat(PanelAnswer.of(ERRORS, "Errors by message").sums("b0", "m0")).isEqualTo(errors);
+    assertThat(PanelAnswer.of(ERRORS, "Failed requests").sums("b1", "m0"))
+        .isEqualTo(Map.of("pay", all));
+    assertThat(PanelAnswer.of(ERRORS, "Failed iterations by scenario").sums("b1", "m0"))
+        .isEqualTo(
+            counts(one -> one.key().isIteration() && isFailure(one), o -> o.key().scenario()));
+    assertThat(PanelAnswer.of(ERRORS, "Events").json().findValuesAsText("action"))
+        .containsOnlyOnce("error", "run-started", "run-ended")
+        .doesNotContain("error-total");
+  }
+
+  @Test
+  void grafanaShowsSameValues() {
+    assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
+    assertThat(total("Iterations failed A")).isEqualTo(report.totals().failed());
+    assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
+        .isCloseTo(worst(interval -> interval.requests().percentile(95).orElse(0) / 1e3), NEAR);
+    assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
+        .isEqualTo(Map.of("failed", (double) report.totals().started()));
+  }
+
+  private static double total(String panel) {
+    return PanelAnswer.of("Grafana", panel).sums("100", "1").values().stream()
+        .mapToDouble(value -> value)
+        .sum();
+  }
+
+  /** Of a server that has the type; the one that this build brings takes the request only. */
+  @Test
+  void percentileCurveIsExact() {
+    assumeTrue(run.histograms(), "the server has no histogram type: see ORCA_ES_URL");
+    JsonNode curves =
+        PanelAnswer.of(OVERVIEW, "Response, all percentiles by scenario (exact)")
+            .json()
+            .at("/aggregations/documents/curves/buckets");
+    assertThat(curves).hasSize(2);
+    for (JsonNode curve : curves) {
+      SeriesStats series =
+          report.series().stream()
+              .filter(one -> one.key().isIteration() && !one.key().warmUp() && !isFailure(one))
+              .filter(one -> one.key().scenario().equals(curve.path("key").asText()))
+              .findFirst()
+              .orElseThrow();
+      for (JsonNode point : curve.at("/percentiles/values")) {
+        double expected =
+            series.response().percentile(point.path("key").asDouble()).orElse(0) / 1e3;
+        assertThat(point.path("value").asDouble())
+            .as("%s of %s", point, series.key())
+            .isCloseTo(expected, Offset.offset(expected * 0.002));
+      }
+    }
+  }
+
+  private static boolean isFailure(SeriesStats series) {
+    return series.key().outcome() != IterationOutcome.SUCCEEDED;
+  }
+
+  private double count(Predicate<SeriesStats> which) {
+    return report.series().stream().filter(which).mapToLong(SeriesStats::count).sum();
+  }
+
+  private Map<String, Double> counts(
+      Predicate<SeriesStats> which, Function<SeriesStats, String> name) {
+    return report.series().stream()
+        .filter(which)
+        .collect(Collectors.groupingBy(name, TreeMap::new, summingDouble(SeriesStats::count)));
+  }
+
+  private double worst(ToDoubleFunction<Interval> figure) {
+    return run.recorded().stream()
+        .filter(SwarmInterval.class::isInstance)
+        .map(interval -> ((SwarmInterval) interval).interval())
+        .mapToDouble(figure)
+        .max()
+        .orElseThrow();
+  }
+}
