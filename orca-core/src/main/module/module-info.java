@@ -16,18 +16,19 @@ module io.orcastrike.core {
   exports io.orcastrike.core;
   exports io.orcastrike.core.config;
   exports io.orcastrike.core.loader;
-  exports io.orcastrike.core.plugin;
   exports io.orcastrike.core.transport;
   exports io.orcastrike.result;
   exports io.orcastrike.spi;
   exports io.orcastrike.core.internal.bundle to
-      io.orcastrike.report, io.orcastrike.testkit;
+      io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.export to
       io.orcastrike.micrometer, io.orcastrike.otlp;
   exports io.orcastrike.core.internal.load to
-      io.orcastrike.testkit;
+      io.orcastrike.report, io.orcastrike.testkit;
+  exports io.orcastrike.core.internal.loader to
+      io.orcastrike.maven;
   exports io.orcastrike.core.internal.profile to
       io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to

@@ -14,7 +14,6 @@ module io.orcastrike.elasticsearch {
   requires static org.jspecify;
 
   exports io.orcastrike.elasticsearch;
-  exports io.orcastrike.elasticsearch.kibana;
 
   provides io.orcastrike.spi.SinkProvider with
       io.orcastrike.elasticsearch.internal.plugin.ElasticsearchSinkProvider;

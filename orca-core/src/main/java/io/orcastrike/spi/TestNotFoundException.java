@@ -39,13 +39,13 @@ public final class TestNotFoundException extends Exception {
     this.setting = setting;
   }
 
-  /** Creates the exception with a message from {@link ErrorMessage#of}. */
+  /** Creates the exception with a message of four parts: what, where, why, and what to try. */
   public static TestNotFoundException of(
       String what, Object where, String likelyCause, String remedy) {
     return of(what, where, likelyCause, remedy, null);
   }
 
-  /** Creates the exception with a cause and a message from {@link ErrorMessage#of}. */
+  /** Creates the exception with a cause, and a message of the same four parts. */
   public static TestNotFoundException of(
       String what, Object where, String likelyCause, String remedy, @Nullable Throwable cause) {
     return new TestNotFoundException(ErrorMessage.of(what, where, likelyCause, remedy), cause);

@@ -37,7 +37,7 @@ public final class AllowListLoader implements TestLoader {
   /**
    * Restricts a loader to these files and folders.
    *
-   * @param files a loader that reads its argument as a {@link TestAddress}
+   * @param files a loader that reads its argument as {@code FILE} or {@code FILE#CLASS}
    */
   public static AllowListLoader of(List<Path> paths, TestLoader files) {
     String description = paths.stream().map(path -> "tests from " + path).collect(joining(", "));

@@ -1,4 +1,4 @@
-/** Loaders for tests on the class path, in jars and in messages, and parts for writing others. */
+/** Loaders for tests on the class path, in jars and in messages. */
 @NullMarked
 package io.orcastrike.core.loader;
 

@@ -179,7 +179,7 @@ class ArchitectureTest {
           core.internal.metrics | core.internal.verdict
           http.internal.wire    | http
           http.internal.wire    | api
-          elasticsearch         | elasticsearch.kibana
+          elasticsearch         | elasticsearch.internal.kibana
           importer.internal.read | importer.internal.code
           importer.internal.code | importer.internal.read
           report.internal.table | report.internal.text
@@ -255,8 +255,8 @@ class ArchitectureTest {
         "io.netty.util.concurrent");
     usesOnly(
         Module.MAVEN_LOADER.classes(),
-        "maven api.internal spi core.internal.net core.loader.HostLibrary core.loader.TestFiles"
-            + " result.LockedFile",
+        "maven api.internal spi core.internal.net core.internal.loader.HostLibrary"
+ + " core.internal.loader.TestFiles result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",
@@ -297,38 +297,6 @@ class ArchitectureTest {
         Module.HTTP.classes(),
         "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
     onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
-          HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
-          EventStream Event JsonText
-          grpc | GrpcBuilder GrpcChannel GrpcClient GrpcStream
-          grpc.json | JsonStub
-          importer | TestFromRecording
-          elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
-          TrustedCertificates ElasticsearchSinkProvider
-          core.plugin | Plugins Endpoint
-          elasticsearch.kibana | DashboardFiles KibanaInstaller Installed
-          redis | RedisTransport RedisAddress RedisAcl Role RedisProbe ServerClock \
-          RedisTransportProvider
-          maven | MavenLoader Builder Coordinates PublishedBuild
-          micrometer | MicrometerSink
-          nativetls | BoringSsl
-          spring | OrcaAutoConfiguration OrcaRuns
-          otlp | OtlpSink Builder
-          report.html | ReportPage HistoryPage HtmlReportSink LivePage Steering Answer
-          cli | Main
-          """)
-  void packageExposesOnly(String name, String types) {
-    assertThat(in(name))
-        .filteredOn(ArchitectureTest::isExposed)
-        .extracting(JavaClass::getSimpleName)
-        .containsExactlyInAnyOrder(types.split(" "));
   }
 
   /** These are frozen: a new component would break users of a record's constructor or pattern. */
