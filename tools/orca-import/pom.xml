@@ -22,6 +22,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

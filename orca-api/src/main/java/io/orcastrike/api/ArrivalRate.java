@@ -18,11 +18,11 @@ import java.util.List;
  */
 public record ArrivalRate(
     Rate start,
-    List<Stage> stages,
+    @Experimental List<Stage> stages,
     Spacing spacing,
     int maxInFlight,
     WhenFull whenFull,
-    Bounds bounds)
+    @Experimental Bounds bounds)
     implements LoadProfile {
 
   /** How arrivals are spaced in time. */
@@ -42,6 +42,7 @@ public record ArrivalRate(
   }
 
   /** Copies the stages. */
+  @Experimental
   public ArrivalRate {
     stages = List.copyOf(stages);
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
  *     empty, as {@link LoadProfile#grace} says
  * @param warmUp the initial period, which is reported but not evaluated
  */
+@Experimental
 public record Bounds(Optional<Duration> maxDuration, Optional<Duration> grace, Duration warmUp) {
 
   /** No warm-up, the usual grace period, and the profile's own duration. */

@@ -97,5 +97,6 @@ public interface DroneContext {
   void result(String name, String value);
 
   /** Returns the operations that only the author of a protocol client needs. */
+  @Experimental
   ClientContext forClient();
 }

@@ -37,6 +37,7 @@ public final class Feeder<T> {
    *
    * @param <T> the row type
    */
+  @Experimental
   public sealed interface Source<T> {
 
     /** A resource beside the test's classes, with a header line, read as UTF-8. */
@@ -165,6 +166,7 @@ public final class Feeder<T> {
   }
 
   /** Returns where rows come from. */
+  @Experimental
   public Source<T> source() {
     return source;
   }

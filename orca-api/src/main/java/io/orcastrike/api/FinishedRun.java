@@ -15,6 +15,7 @@ import java.util.Map;
  * @param parameters the run's parameters
  * @param values what {@link LoadTest#setUp} returned
  */
+@Experimental
 public record FinishedRun(
     String runId, String prefix, Parameters parameters, Map<String, String> values) {
   /** Copies the values. */

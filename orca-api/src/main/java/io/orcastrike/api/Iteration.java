@@ -152,6 +152,7 @@ public interface Iteration {
    * @throws IllegalStateException if the iteration has ended
    * @throws Exception what the action threw
    */
+  @Experimental
   default void write(Ledger ledger, WriteAction action) throws Exception {
     writeAndGet(
         ledger,
@@ -162,6 +163,7 @@ public interface Iteration {
   }
 
   /** Makes a write and returns the action's result; otherwise as {@link #write}. */
+  @Experimental
   <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception;
 
@@ -218,6 +220,7 @@ public interface Iteration {
   void record(String distribution, long value);
 
   /** Returns the operations that only the author of a protocol client needs. */
+  @Experimental
   ClientIteration forClient();
 
   /**
@@ -233,6 +236,7 @@ public interface Iteration {
   }
 
   /** The action of a write. */
+  @Experimental
   @FunctionalInterface
   interface WriteAction {
     /**
@@ -249,6 +253,7 @@ public interface Iteration {
    *
    * @param <T> the type of the result
    */
+  @Experimental
   @FunctionalInterface
   interface WriteFunction<T extends @Nullable Object> {
     /** Returns the result of the write; otherwise as {@link WriteAction#write}. */

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  * @param usesUuids whether the ids are UUIDs
  * @param settlingTime how long to wait before one more reading; zero for none
  */
+@Experimental
 public record Ledger(
     String name, boolean allowsDuplicates, boolean usesUuids, Duration settlingTime) {
   /** Returns a ledger whose writes must each be stored exactly once. */

@@ -28,6 +28,7 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
   }
 
   /** Returns the workload's time limits. */
+  @Experimental
   Bounds bounds();
 
   /** Returns the longest time that the load can last. */

@@ -123,11 +123,13 @@ public sealed interface Metric {
    * protocol has a higher share and at least three losses, overall or in one scenario, that share
    * counts. Not available in windows.
    */
+  @Experimental
   static LostConnections lostConnections() {
     return new LostConnections(Selector.ALL);
   }
 
   /** Returns a scenario's share of {@linkplain #lostConnections() lost connections}. */
+  @Experimental
   static LostConnections lostConnections(String scenario) {
     return new LostConnections(Selector.scenario(scenario));
   }
@@ -243,11 +245,13 @@ public sealed interface Metric {
    *
    * @param metric with or without labels, such as {@code hikaricp_connections_pending}
    */
+  @Experimental
   static OfTarget targetMax(String metric) {
     return new OfTarget(true, metric);
   }
 
   /** Returns the mean of a metric of the system under test; otherwise as {@link #targetMax}. */
+  @Experimental
   static OfTarget targetMean(String metric) {
     return new OfTarget(false, metric);
   }
@@ -257,6 +261,7 @@ public sealed interface Metric {
    * watched processes. It is rounded to a tenth, or to as many decimals as the bound has. Not
    * available in windows.
    */
+  @Experimental
   static PerIteration perIteration(Cost cost) {
     return new PerIteration(cost.id());
   }
@@ -267,6 +272,7 @@ public sealed interface Metric {
    *
    * @param counter such as {@code cache_gets_total{result="miss"}}; matching series are added up
    */
+  @Experimental
   static PerIteration perIteration(String counter) {
     return new PerIteration(counter);
   }
@@ -275,11 +281,13 @@ public sealed interface Metric {
    * Returns the number of a ledger's writes that were acknowledged, but not found. Without a
    * threshold, it must be 0. Not available in windows.
    */
+  @Experimental
   static OfLedger lost(Ledger ledger) {
     return new OfLedger(OfLedger.Anomaly.LOST, ledger.name());
   }
 
   /** Returns the number of writes that were found more than once; otherwise as {@link #lost}. */
+  @Experimental
   static OfLedger duplicated(Ledger ledger) {
     return new OfLedger(OfLedger.Anomaly.DUPLICATED, ledger.name());
   }
@@ -288,6 +296,7 @@ public sealed interface Metric {
    * Returns the number of ids that were found with the run's prefix, but never written; otherwise
    * as {@link #lost}.
    */
+  @Experimental
   static OfLedger unexpected(Ledger ledger) {
     return new OfLedger(OfLedger.Anomaly.UNEXPECTED, ledger.name());
   }
@@ -371,7 +380,10 @@ public sealed interface Metric {
    * @param of the scenario or step to measure
    * @param failuresToo whether failures are included
    */
-  record Latency(Statistic statistic, Selector of, boolean failuresToo) implements Metric {
+  record Latency(@Experimental Statistic statistic, @Experimental Selector of, boolean failuresToo) implements Metric {
+    @Experimental
+    public Latency {}
+
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
@@ -424,7 +436,10 @@ public sealed interface Metric {
   }
 
   /** The share of iterations, requests or calls of a step that failed. */
-  record ErrorRate(Selector of) implements WithMaximum {
+  record ErrorRate(@Experimental Selector of) implements WithMaximum {
+    @Experimental
+    public ErrorRate {}
+
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
@@ -451,6 +466,7 @@ public sealed interface Metric {
   }
 
   /** The share of sockets and streams that were lost, in one scenario or else in all. */
+  @Experimental
   record LostConnections(Selector of) implements WithMaximum {
     @Override
     public String toString() {
@@ -460,6 +476,9 @@ public sealed interface Metric {
 
   /** The pass rate of the named check. */
   record CheckRate(String check) implements WithMinimum {
+    @Experimental
+    public CheckRate {}
+
 
     @Override
     public String toString() {
@@ -468,7 +487,10 @@ public sealed interface Metric {
   }
 
   /** Iterations, steps or requests per second that did not fail. */
-  record Throughput(Selector of) implements Metric {
+  record Throughput(@Experimental Selector of) implements Metric {
+    @Experimental
+    public Throughput {}
+
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
@@ -524,6 +546,9 @@ public sealed interface Metric {
    * @param workload empty: all workloads
    */
   record Dropped(Optional<String> workload) implements WithMaximum {
+    @Experimental
+    public Dropped {}
+
 
     @Override
     public String toString() {
@@ -532,7 +557,10 @@ public sealed interface Metric {
   }
 
   /** The share of arrivals that were cut off, in one scenario or else in all. */
-  record Interrupted(Selector of) implements WithMaximum {
+  record Interrupted(@Experimental Selector of) implements WithMaximum {
+    @Experimental
+    public Interrupted {}
+
     @Override
     public String toString() {
       return "interrupted" + of;
@@ -541,6 +569,9 @@ public sealed interface Metric {
 
   /** The share of a workload's user time that was spent in failed iterations. */
   record FailedTime(String workload) implements WithMaximum {
+    @Experimental
+    public FailedTime {}
+
     @Override
     public String toString() {
       return "failedTime(" + workload + ")";
@@ -548,7 +579,10 @@ public sealed interface Metric {
   }
 
   /** The factor by which the worst of the selected steps slowed down during the run. */
-  record Slowdown(Selector of) implements WithMaximum {
+  record Slowdown(@Experimental Selector of) implements WithMaximum {
+    @Experimental
+    public Slowdown {}
+
     @Override
     public String toString() {
       return "slowdown" + of;
@@ -557,6 +591,9 @@ public sealed interface Metric {
 
   /** The total of a custom counter. */
   record Counter(String name) implements WithMaximum, WithMinimum {
+    @Experimental
+    public Counter {}
+
 
     @Override
     public String toString() {
@@ -569,6 +606,7 @@ public sealed interface Metric {
    *
    * @param isMax whether its highest value counts, or else its mean
    */
+  @Experimental
   record OfTarget(boolean isMax, String name) implements WithMaximum, WithMinimum {
 
     @Override
@@ -582,6 +620,7 @@ public sealed interface Metric {
    *
    * @param name the {@linkplain Cost#id id} of a well-known cost, or a counter
    */
+  @Experimental
   record PerIteration(String name) implements WithMaximum {
     @Override
     public String toString() {
@@ -590,6 +629,7 @@ public sealed interface Metric {
   }
 
   /** The number of anomalies of one kind in the named ledger. */
+  @Experimental
   record OfLedger(Anomaly anomaly, String ledger) implements WithMaximum {
     /** A difference between a ledger and what was found. */
     public enum Anomaly {
@@ -608,7 +648,10 @@ public sealed interface Metric {
   }
 
   /** A custom distribution. */
-  record Distribution(Statistic statistic, String name) implements WithMaximum, WithMinimum {
+  record Distribution(@Experimental Statistic statistic, String name) implements WithMaximum, WithMinimum {
+    @Experimental
+    public Distribution {}
+
 
     @Override
     public String toString() {

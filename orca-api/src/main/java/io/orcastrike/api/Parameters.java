@@ -122,16 +122,19 @@ public final class Parameters {
   }
 
   /** Returns every value given, sorted by name; secrets are not among them. */
+  @Experimental
   public Map<String, String> given() {
     return new TreeMap<>(values);
   }
 
   /** Returns the names asked for so far, sorted; secrets are not among them. */
+  @Experimental
   public Set<String> asked() {
     return new TreeSet<>(asked);
   }
 
   /** Returns the secrets asked for so far, so that they can be masked. */
+  @Experimental
   public Set<Secret> revealed() {
     return revealed.get();
   }

@@ -35,9 +35,11 @@ public final class Plan {
    *
    * @param deadline how long a write may take to appear once reading has begun
    */
+  @Experimental
   public record Verification(Ledger ledger, Duration deadline, Ledger.Reader reader) {}
 
   /** An assertion about the system under test after the load; see {@link Builder#finalCheck}. */
+  @Experimental
   public record FinalCheck(String name, Body body) {
     /** The code of a final check. */
     @FunctionalInterface
@@ -63,6 +65,7 @@ public final class Plan {
   }
 
   /** Returns the workloads, in the order they were added; at least one. */
+  @Experimental
   public List<Workload> workloads() {
     return workloads;
   }
@@ -73,16 +76,19 @@ public final class Plan {
   }
 
   /** Returns how the ledgers are verified, in the order they were added. */
+  @Experimental
   public List<Verification> verifications() {
     return verifications;
   }
 
   /** Returns the ledgers' names, in the same order. */
+  @Experimental
   public List<String> ledgers() {
     return verifications.stream().map(each -> each.ledger().name()).toList();
   }
 
   /** Returns the final checks, in the order they were added. */
+  @Experimental
   public List<FinalCheck> finalChecks() {
     return finalChecks;
   }
@@ -247,6 +253,7 @@ public final class Plan {
      *
      * @param deadline how long a write may take to appear once reading has begun; zero reads once
      */
+    @Experimental
     public Builder verify(Ledger ledger, Duration deadline, Ledger.Reader reader) {
       verifications.add(new Verification(ledger, deadline, reader));
       return this;
@@ -257,6 +264,7 @@ public final class Plan {
      * LoadTest#tearDown}. An {@link AssertionError} fails the run. Any other exception, or taking
      * more than 10 minutes, makes it inconclusive.
      */
+    @Experimental
     public Builder finalCheck(String name, FinalCheck.Body body) {
       finalChecks.add(new FinalCheck(name, body));
       return this;

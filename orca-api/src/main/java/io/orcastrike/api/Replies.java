@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the type of the keys, which are compared by {@code equals}; an array will not do
  * @param <V> the type of the replies
  */
+@Experimental
 public final class Replies<K, V> implements AutoCloseable {
   private static final int MAX_KEPT = 10_000;
   private static final Executor OWN_THREAD = Thread::startVirtualThread;

@@ -16,6 +16,7 @@ import java.util.Objects;
 public record Scenario(String name, int weight, Body body, List<Feeder<?>> feeders) {
 
   /** Copies the feeders. */
+  @Experimental
   public Scenario {
     Objects.requireNonNull(body, "body"); // fail now, not in every iteration
     feeders = List.copyOf(feeders);

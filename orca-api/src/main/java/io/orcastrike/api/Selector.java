@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param step the name for {@link Scope#STEP}; with {@link Scope#EACH_REQUEST}, the one request
  *     that is being looked at, if any
  */
+@Experimental
 public record Selector(Optional<String> scenario, Scope scope, Optional<String> step) {
 
   /** Every iteration. */

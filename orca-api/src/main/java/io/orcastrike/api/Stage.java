@@ -13,6 +13,7 @@ import java.util.List;
  * @param target arrivals per second or users, at the end of the stage
  * @param duration how long the stage takes
  */
+@Experimental
 public record Stage(double target, Duration duration) {
   private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
 

@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.Formats;
  *
  * <p>Immutable.
  */
+@Experimental
 public sealed interface Statistic {
 
   /**

@@ -25,6 +25,9 @@ public record Threshold(
     Optional<Duration> over,
     Duration holdingFor,
     boolean aborts) {
+  @Experimental
+  public Threshold {}
+
 
   /** What a threshold checks. Later versions may add kinds. */
   public enum Kind {
@@ -221,6 +224,7 @@ public record Threshold(
   }
 
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
+  @Experimental
   public String limitText() {
     return boundText()
         + over.map(window -> " over " + Formats.duration(window)).orElse("")

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
  *
  * @param <M> the type of the messages
  */
+@Experimental
 public interface Wait<M> {
   /**
    * Replaces the default timeout. It counts from the start of the step.

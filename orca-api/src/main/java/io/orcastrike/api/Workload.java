@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param after the workload that must have finished before this one starts, if any
  * @param delay the time from then, or else from the start of the run, to its own start
  */
+@Experimental
 public record Workload(
     String name,
     LoadProfile profile,

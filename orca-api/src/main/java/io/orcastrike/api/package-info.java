@@ -3,8 +3,8 @@
  * io.orcastrike.api.Plan}, whose scenarios receive an {@link io.orcastrike.api.Iteration}. Needs
  * only the JDK.
  *
- * <p>Create the parts of a plan with their factory methods and builders. Their records may gain
- * components, so their constructors and record patterns may change in any release.
+ * <p>Create the parts of a plan with their factory methods and builders. The constructors of their
+ * records are {@link io.orcastrike.api.Experimental}.
  */
 @NullMarked
 package io.orcastrike.api;

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
@@ -52,6 +53,7 @@ import java.util.Optional;
  * @param warnings problems that would occur later in a real run, differences from an earlier run,
  *     and failures during cleanup
  */
+@Experimental
 public record DebugRun(
     List<ScenarioResult> results,
     List<ThresholdResult> verified,

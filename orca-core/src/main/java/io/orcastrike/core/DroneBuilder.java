@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
@@ -81,6 +82,7 @@ public final class DroneBuilder {
   }
 
   /** Accepts any test that a leader sends, even one that the drone's loader would not find. */
+  @Experimental
   public DroneBuilder acceptInline() {
     return acceptInline(LibraryResolver.NONE);
   }
@@ -89,6 +91,7 @@ public final class DroneBuilder {
    * Accepts any test that a leader sends, and fetches libraries that were too large to send. The
    * drone refuses the run if their SHA-256 differs from the leader's.
    */
+  @Experimental
   public DroneBuilder acceptInline(LibraryResolver libraries) {
     inline = Optional.of(libraries);
     return this;
@@ -101,12 +104,14 @@ public final class DroneBuilder {
   }
 
   /** Sets how the drone warms up before each run; {@link JvmWarmUp#CODE} by default. */
+  @Experimental
   public DroneBuilder jvmWarmUp(JvmWarmUp mode) {
     jvmWarmUp = mode;
     return this;
   }
 
   /** Replaces the system clock. */
+  @Experimental
   public DroneBuilder clock(Clock other) {
     clock = other;
     return this;

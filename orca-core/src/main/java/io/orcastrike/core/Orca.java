@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
@@ -58,6 +59,7 @@ public final class Orca {
    * Returns a builder for running a test that the leader sends. The drones must accept inline
    * tests.
    */
+  @Experimental
   public static Builder test(InlineBundle bundle) {
     return test(bundle, LibraryResolver.NONE);
   }
@@ -66,6 +68,7 @@ public final class Orca {
    * Returns a builder for running a test that the leader sends, and whose libraries may not fit in
    * the bundle. Each drone then fetches them itself, and must get the same files as this resolver.
    */
+  @Experimental
   public static Builder test(InlineBundle bundle, LibraryResolver libraries) {
     Builder builder =
         new Builder(InlineBundleLoader.of(bundle, libraries), bundle.address().toString());
@@ -88,6 +91,7 @@ public final class Orca {
    * @param loader finds the run's test, which is needed for its plan
    * @param folder of that run
    */
+  @Experimental
   public static Recovery recover(TestLoader loader, Path folder) {
     return new Recovery(loader, folder);
   }
@@ -256,6 +260,7 @@ public final class Orca {
      * @param settle the ramp-up time, which is warm-up and not evaluated
      * @param hold how long the rate is held
      */
+    @Experimental
     public Builder steady(Rate rate, Duration settle, Duration hold) {
       return steady(rate, settle, Duration.ZERO, hold);
     }
@@ -269,6 +274,7 @@ public final class Orca {
      *
      * @param journey how long a visitor stays, pauses included; zero turns all of this off
      */
+    @Experimental
     public Builder steady(Rate rate, Duration settle, Duration journey, Duration hold) {
       steady = Optional.of(new SteadyLoad(rate.perSecond(), settle, journey, hold));
       return this;
@@ -342,6 +348,7 @@ public final class Orca {
     }
 
     /** Adds a probe, which watches the system under test during the run. */
+    @Experimental
     public Builder probe(Probe probe) {
       probes.add(probe);
       return this;
@@ -351,12 +358,14 @@ public final class Orca {
      * Sets how in-process drones warm up; {@link JvmWarmUp#CODE} by default. The drones of a swarm
      * use their own setting.
      */
+    @Experimental
     public Builder jvmWarmUp(JvmWarmUp mode) {
       jvmWarmUp = mode;
       return this;
     }
 
     /** Replaces the system clock. */
+    @Experimental
     public Builder clock(Clock clock) {
       this.clock = clock;
       return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.RunRecovery;
@@ -28,6 +29,7 @@ import java.util.function.Function;
  *
  * @see Orca#recover
  */
+@Experimental
 public final class Recovery {
   private final TestLoader loader;
   private final Path folder;

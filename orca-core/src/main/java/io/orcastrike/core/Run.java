@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.result.Progress;
@@ -54,6 +55,7 @@ public interface Run extends AutoCloseable {
    *
    * @param by the sender to show in the result, such as {@code terminal}
    */
+  @Experimental
   SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException;
 
   /**

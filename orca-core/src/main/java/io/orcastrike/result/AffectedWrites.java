@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -13,6 +14,7 @@ import java.util.OptionalLong;
  * @param examples the earliest, at most {@value #MAX_EXAMPLES}
  * @param periods when they began, in order, at most {@value #MAX_PERIODS}; empty for unexpected ids
  */
+@Experimental
 public record AffectedWrites(long count, List<ExampleWrite> examples, List<Period> periods) {
   /** The limit on examples. */
   public static final int MAX_EXAMPLES = 1_000;

@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Experimental;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -10,6 +11,7 @@ import java.util.OptionalDouble;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface CostResult {
   /** Returns the {@linkplain Cost#id id} of a well-known cost, or the name of a counter. */
   String name();

@@ -3,6 +3,7 @@ package io.orcastrike.result;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.orcastrike.api.Experimental;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -206,6 +207,7 @@ public final class Distribution {
    * Returns a compact copy, which takes hundreds of bytes instead of tens of thousands. It is
    * decoded on every access, except for its count.
    */
+  @Experimental
   public Distribution packed() {
     boolean isCompact = packed != null || isEmpty() || (few != null && count <= COMPACT);
     return isCompact ? this : new Distribution(count, encode());
@@ -215,6 +217,7 @@ public final class Distribution {
    * Returns the unpacked size in bytes. The minimum is the size needed for latencies of a few
    * seconds, in microseconds, because merged distributions soon grow that large.
    */
+  @Experimental
   public int unpackedBytes() {
     if (few != null) {
       return Math.max(

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -8,6 +9,7 @@ import java.util.OptionalLong;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface Finding {
   /** Returns one sentence with the evidence, for people. Its wording may change. */
   String text();

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Locale;
  * @param lag microseconds that iterations started late because of the drone
  * @param wakeUps microseconds that a thread woke late
  */
+@Experimental
 public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   /** A 99th percentile of the delays up to this is normal on an idle machine. */
   private static final Duration NORMAL = Duration.ofMillis(5);

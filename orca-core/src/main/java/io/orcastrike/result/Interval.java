@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * One interval of the run's timeline. Starts are counted when they actually happen, and outcomes
  * and latencies when the iteration ends.
@@ -50,6 +52,7 @@ public interface Interval {
   Interval join(Interval later);
 
   /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */
+  @Experimental
   Interval packed();
 
   /** Returns how many seconds it spans. */

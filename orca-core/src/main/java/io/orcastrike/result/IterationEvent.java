@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ import java.util.function.Supplier;
  *
  * <p>Immutable.
  */
+@Experimental
 public sealed interface IterationEvent {
   /**
    * A step ended.
@@ -48,6 +50,7 @@ public sealed interface IterationEvent {
    */
   record Connection(String protocol, State state, String reason) implements IterationEvent {
     /** What happened to a connection. */
+    @Experimental
     public enum State {
       /** It was opened. */
       OPENED,

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface LedgerResult {
   /** Returns the ledger's name. */
   String name();

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface Profile {
   /** Returns the JVM, as in {@link TargetMetric#source}. */
   String source();

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public interface Progress {
   Optional<Duration> graceLeft();
 
   /** Returns the factor by which steering multiplies the arrival rates now; 1 is as planned. */
+  @Experimental
   double rateFactor();
 
   /** Returns the iteration counts up to now. */
@@ -53,6 +55,7 @@ public interface Progress {
   List<Interval> recent();
 
   /** Returns the last 60 seconds of what the probes measured; the newest may still change. */
+  @Experimental
   List<TargetSeries> targetSeries();
 
   /** Returns the age of the longest-running iteration. */

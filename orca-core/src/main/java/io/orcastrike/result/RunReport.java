@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric;
 import java.time.Duration;
 import java.util.List;
@@ -59,18 +60,21 @@ public interface RunReport {
   List<ThresholdResult> thresholds();
 
   /** Returns the results of the ledgers, in the order of the plan. */
+  @Experimental
   List<LedgerResult> ledgers();
 
   /** Returns the errors, most frequent first, in at most 100 groups. */
   List<ErrorGroup> errors();
 
   /** Returns the slowest iterations of each scenario, slowest first, excluding warm-up. */
+  @Experimental
   List<SlowIteration> slowest();
 
   /** Returns the checks, in the order of the plan's scenarios and then of their names. */
   List<CheckResult> checks();
 
   /** Returns the sockets and streams, sorted by scenario and protocol. */
+  @Experimental
   List<ConnectionResult> connections();
 
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */
@@ -92,27 +96,34 @@ public interface RunReport {
   List<TimeSeries> timeSeries();
 
   /** Returns the probes, in the order in which they were added. */
+  @Experimental
   List<ProbeResult> probes();
 
   /** Returns what an iteration cost the target: well-known costs, then counters by name. */
+  @Experimental
   List<CostResult> costs();
 
   /**
    * Returns the 200 heaviest statements of the target's databases, those that took the most time
    * first, and then the sum of any others.
    */
+  @Experimental
   List<StatementResult> statements();
 
   /** Returns what the probes measured of the system under test; at most 300 points each. */
+  @Experimental
   List<TargetSeries> targetSeries();
 
   /** Returns what coincided with slow responses, the most important first; at most three. */
+  @Experimental
   List<Finding> findings();
 
   /** Returns a profile for each JVM whose request threads were sampled. */
+  @Experimental
   List<Profile> profiles();
 
   /** Returns the commands that changed the run, or were refused, in order. */
+  @Experimental
   List<SteeringEvent> steering();
 
   /** Returns the outcomes of delivering the results to external systems. */
@@ -177,11 +188,13 @@ public interface RunReport {
   }
 
   /** Returns the cost of that {@linkplain CostResult#name name}, if a probe measured it. */
+  @Experimental
   default Optional<CostResult> cost(String name) {
     return costs().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /** Returns the result of the named ledger, if the plan has it and the load began. */
+  @Experimental
   default Optional<LedgerResult> ledger(String name) {
     return ledgers().stream().filter(each -> each.name().equals(name)).findFirst();
   }

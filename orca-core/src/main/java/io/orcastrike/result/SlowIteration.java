@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Comparator;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface SlowIteration {
   /** Returns the workload's name. */
   String workload();

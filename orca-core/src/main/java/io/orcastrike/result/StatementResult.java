@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -9,6 +10,7 @@ import java.util.OptionalDouble;
  *
  * <p>Immutable.
  */
+@Experimental
 public interface StatementResult {
   /** The text that stands for all statements that are not listed. */
   String OTHER = "(other)";

@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * A steering command that a run accepted or refused.
  *
@@ -11,5 +13,6 @@ package io.orcastrike.result;
  * @param accepted whether the run accepted it
  * @param text when it takes effect, or why it was refused
  */
+@Experimental
 public record SteeringEvent(
     long second, String command, String by, boolean accepted, String text) {}

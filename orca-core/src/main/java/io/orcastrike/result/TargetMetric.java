@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Something that a probe measures of the system under test. Source and name identify it.
  *
@@ -14,6 +16,7 @@ package io.orcastrike.result;
  * @param cause the kind of a finding that rests on it
  * @param resource the name of the pool or other resource that it measures; may be empty
  */
+@Experimental
 public record TargetMetric(
     String source,
     String name,

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.List;
 
 /**
@@ -10,6 +11,7 @@ import java.util.List;
  *
  * @param points in order; those without a measurement are left out
  */
+@Experimental
 public record TargetSeries(TargetMetric metric, List<Point> points) {
 
   /** Copies the points. */

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param step the step's name, or {@link SeriesKey#WAITING}; empty: outside of steps
  * @param share 0 to 1; those of a run add up to 1
  */
+@Experimental
 public record TimeShare(String scenario, String step, double share) {
 
   /** Returns the shares of a run, the largest first; none where no time was measured. */

@@ -1,10 +1,13 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * The source of time for leaders and drones.
  *
  * <p>Implementations are safe for use by many threads.
  */
+@Experimental
 public interface Clock {
 
   /** Returns the machine's own clock. */

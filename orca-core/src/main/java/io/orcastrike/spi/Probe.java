@@ -1,6 +1,7 @@
 package io.orcastrike.spi;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.TargetMetric;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.Set;
  *
  * <p>One probe may serve many runs, as in a capacity search.
  */
+@Experimental
 public interface Probe {
 
   /** Returns the probe's name for use in warnings; never with credentials. */

@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.ErrorMessage;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ public final class TestNotFoundException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** A setting of a loader that a caller can offer to change. */
+  @Experimental
   public enum Setting {
     /** Whether snapshots are allowed. */
     SNAPSHOTS,
@@ -52,11 +54,13 @@ public final class TestNotFoundException extends Exception {
   }
 
   /** Returns the same problem, with the setting that its remedy changes. */
+  @Experimental
   public TestNotFoundException withSetting(Setting setting) {
     return new TestNotFoundException(String.valueOf(getMessage()), getCause(), setting);
   }
 
   /** Returns the setting that the remedy changes, if there is one. */
+  @Experimental
   public Optional<Setting> setting() {
     return Optional.ofNullable(setting);
   }

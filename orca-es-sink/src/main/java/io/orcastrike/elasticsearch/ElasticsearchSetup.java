@@ -4,6 +4,7 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.elasticsearch._types.ErrorCause;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.api.Experimental;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class ElasticsearchSetup {
   private static final Pattern RETENTION = Pattern.compile("[1-9]\\d{0,5}[dhms]");
   private static final Pattern NO_TYPE =

@@ -1,6 +1,7 @@
 package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RecordedInterval;
@@ -192,6 +193,7 @@ public final class ElasticsearchSink implements IntervalSink {
     }
 
     /** Replaces the system clock. */
+    @Experimental
     public Builder clock(Clock clock) {
       this.clock = clock;
       return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
  * @param version one version, which may be a snapshot; no range, not LATEST or RELEASE
  * @param className the test class; empty if there is only one test
  */
+@Experimental
 public record Coordinates(
     String group, String artifact, String version, Optional<String> className) {
   private static final Pattern TEXT =

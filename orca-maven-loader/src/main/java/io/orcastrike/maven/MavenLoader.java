@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.maven.ArtifactResolver.Resolved;
@@ -60,6 +61,7 @@ public final class MavenLoader implements TestLoader {
    *
    * @throws TestNotFoundException saying what is wrong or missing
    */
+  @Experimental
   public PublishedBuild findBuild(String test) throws TestNotFoundException {
     Coordinates wanted = Coordinates.parse(test);
     Resolved resolved = resolve(wanted);
@@ -81,6 +83,7 @@ public final class MavenLoader implements TestLoader {
    * @return the files, in the order of the class path
    * @throws TestNotFoundException saying what is wrong or missing
    */
+  @Experimental
   public List<Path> libraries(List<String> coordinates) throws TestNotFoundException {
     List<Coordinates> all = new ArrayList<>();
     for (String each : coordinates) {

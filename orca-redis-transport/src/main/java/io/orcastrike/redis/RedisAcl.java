@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import io.orcastrike.api.Experimental;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  *
  * <p>For more isolation, give each group of drones its own namespace.
  */
+@Experimental
 public final class RedisAcl {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
   private static final String ANNOUNCE = "announce";

@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.spi.PluginSettings;
 import java.net.URLDecoder;
@@ -143,6 +144,7 @@ public final class RedisAddress {
   }
 
   /** Returns a shell command that tests this address without Orca. */
+  @Experimental
   public String diagnosticCommand() {
     return place instanceof RedisTopology.Service service
         ? "dig +short SRV " + service.name()

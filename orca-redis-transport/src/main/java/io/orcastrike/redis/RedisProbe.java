@@ -2,6 +2,7 @@ package io.orcastrike.redis;
 
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class RedisProbe implements AutoCloseable {
   private static final byte[] NOTHING = {};
 

@@ -1,6 +1,7 @@
 package io.orcastrike.probes;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.jfr.JmxFilter;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
@@ -20,6 +21,7 @@ import java.util.Map;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class JvmProbe implements Probe {
   private final JmxTarget target;
   private final boolean samples;

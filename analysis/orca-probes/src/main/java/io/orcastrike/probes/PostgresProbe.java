@@ -1,6 +1,7 @@
 package io.orcastrike.probes;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.postgres.DatabaseAddress;
 import io.orcastrike.probes.internal.postgres.DatabasePoller;
 import io.orcastrike.result.StatementResult;
@@ -22,6 +23,7 @@ import java.util.Map;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class PostgresProbe implements Probe {
   private final DatabaseAddress address;
 

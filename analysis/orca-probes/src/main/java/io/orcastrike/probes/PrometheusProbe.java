@@ -3,6 +3,7 @@ package io.orcastrike.probes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.prometheus.MetricsEndpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.SeriesSelector;
@@ -28,6 +29,7 @@ import javax.net.ssl.SSLContext;
  *
  * <p>Immutable: each setting returns a copy.
  */
+@Experimental
 public final class PrometheusProbe implements Probe {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

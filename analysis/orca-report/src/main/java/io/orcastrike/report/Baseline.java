@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
  * <p>A run is judged against the levels and the spread of the last twenty stored runs; see {@link
  * RunComparer#history}. Several processes can share a folder. Immutable.
  */
+@Experimental
 public final class Baseline {
   private final Path folder;
   private final CompareSettings settings;

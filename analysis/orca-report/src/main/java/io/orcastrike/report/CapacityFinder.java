@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A finder searches once. Any thread may stop it.
  */
+@Experimental
 public final class CapacityFinder {
   private final String test;
 

@@ -1,6 +1,9 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
+
 /** Thrown if the settings of a capacity search are invalid, or do not fit the test's plan. */
+@Experimental
 public final class InvalidSearchException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class ProgressLog implements ResultSink {
   private static final long SECONDS = 10;
 

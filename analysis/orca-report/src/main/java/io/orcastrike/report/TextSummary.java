@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
@@ -42,58 +43,68 @@ public final class TextSummary {
   }
 
   /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
+  @Experimental
   public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
     return new TextSummary(new ComparisonText(before, after, comparison));
   }
 
   /** Returns the summary of a capacity search: the rate that was found, and the trials. */
+  @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
     return new TextSummary(new CapacityText(found.search(), found.failed(), found.warnings()));
   }
 
   /** Sets whether the text has ANSI colors. */
+  @Experimental
   public TextSummary color(boolean enabled) {
     color = enabled;
     return this;
   }
 
   /** Sets whether marks and arrows are Unicode symbols. */
+  @Experimental
   public TextSummary unicode(boolean enabled) {
     unicode = enabled;
     return this;
   }
 
   /** Sets whether long names and messages are shortened to fit a terminal. */
+  @Experimental
   public TextSummary truncate(boolean enabled) {
     truncate = enabled;
     return this;
   }
 
   /** Sets whether the outcome also ends the text, since a terminal shows only the last lines. */
+  @Experimental
   public TextSummary repeatOutcome(boolean enabled) {
     repeatOutcome = enabled;
     return this;
   }
 
   /** Sets warnings to show after those of the result. */
+  @Experimental
   public TextSummary warnings(List<String> others) {
     warnings = List.copyOf(others);
     return this;
   }
 
   /** Sets the files to list, such as {@link ResultFiles#written()}. */
+  @Experimental
   public TextSummary files(List<Path> written) {
     files = List.copyOf(written);
     return this;
   }
 
   /** Sets an extra section, whose first line is its title. */
+  @Experimental
   public TextSummary explanation(String section) {
     explanation = section;
     return this;
   }
 
   /** Sets the suggestion for what to do next, which is the last section. */
+  @Experimental
   public TextSummary next(String suggestion) {
     next = suggestion;
     return this;

@@ -8,6 +8,7 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  *
  * <p>Used by one thread.
  */
+@Experimental
 public final class GrpcBuilder {
   private static final int MAX_CHANNELS = 1_000;
 

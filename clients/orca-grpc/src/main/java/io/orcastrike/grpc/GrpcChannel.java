@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads. Do not keep it, or a stub on it, beyond the iteration.
  */
+@Experimental
 public final class GrpcChannel extends Channel {
   private final Iteration iteration;
   private final Supplier<GrpcClient.Connection> connections;

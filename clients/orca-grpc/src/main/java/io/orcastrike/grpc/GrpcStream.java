@@ -10,6 +10,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.orcastrike.api.Conversation;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.CheckReturnValue;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param <Q> the type of the requests
  * @param <R> the type of the responses
  */
+@Experimental
 public final class GrpcStream<Q, R> implements Conversation<R> {
   final ConversationState<R> state;
   private final GrpcClient.Connection connection;

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class AccessToken {
   private static final Duration AFTER_USELESS_RENEWAL = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);

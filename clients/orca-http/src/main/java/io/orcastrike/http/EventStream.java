@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Conversation;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
@@ -31,6 +32,7 @@ import java.util.NoSuchElementException;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class EventStream implements Conversation<EventStream.Event> {
   private final EventSource source;
 

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.Traffic;
@@ -123,6 +124,7 @@ public final class Http implements AutoCloseable {
    * @throws IOException if the stream was lost unnoticed; the next call opens a new one
    * @throws Exception what the opener threw
    */
+  @Experimental
   public EventStream keep(Iteration iteration, String name, Callable<EventStream> opener)
       throws Exception {
     EventStream stream =
@@ -140,6 +142,7 @@ public final class Http implements AutoCloseable {
    * @param client the client id
    * @param secret the client secret, or empty if there is none
    */
+  @Experimental
   public OAuth oauth(String url, String client, String secret) {
     Origin target = settings.origin();
     String base = target.scheme() + "://" + target.authority() + settings.basePath();
@@ -148,6 +151,7 @@ public final class Http implements AutoCloseable {
   }
 
   /** Like {@link #oauth(String, String, String)}, with a {@link Secret}. */
+  @Experimental
   public OAuth oauth(String url, String client, Secret secret) {
     return oauth(url, client, secret.reveal());
   }

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
@@ -146,6 +147,7 @@ public final class HttpCall {
    * it, and fails if there is none. After a 401 that the call does not accept, it is sent once more
    * with a new token, as {@link AccessToken} describes.
    */
+  @Experimental
   public HttpCall bearer(AccessToken token) {
     this.token = token;
     return this;
@@ -394,6 +396,7 @@ public final class HttpCall {
    * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
    *     accepts it
    */
+  @Experimental
   public EventStream events(String method, String path, Object... values)
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
@@ -408,6 +411,7 @@ public final class HttpCall {
    *
    * @param wait 1 ms to 1 day; long enough for the request to reach the server
    */
+  @Experimental
   public HttpCall lateHeaders(Duration wait) {
     lateHeaders = WaitTimes.requireTime("wait", wait);
     return this;

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable: each setting returns a copy.
  */
+@Experimental
 public final class OAuth {
   private static final int MAX_BYTES = 1_000_000;
 

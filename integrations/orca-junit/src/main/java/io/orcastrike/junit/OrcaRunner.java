@@ -1,5 +1,6 @@
 package io.orcastrike.junit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.report.Baseline;
@@ -121,6 +122,7 @@ public final class OrcaRunner {
    * comparable with it, and not accepted. Otherwise the run is stored there, unless the baseline is
    * read-only. A smoke run is neither compared nor stored.
    */
+  @Experimental
   public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
     Path folder = nextFolder();
     RunReport report =
@@ -158,6 +160,7 @@ public final class OrcaRunner {
   }
 
   /** Like {@link #findCapacity(Supplier, Consumer)}, with the default settings of a search. */
+  @Experimental
   public Capacity findCapacity(Supplier<Orca.Builder> runs) throws InterruptedException {
     return findCapacity(runs, search -> {});
   }
@@ -172,6 +175,7 @@ public final class OrcaRunner {
    * @throws AssertionError if the search does not pass, or there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
    */
+  @Experimental
   public Capacity findCapacity(
       Supplier<Orca.Builder> runs, Consumer<CapacityFinder.Builder> options)
       throws InterruptedException {

@@ -2,6 +2,7 @@ package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time; any thread may read its meters.
  */
+@Experimental
 public final class MicrometerSink implements ResultSink {
   private final MeterRegistry registry;
   private final Tags tags;

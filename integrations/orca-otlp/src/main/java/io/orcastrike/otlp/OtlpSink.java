@@ -1,5 +1,6 @@
 package io.orcastrike.otlp;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.regex.Pattern;
  *
  * <p>Immutable; one sink may serve many runs.
  */
+@Experimental
 public final class OtlpSink implements ResultSink {
   static final String PATH = "/v1/metrics";
 

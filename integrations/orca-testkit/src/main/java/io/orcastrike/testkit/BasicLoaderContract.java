@@ -2,6 +2,7 @@ package io.orcastrike.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  * program. A loader that gives each test a class loader of its own extends {@link
  * TestLoaderContract} instead.
  */
+@Experimental
 @Timeout(60)
 public abstract class BasicLoaderContract {
   private static final int FINDERS = 8;

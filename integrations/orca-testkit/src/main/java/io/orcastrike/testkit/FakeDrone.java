@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
@@ -173,6 +174,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   /**
    * Returns a context that asks for no warm-up iterations, runs none, and watches no event loops.
    */
+  @Experimental
   @Override
   public ClientContext forClient() {
     return new Client();

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Iteration.WriteFunction;
@@ -56,17 +57,20 @@ public final class FakeIteration implements Iteration, AutoCloseable {
    * Sets how long the load lasts from the first {@link io.orcastrike.api.Conversation#hold}; one
    * second by default.
    */
+  @Experimental
   public FakeIteration withHold(Duration duration) {
     standalone.holdFor(duration);
     return this;
   }
 
   /** Ends the load now, and with it every hold. Any thread may call it. */
+  @Experimental
   public void endLoad() {
     standalone.endLoad();
   }
 
   /** Returns all that has happened up to now, in order. */
+  @Experimental
   public List<IterationEvent> events() {
     return standalone.events();
   }
@@ -132,6 +136,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   /** Returns the ids of the writes to a ledger that were acknowledged, in order. */
+  @Experimental
   public List<String> acknowledged(Ledger ledger) {
     return all(IterationEvent.Write.class)
         .filter(write -> write.ledger().equals(ledger.name()) && write.acknowledged())
@@ -140,16 +145,19 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   /** Returns the protocols of the sockets and streams that were opened, in order. */
+  @Experimental
   public List<String> openedConnections() {
     return connections(State.OPENED).map(Connection::protocol).toList();
   }
 
   /** Returns the reasons of the connections that the server ended normally, in order. */
+  @Experimental
   public List<String> endedConnections() {
     return connections(State.ENDED).map(Connection::reason).toList();
   }
 
   /** Returns the reasons of the connections that were lost, in order. */
+  @Experimental
   public List<String> lostConnections() {
     return connections(State.LOST).map(Connection::reason).toList();
   }
@@ -216,6 +224,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return real.userState(key, factory);
   }
 
+  @Experimental
   @Override
   public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception {
@@ -242,6 +251,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     real.record(distribution, value);
   }
 
+  @Experimental
   @Override
   public ClientIteration forClient() {
     return real.forClient();

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Random;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class FaultyTransport implements Transport {
   private final Transport delegate;
   private final Random random;

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import javax.tools.ToolProvider;
  * @param classes a folder of its class files, with {@link #RESOURCE}
  * @param library a jar that it needs
  */
+@Experimental
 public record SampleTestFiles(Path source, Path classes, Path library) {
   /** The test's class. */
   public static final String CLASS = "Offered";

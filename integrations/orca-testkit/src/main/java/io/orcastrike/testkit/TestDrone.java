@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
@@ -11,6 +12,7 @@ import java.io.IOException;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class TestDrone {
   private final String name;
   private final FaultyTransport link;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.LockedFile;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The contract observes the test through system properties, the only state they share.
  * Subclasses must not run in parallel in one JVM.
  */
+@Experimental
 public abstract class TestLoaderContract extends BasicLoaderContract {
   @TempDir Path offers;
   private SampleTestFiles offered;

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class TestSwarm implements AutoCloseable {
   /** A generous lag limit, since these tests are not about measurement accuracy. */
   private static final Duration WIDE = Duration.ofHours(1);

@@ -1,6 +1,7 @@
 package io.orcastrike.api.client;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
@@ -10,6 +11,7 @@ import java.util.concurrent.Executor;
  * <p>Safe for use by many threads. Only Orca implements this interface, and methods may be added to
  * it.
  */
+@Experimental
 public interface ClientContext {
   /**
    * Returns for how long a client may run warm-up iterations before the load begins. It is at most

@@ -1,5 +1,6 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by the same threads as its iteration. Only Orca implements this interface, and
  * methods may be added to it.
  */
+@Experimental
 public interface ClientIteration {
 
   /**

@@ -1,5 +1,7 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Records what happens on one socket or stream. {@link ClientIteration#opened} returns it.
  *
@@ -9,6 +11,7 @@ package io.orcastrike.api.client;
  * <p>Safe for use by many threads, including event loops. Only Orca implements this interface, and
  * methods may be added to it.
  */
+@Experimental
 public interface ConnectionRecorder {
   /** Adds to the counter {@code <protocol> messages sent}. */
   void sent();

@@ -1,5 +1,6 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.Optional;
  * A part of a call's time that a client {@linkplain Iteration#recordPhase records}, such as {@code
  * search > connect}. Reports list these apart from the steps.
  */
+@Experimental
 public enum Phase {
   /**
    * Waiting for a connection from the client's own pool. If most of the time is spent there, the

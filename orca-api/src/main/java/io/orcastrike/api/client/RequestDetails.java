@@ -1,5 +1,6 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 
 /**
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param connect the time to open connections, including TLS
  * @param firstByte the time from the start of the request until the response began to arrive
  */
+@Experimental
 public record RequestDetails(
     String address,
     String status,

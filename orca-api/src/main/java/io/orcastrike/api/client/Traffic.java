@@ -1,8 +1,10 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import java.util.stream.Stream;
 
 /** The counters that a client keeps of its traffic, and that reports interpret. */
+@Experimental
 public enum Traffic {
   /** HTTP requests that were sent or tried, including redirects, retries and page resources. */
   REQUESTS("http requests"),

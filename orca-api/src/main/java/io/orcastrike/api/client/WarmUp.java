@@ -1,5 +1,6 @@
 package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Scenario;
 import java.time.Duration;
 
@@ -10,6 +11,7 @@ import java.time.Duration;
  *
  * @see ClientContext#warmUp
  */
+@Experimental
 @FunctionalInterface
 public interface WarmUp {
   /** Starts the stand-in, runs iterations against it, and stops it. */

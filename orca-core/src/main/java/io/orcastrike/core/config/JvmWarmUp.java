@@ -1,10 +1,13 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * How a drone prepares its JVM before the load, so that the first seconds measure the target and
  * not the JIT compiler. It never calls the target, and is skipped for plans that start with only a
  * few iterations per second.
  */
+@Experimental
 public enum JvmWarmUp {
   /** No warm-up. The load starts sooner, but its first response times may be too high. */
   NONE,

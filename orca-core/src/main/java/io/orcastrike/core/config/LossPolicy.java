@@ -1,5 +1,7 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Decides what happens when a run loses drones.
  *
@@ -24,6 +26,7 @@ public record LossPolicy(Kind kind, double tolerated) {
   }
 
   /** Checks the share. */
+  @Experimental
   public LossPolicy {
     if (!(tolerated >= 0 && tolerated < 1)) {
       throw new IllegalArgumentException(
@@ -49,6 +52,7 @@ public record LossPolicy(Kind kind, double tolerated) {
     return new LossPolicy(Kind.RESPREAD, tolerated);
   }
 
+  @Experimental
   public boolean canContinue(int lost, int team) {
     return kind != Kind.STOP && lost < team && lost <= tolerated * team;
   }

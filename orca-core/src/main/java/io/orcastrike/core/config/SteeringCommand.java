@@ -1,5 +1,6 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.text.TextClipper;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
+@Experimental
 public sealed interface SteeringCommand {
   /** The lowest factor of a rate. */
   double MIN_FACTOR = 0.01;

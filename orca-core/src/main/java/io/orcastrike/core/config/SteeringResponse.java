@@ -1,5 +1,7 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * A run's response to a steering command.
  *
@@ -8,6 +10,7 @@ package io.orcastrike.core.config;
  * @param accepted whether the command was accepted
  * @param text in plain words: when the command takes effect, or why it is refused
  */
+@Experimental
 public record SteeringResponse(boolean accepted, String text) {
   public static SteeringResponse yes(String text) {
     return new SteeringResponse(true, text);

@@ -1,5 +1,6 @@
 package io.orcastrike.core.config;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.spi.Transport;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class Swarm {
    *
    * @throws IllegalArgumentException if its characters or length are invalid
    */
+  @Experimental
   public static String requireNamespace(String namespace) {
     if (!NAMESPACE.matcher(namespace).matches()) {
       throw new IllegalArgumentException(
@@ -90,6 +92,7 @@ public final class Swarm {
    *
    * @throws IllegalArgumentException if the factor is not positive and finite
    */
+  @Experimental
   @CheckReturnValue
   public Swarm timeScale(double factor) {
     if (!(factor > 0 && Double.isFinite(factor))) {
@@ -99,6 +102,7 @@ public final class Swarm {
   }
 
   /** Returns the factor for heartbeats and default timeouts. */
+  @Experimental
   public double timeScale() {
     return timeScale;
   }

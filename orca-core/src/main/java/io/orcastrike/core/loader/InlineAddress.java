@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.Sha256;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  * @param size of its jar, in bytes
  * @param digest the SHA-256 of its jar, in hexadecimal
  */
+@Experimental
 public record InlineAddress(String name, long size, String digest) {
   private static final Pattern FORM =
       Pattern.compile("inline:([\\w.$-]{1,200}):([1-9]\\d{0,9}):([0-9a-f]{64})");

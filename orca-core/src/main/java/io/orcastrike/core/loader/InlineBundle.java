@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
@@ -27,6 +28,7 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class InlineBundle {
   /** The largest bundle, in bytes: one message, with room for a signature. */
   public static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.loader.TestFiles;
@@ -24,6 +25,7 @@ import java.util.zip.ZipFile;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class InlineBundleLoader implements TestLoader {
   private final Source source;
   private final LibraryResolver resolver;

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.List;
  *
  * <p>Implementations are safe for use by many threads.
  */
+@Experimental
 @FunctionalInterface
 public interface LibraryResolver {
   /** Fetches nothing, so that only tests that fit in one message can run. */

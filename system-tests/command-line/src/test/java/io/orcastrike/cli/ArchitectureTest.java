@@ -460,7 +460,7 @@ class ArchitectureTest {
   private static void usesOnly(JavaClasses classes, String orca, String... libraries) {
     List<String> allowed =
         Stream.concat(
-                Stream.of(orca.split(" ")).map(name -> ORCA + name),
+                Stream.of((orca + " api.Experimental").split(" ")).map(name -> ORCA + name),
                 Stream.concat(Stream.of("java", "org.jspecify"), Stream.of(libraries)))
             .toList();
     noClasses()

@@ -1,5 +1,6 @@
 package io.orcastrike.importer;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.importer.internal.read.Curl;
 import io.orcastrike.importer.internal.read.Har;
 import io.orcastrike.importer.internal.read.Visit;
@@ -22,6 +23,7 @@ import java.util.Map;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class TestFromRecording {
   private final String source;
   private final String users;

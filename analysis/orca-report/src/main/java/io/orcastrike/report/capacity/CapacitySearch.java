@@ -2,6 +2,7 @@ package io.orcastrike.report.capacity;
 
 import static io.orcastrike.report.capacity.TrialsByRate.orElseInfinite;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param repeats how many trials must confirm each end of the range
  * @param maxTrials the maximum number of trials
  */
+@Experimental
 public record CapacitySearch(
     double from, double min, double max, double precision, int repeats, int maxTrials) {
   private static final double STEP = 2;

@@ -1,6 +1,9 @@
 package io.orcastrike.report.capacity;
 
+import io.orcastrike.api.Experimental;
+
 /** The outcome of a capacity search. */
+@Experimental
 public enum SearchOutcome {
   /** A passing and a failing rate were found, within the requested precision. */
   FOUND,

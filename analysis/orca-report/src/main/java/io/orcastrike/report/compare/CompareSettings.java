@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 
@@ -8,6 +9,7 @@ import java.time.Duration;
  *
  * <p>Immutable. Start with {@link #DEFAULT}.
  */
+@Experimental
 public final class CompareSettings {
   /** 10% and 1 ms. */
   public static final CompareSettings DEFAULT = new CompareSettings(0.1, Duration.ofMillis(1));

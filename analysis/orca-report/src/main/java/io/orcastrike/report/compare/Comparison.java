@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
+@Experimental
 public interface Comparison {
   /** Returns the outcome of all figures together. */
   Outcome outcome();
@@ -124,6 +126,7 @@ public interface Comparison {
     double after();
 
     /** What changed. Later versions may add kinds. */
+    @Experimental
     enum Kind {
       /** No earlier run has the statement. The values are calls per iteration. */
       NEW,
@@ -167,6 +170,7 @@ public interface Comparison {
     Outcome outcome();
 
     /** What a change compares. Later versions may add kinds. */
+    @Experimental
     enum Kind {
       /** The share of iterations, requests or steps that failed. */
       ERRORS,

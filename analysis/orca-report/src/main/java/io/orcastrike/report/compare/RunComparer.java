@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class RunComparer {
   /** A rise by more than this share is not called "no change", even if chance explains it. */
   static final double SUSPICIOUS = 0.25;

@@ -1,6 +1,7 @@
 package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.file.AtomicFile;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
  * Writes {@code capacity.json}, the result of a capacity search: the record {@link
  * CapacitySearchResult}. docs/capacity.md describes it.
  */
+@Experimental
 public final class CapacityJson {
   /** The version of the document's schema. */
   public static final String SCHEMA = "orca.capacity/1";

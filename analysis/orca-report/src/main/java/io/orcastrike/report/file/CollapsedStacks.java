@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  *
  * <p>A file that would be empty is not written, and one of an earlier run is then deleted.
  */
+@Experimental
 public final class CollapsedStacks implements ResultSink {
   /** The name of the file for the slow seconds. */
   public static final String SLOW = "profile-slow.collapsed";

@@ -1,6 +1,7 @@
 package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
  * Writes {@code comparison.json}, what changed between two runs: the record {@link Comparison},
  * with what is known of both runs, or of the median run of each side. docs/compare.md describes it.
  */
+@Experimental
 public final class ComparisonJson {
   /** The version of the document's schema. */
   public static final String SCHEMA = "orca.comparison/1";

@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Notice;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
+@Experimental
 public final class JUnitXml implements ResultSink {
   private final Path folder;
 

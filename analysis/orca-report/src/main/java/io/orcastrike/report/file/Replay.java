@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class Replay {
   private final Path folder;
   private final RunReport report;

@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
  * Writes {@code summary.md}, a readable summary of the result. Key results come first; details are
  * collapsed.
  */
+@Experimental
 public final class SummaryMarkdown implements ResultSink {
   private static final int MAX_TEXTS = 10;
   private static final int MAX_SHARES = 5;

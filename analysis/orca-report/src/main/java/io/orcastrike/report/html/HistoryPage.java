@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.HistoryCharts;
 import io.orcastrike.report.internal.file.AtomicFile;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class HistoryPage {
   /** The file's name. */
   public static final String NAME = "history.html";

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
  *
  * <p>Used by one thread at a time.
  */
+@Experimental
 public final class HtmlReportSink implements ResultSink {
   private final Path folder;
 

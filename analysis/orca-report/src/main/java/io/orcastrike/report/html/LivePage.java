@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -12,6 +13,7 @@ import java.io.IOException;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class LivePage implements ResultSink {
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;

@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
@@ -43,11 +44,13 @@ public final class ReportPage {
   }
 
   /** Returns the page with an earlier run laid over it, and with what has changed since. */
+  @Experimental
   public ReportPage against(RunReport earlierReport, Comparison change) {
     return new ReportPage(report, earlierReport, change, capacity);
   }
 
   /** Returns the page with the capacity search that ended with this run. */
+  @Experimental
   public ReportPage capacity(Capacity found) {
     return new ReportPage(report, earlier, comparison, found);
   }

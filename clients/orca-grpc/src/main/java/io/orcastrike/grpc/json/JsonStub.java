@@ -1,6 +1,7 @@
 package io.orcastrike.grpc.json;
 
 import io.grpc.Channel;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.grpc.GrpcClient;
 import io.orcastrike.http.JsonText;
@@ -23,6 +24,7 @@ import java.util.List;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class JsonStub {
   private final JsonMethods methods;
 

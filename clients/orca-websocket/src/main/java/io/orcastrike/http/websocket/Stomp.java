@@ -3,6 +3,7 @@ package io.orcastrike.http.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Conversation;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  *
  * <p>Safe for use by many threads that the iteration starts.
  */
+@Experimental
 public final class Stomp implements Conversation<StompFrame> {
   private static final Pattern HEART_BEAT = Pattern.compile(" *(\\d{1,9}) *, *(\\d{1,9}) *");
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);

@@ -2,6 +2,7 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http.JsonText;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  *
  * <p>Immutable.
  */
+@Experimental
 public final class StompFrame extends JsonText {
   private static final Pattern CREDENTIAL = Pattern.compile("(?i)passcode|.*authorization");
 

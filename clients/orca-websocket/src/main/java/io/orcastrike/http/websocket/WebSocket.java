@@ -3,6 +3,7 @@ package io.orcastrike.http.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Conversation;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads that the iteration starts.
  */
+@Experimental
 public final class WebSocket implements Conversation<String> {
   private static final int SHOWN_BYTES = 64;
 

@@ -1,10 +1,12 @@
 package io.orcastrike.http.websocket;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a socket has ended. Reports group these errors by close code. */
+@Experimental
 public final class WebSocketException extends IOException implements ResponseDetails {
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,7 @@
 package io.orcastrike.http.websocket;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.UserConversations;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads.
  */
+@Experimental
 public final class WebSockets implements AutoCloseable {
   private final Settings settings;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
