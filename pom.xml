@@ -1062,41 +1062,10 @@
                 </dependency>
               </oldVersion>
               <parameter>
-                <!-- What modules export. -->
-                <includeExclusively>true</includeExclusively>
-                <includes>
-                  <include>io.orcastrike.api</include>
-                  <include>io.orcastrike.api.client</include>
-                  <include>io.orcastrike.core</include>
-                  <include>io.orcastrike.core.config</include>
-                  <include>io.orcastrike.core.loader</include>
-                  <include>io.orcastrike.core.plugin</include>
-                  <include>io.orcastrike.core.transport</include>
-                  <include>io.orcastrike.elasticsearch</include>
-                  <include>io.orcastrike.elasticsearch.kibana</include>
-                  <include>io.orcastrike.grpc</include>
-                  <include>io.orcastrike.grpc.json</include>
-                  <include>io.orcastrike.http</include>
-                  <include>io.orcastrike.http.websocket</include>
-                  <include>io.orcastrike.importer</include>
-                  <include>io.orcastrike.junit</include>
-                  <include>io.orcastrike.maven</include>
-                  <include>io.orcastrike.micrometer</include>
-                  <include>io.orcastrike.otlp</include>
-                  <include>io.orcastrike.probes</include>
-                  <include>io.orcastrike.redis</include>
-                  <include>io.orcastrike.report</include>
-                  <include>io.orcastrike.report.capacity</include>
-                  <include>io.orcastrike.report.compare</include>
-                  <include>io.orcastrike.report.file</include>
-                  <include>io.orcastrike.report.html</include>
-                  <include>io.orcastrike.result</include>
-                  <include>io.orcastrike.spi</include>
-                  <include>io.orcastrike.spring</include>
-                  <include>io.orcastrike.testkit</include>
-                </includes>
+                <!-- The stable API is all that is neither internal nor experimental. -->
                 <excludes>
-                  <!-- Intended changes, one per line as class#method(types), until they are released. -->
+                  <exclude>*.internal</exclude>
+                  <exclude>@io.orcastrike.api.Experimental</exclude>
                 </excludes>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingClasses>true</ignoreMissingClasses>
@@ -1115,6 +1084,35 @@
                 <goals>
                   <goal>cmp</goal>
                 </goals>
+                <configuration>
+                  <parameter>
+                    <!-- An interface that only Orca implements may gain methods. -->
+                    <overrideCompatibilityChangeParameters>
+                      <overrideCompatibilityChangeParameter>
+                        <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
+                        <binaryCompatible>true</binaryCompatible>
+                        <sourceCompatible>true</sourceCompatible>
+                        <semanticVersionLevel>MINOR</semanticVersionLevel>
+                      </overrideCompatibilityChangeParameter>
+                    </overrideCompatibilityChangeParameters>
+                  </parameter>
+                </configuration>
+              </execution>
+              <!-- The interfaces that users implement may not. The compiler guards the functional ones. -->
+              <execution>
+                <id>compare-what-users-implement</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <parameter>
+                    <includes>
+                      <include>io.orcastrike.http</include>
+                      <include>io.orcastrike.spi</include>
+                    </includes>
+                  </parameter>
+                </configuration>
               </execution>
             </executions>
           </plugin>

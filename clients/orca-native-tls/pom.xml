@@ -18,6 +18,8 @@
 
   <properties>
     <module.name>io.orcastrike.nativetls</module.name>
+    <!-- It has no API: its presence is enough. -->
+    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <dependencies>

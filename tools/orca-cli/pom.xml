@@ -243,6 +243,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>**/Golden.class</include>
                 <include>**/Sources*</include>
                 <include>**/TestConsole*</include>
               </includes>

@@ -10,6 +10,7 @@ import java.util.Map;
  *
  * <p>Used by one thread at a time, except that scenario bodies run on many virtual threads at once.
  */
+@FunctionalInterface
 public interface LoadTest {
 
   /**

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,10 +14,14 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
@@ -27,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Date;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,6 +95,10 @@ class ArchitectureTest {
       return "orca-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
+
+  /** Their POMs skip the API check. */
+  private static final EnumSet<Module> WITHOUT_API =
+      EnumSet.of(Module.CLI, Module.HTTP2, Module.MAVEN_PLUGIN, Module.NATIVE_TLS);
 
   private static JavaClasses all;
   private static PackageGraph graph;
@@ -299,31 +309,79 @@ class ArchitectureTest {
     onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
   }
 
+  /** A new public type is a promise unless it is marked, so a change to this list needs review. */
+  @Test
+  void stableTypesAreListed() throws IOException {
+    String names =
+        stableTypes()
+            .filter(JavaClass::isTopLevelClass)
+            .map(type -> type.getName() + "\n")
+            .sorted()
+            .collect(joining());
+
+    Golden.assertIs(Path.of("src/test/resources/stable-types.txt"), names);
+  }
+
+  @Test
+  void stableSignaturesHaveOnlyStableTypes() {
+    assertThat(stableTypes())
+        .allSatisfy(
+            type -> {
+              assertThat(unstable(Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())))
+                  .as("supertypes of %s", type.getName())
+                  .isEmpty();
+              assertThat(type.getMembers())
+                  .filteredOn(member -> isVisible(member) && !member.isAnnotatedWith(Experimental.class))
+                  .allSatisfy(member -> assertThat(unstable(signature(member))).as(member.getFullName()).isEmpty());
+            });
+  }
+
+  /** The API check looks no further out than the directly enclosing type. */
+  @Test
+  void typesWithinExperimentalTypesAreExperimental() {
+    assertThat(stableTypes())
+        .allMatch(type -> type.getEnclosingClass().map(ArchitectureTest::isStable).orElse(true));
+  }
+
+  /** A new component would break users of a record's constructor. For results, see below. */
+  @Test
+  void onlyCompleteRecordsHaveStableConstructors() {
+    assertThat(stableTypes().filter(type -> type.isRecord() && !isIn(type, ORCA + "result")))
+        .filteredOn(
+            type ->
+                type.getConstructors().stream()
+                    .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly("Rate", "Row", "Target");
+  }
+
+  @Test
+  void commandLineExposesOnlyMain() {
+    assertThat(in("cli"))
+        .filteredOn(ArchitectureTest::isExposed)
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly("Main");
+  }
+
   /** These are frozen: a new component would break users of a record's constructor or pattern. */
   @Test
   void resultsAreInterfacesUnlessTheyAreComplete() {
     assertThat(in("result"))
-        .filteredOn(type -> isExposed(type) && !type.isInterface() && !type.isEnum())
+        .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)
         .containsOnly(
             """
-            AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
-            DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice \
-            Method ProbeResult \
-            SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
-            Step Check Exchange Trace Pause Write Count Value Connection Reason Stack Frame\
+            CheckResult Delivery Distribution Bucket DroneLoss Example ErrorKey LockedFile Notice \
+            SeriesKey TimeSeries Point Totals Dropped\
             """
                 .split(" "));
-    assertThat(all.that(resideInAnyPackage(ORCA + "report.capacity", ORCA + "report.compare")))
-        .filteredOn(type -> isExposed(type) && type.isRecord())
-        .extracting(JavaClass::getSimpleName)
-        .containsOnly("CapacitySearch", "CompareSettings", "Difference");
   }
 
   @Test
   void immutableBuildersMarkTheirCopies() {
     String builders =
-        "ArrivalRate|Users|Iterations|LoadProfile|Feeder|Ledger|Threshold|Metric|Form|OAuth|GrpcChannel";
+        "ArrivalRate|Users|Iterations|LoadProfile|Feeder|Ledger|Threshold|Metric|Form|OAuth|GrpcChannel"
+ + "|Swarm|DroneLimits|CompareSettings";
 
     assertThat(
             all.that(named(builders)).stream()
@@ -500,6 +558,34 @@ class ArchitectureTest {
     return DescribedPredicate.describe(
         owners + "." + methods,
         call -> call.getTargetOwner().getName().matches(owners) && call.getName().matches(methods));
+  }
+
+  private static Stream<JavaClass> stableTypes() {
+    return EnumSet.complementOf(WITHOUT_API).stream()
+        .flatMap(module -> module.classes().stream())
+        .filter(ArchitectureTest::isStable);
+  }
+
+  /** Returns the names of Orca's types that are not stable, among these and their type arguments. */
+  private static List<String> unstable(Stream<? extends JavaType> types) {
+    return types
+        .flatMap(type -> type.getAllInvolvedRawTypes().stream())
+        .map(JavaClass::getBaseComponentType)
+        .filter(type -> type.getName().startsWith(ORCA) && !isStable(type))
+        .map(JavaClass::getName)
+        .toList();
+  }
+
+  private static Stream<JavaClass> signature(JavaMember member) {
+    List<JavaClass> thrown = member instanceof JavaCodeUnit code ? code.getExceptionTypes() : List.of();
+    return Stream.concat(member.getAllInvolvedRawTypes().stream(), thrown.stream());
+  }
+
+  /** The rule of the API check in the root POM. */
+  private static boolean isStable(JavaClass type) {
+    return isExposed(type)
+        && Stream.concat(Stream.of(type), type.getEnclosingClass().stream())
+            .noneMatch(each -> each.isAnnotatedWith(Experimental.class));
   }
 
   private static boolean isExposed(JavaClass type) {
