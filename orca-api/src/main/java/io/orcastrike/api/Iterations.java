@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param users users in the whole swarm that share them
  * @param bounds the workload's time limits; without a maximum it ends after 10 minutes
  */
-public record Iterations(long total, int users, @Experimental Bounds bounds) implements LoadProfile {
+public record Iterations(long total, int users, @Experimental Bounds bounds)
+    implements LoadProfile {
   @Experimental
   public Iterations {}
-
 
   /** Shares the iterations among that many users. */
   @CheckReturnValue

@@ -380,10 +380,10 @@ public sealed interface Metric {
    * @param of the scenario or step to measure
    * @param failuresToo whether failures are included
    */
-  record Latency(@Experimental Statistic statistic, @Experimental Selector of, boolean failuresToo) implements Metric {
+  record Latency(@Experimental Statistic statistic, @Experimental Selector of, boolean failuresToo)
+      implements Metric {
     @Experimental
     public Latency {}
-
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
@@ -440,7 +440,6 @@ public sealed interface Metric {
     @Experimental
     public ErrorRate {}
 
-
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
     public ErrorRate step(String step) {
@@ -479,7 +478,6 @@ public sealed interface Metric {
     @Experimental
     public CheckRate {}
 
-
     @Override
     public String toString() {
       return "checkRate(" + check + ")";
@@ -490,7 +488,6 @@ public sealed interface Metric {
   record Throughput(@Experimental Selector of) implements Metric {
     @Experimental
     public Throughput {}
-
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     @CheckReturnValue
@@ -549,7 +546,6 @@ public sealed interface Metric {
     @Experimental
     public Dropped {}
 
-
     @Override
     public String toString() {
       return "dropped" + workload.map(name -> "(" + name + ")").orElse("");
@@ -593,7 +589,6 @@ public sealed interface Metric {
   record Counter(String name) implements WithMaximum, WithMinimum {
     @Experimental
     public Counter {}
-
 
     @Override
     public String toString() {
@@ -648,10 +643,10 @@ public sealed interface Metric {
   }
 
   /** A custom distribution. */
-  record Distribution(@Experimental Statistic statistic, String name) implements WithMaximum, WithMinimum {
+  record Distribution(@Experimental Statistic statistic, String name)
+      implements WithMaximum, WithMinimum {
     @Experimental
     public Distribution {}
-
 
     @Override
     public String toString() {

@@ -28,7 +28,6 @@ public record Threshold(
   @Experimental
   public Threshold {}
 
-
   /** What a threshold checks. Later versions may add kinds. */
   public enum Kind {
     /** A response time or a service time. */

@@ -14,7 +14,8 @@ import java.util.List;
  * @param pacing the minimum time between a user's iteration starts; zero means no pacing
  * @param bounds the workload's time limits
  */
-public record Users(int start, @Experimental List<Stage> stages, Duration pacing, @Experimental Bounds bounds)
+public record Users(
+    int start, @Experimental List<Stage> stages, Duration pacing, @Experimental Bounds bounds)
     implements LoadProfile {
 
   /** Copies the stages. */

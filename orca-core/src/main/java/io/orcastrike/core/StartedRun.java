@@ -89,7 +89,7 @@ final class StartedRun implements Run {
             id,
             test,
             asked.swarm.orElseGet(local::swarm),
- asked.swarm.map(ProtocolTiming::of).orElse(ProtocolTiming.IN_PROCESS),
+            asked.swarm.map(ProtocolTiming::of).orElse(ProtocolTiming.IN_PROCESS),
             asked.clock,
             log,
             asked.bundle,

@@ -112,7 +112,7 @@ class LazyConnectionTest {
   }
 
   private void assertNoQuorum(Transport transport, String reason) throws Exception {
-Swarm brief = Swarm.on(transport).quorumWithin(Duration.ofMillis(300));
+    Swarm brief = Swarm.on(transport).quorumWithin(Duration.ofMillis(300));
     RunReport report = Orca.test(() -> TEST).on(brief).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);

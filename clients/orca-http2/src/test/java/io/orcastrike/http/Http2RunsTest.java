@@ -92,9 +92,7 @@ public class Http2RunsTest {
     TestLoader loader = new JarLoader();
     try (InProcessTransport transport = new InProcessTransport();
         FrameServer server = new FrameServer(ANSWERING)) {
-      Swarm swarm =
-          Swarm.on(transport)
-              .timeScale(0.05).quorumWithin(Duration.ofSeconds(30));
+      Swarm swarm = Swarm.on(transport).timeScale(0.05).quorumWithin(Duration.ofSeconds(30));
       SwarmDrone drone = Orca.drone(loader, swarm).name("drone").start();
       try {
         for (int i = 0; i < 50; i++) {

@@ -69,8 +69,11 @@ public final class OrcaAutoConfiguration {
   @ConditionalOnMissingBean
   Swarm orcaSwarm(Transport transport, OrcaProperties properties) throws IOException {
     Path key = properties.signWith();
-    Transport signed = key == null ? transport : new SigningTransport(transport, SigningKeys.readPrivate(key));
-    return Swarm.on(signed).namespace(properties.namespace()).quorumWithin(properties.quorumWithin());
+    Transport signed =
+        key == null ? transport : new SigningTransport(transport, SigningKeys.readPrivate(key));
+    return Swarm.on(signed)
+        .namespace(properties.namespace())
+        .quorumWithin(properties.quorumWithin());
   }
 
   @Bean

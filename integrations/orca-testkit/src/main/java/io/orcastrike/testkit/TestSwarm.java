@@ -85,10 +85,7 @@ public final class TestSwarm implements AutoCloseable {
    * not invalidate the run.
    */
   public Orca.Builder test() {
-    return Orca.test(loader, test)
-        .on(swarm(leader))
-        .drones(drones.size())
-        .maxLag(WIDE);
+    return Orca.test(loader, test).on(swarm(leader)).drones(drones.size()).maxLag(WIDE);
   }
 
   /**

@@ -266,7 +266,7 @@ class ArchitectureTest {
     usesOnly(
         Module.MAVEN_LOADER.classes(),
         "maven api.internal spi core.internal.net core.internal.loader.HostLibrary"
- + " core.internal.loader.TestFiles result.LockedFile",
+            + " core.internal.loader.TestFiles result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",
@@ -327,12 +327,20 @@ class ArchitectureTest {
     assertThat(stableTypes())
         .allSatisfy(
             type -> {
-              assertThat(unstable(Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())))
+              assertThat(
+                      unstable(
+                          Stream.concat(
+                              type.getSuperclass().stream(), type.getInterfaces().stream())))
                   .as("supertypes of %s", type.getName())
                   .isEmpty();
               assertThat(type.getMembers())
-                  .filteredOn(member -> isVisible(member) && !member.isAnnotatedWith(Experimental.class))
-                  .allSatisfy(member -> assertThat(unstable(signature(member))).as(member.getFullName()).isEmpty());
+                  .filteredOn(
+                      member -> isVisible(member) && !member.isAnnotatedWith(Experimental.class))
+                  .allSatisfy(
+                      member ->
+                          assertThat(unstable(signature(member)))
+                              .as(member.getFullName())
+                              .isEmpty());
             });
   }
 
@@ -381,7 +389,7 @@ class ArchitectureTest {
   void immutableBuildersMarkTheirCopies() {
     String builders =
         "ArrivalRate|Users|Iterations|LoadProfile|Feeder|Ledger|Threshold|Metric|Form|OAuth|GrpcChannel"
- + "|Swarm|DroneLimits|CompareSettings";
+            + "|Swarm|DroneLimits|CompareSettings";
 
     assertThat(
             all.that(named(builders)).stream()
@@ -566,7 +574,9 @@ class ArchitectureTest {
         .filter(ArchitectureTest::isStable);
   }
 
-  /** Returns the names of Orca's types that are not stable, among these and their type arguments. */
+  /**
+   * Returns the names of Orca's types that are not stable, among these and their type arguments.
+   */
   private static List<String> unstable(Stream<? extends JavaType> types) {
     return types
         .flatMap(type -> type.getAllInvolvedRawTypes().stream())
@@ -577,7 +587,8 @@ class ArchitectureTest {
   }
 
   private static Stream<JavaClass> signature(JavaMember member) {
-    List<JavaClass> thrown = member instanceof JavaCodeUnit code ? code.getExceptionTypes() : List.of();
+    List<JavaClass> thrown =
+        member instanceof JavaCodeUnit code ? code.getExceptionTypes() : List.of();
     return Stream.concat(member.getAllInvolvedRawTypes().stream(), thrown.stream());
   }
 

@@ -34,13 +34,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LimitedDroneTest {
   private static final DroneLimits LIMITS =
-DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
+      DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
 
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
-      Swarm.on(transport)
-          .namespace("tests")
-          .timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
+      Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
   private final CountDownLatch loading = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
@@ -135,7 +133,11 @@ DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
     length = Duration.ofMinutes(10);
     drone.close();
     drone.await();
-    Swarm boundless = Swarm.on(new Boundless(transport)).namespace(swarm.namespace()).timeScale(swarm.timeScale()).quorumWithin(swarm.quorumWithin());
+    Swarm boundless =
+        Swarm.on(new Boundless(transport))
+            .namespace(swarm.namespace())
+            .timeScale(swarm.timeScale())
+            .quorumWithin(swarm.quorumWithin());
     try (SwarmDrone deceived = Orca.drone(loader, boundless).name("d2").limits(LIMITS).start()) {
       Run run = lead(1);
       loading.await();

@@ -36,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class SwarmRunTest {
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm =
-      Swarm.on(transport).namespace("tests").timeScale(0.1);
+  private final Swarm swarm = Swarm.on(transport).namespace("tests").timeScale(0.1);
   private final List<SwarmDrone> drones = new ArrayList<>();
   private final Queue<Long> numbers = new ConcurrentLinkedQueue<>();
   private final CountDownLatch loading = new CountDownLatch(3);

@@ -181,9 +181,11 @@ class RunComparerTest {
     RunReport before = new SimulatedRun(1).spread(0).report();
     RunReport after = new SimulatedRun(2).spread(0).slower(1.04).report();
     assertThat(compare(before, after).outcome()).isEqualTo(Outcome.NOISE);
-    CompareSettings finer = CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofNanos(500_000));
+    CompareSettings finer =
+        CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofNanos(500_000));
     assertThat(RunComparer.runs(before, after, finer).outcome()).isEqualTo(Outcome.WORSE);
-    CompareSettings coarser = CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofMillis(1));
+    CompareSettings coarser =
+        CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofMillis(1));
     assertThat(RunComparer.runs(before, after, coarser).outcome()).isEqualTo(Outcome.NOISE);
   }
 

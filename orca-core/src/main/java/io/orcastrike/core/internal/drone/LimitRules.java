@@ -52,7 +52,10 @@ public final class LimitRules {
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));
       violations.add(
           "the drone allows only %s, but the plan targets %s%s; add the target to the drone to allow it"
-              .formatted(String.join(", ", limits.targets()), named, others.size() > MAX_NAMED ? ", …" : ""));
+              .formatted(
+                  String.join(", ", limits.targets()),
+                  named,
+                  others.size() > MAX_NAMED ? ", …" : ""));
     }
   }
 

@@ -3,4 +3,3 @@
 package io.orcastrike.core.internal.plugin;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -157,7 +157,8 @@ class LeaderJournalTest {
         new Leader(
             "run",
             test,
-            Swarm.on(new NotingTransport()).namespace(NAMESPACE), ProtocolTiming.IN_PROCESS,
+            Swarm.on(new NotingTransport()).namespace(NAMESPACE),
+            ProtocolTiming.IN_PROCESS,
             Clock.system(),
             new NotingLog(),
             Optional.empty(),

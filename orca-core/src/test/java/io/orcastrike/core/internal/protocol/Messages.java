@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.config.LossPolicy.Kind;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;

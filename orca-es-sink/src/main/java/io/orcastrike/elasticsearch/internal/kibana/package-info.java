@@ -3,4 +3,3 @@
 package io.orcastrike.elasticsearch.internal.kibana;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -35,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class InlineRunTest {
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm =
-      Swarm.on(transport).namespace("tests").timeScale(0.1);
+  private final Swarm swarm = Swarm.on(transport).namespace("tests").timeScale(0.1);
   private final List<SwarmDrone> drones = new ArrayList<>();
   @TempDir Path folder;
 

@@ -23,7 +23,9 @@ public final class LossPolicyConverter implements ITypeConverter<LossPolicy> {
               .formatted(text));
     }
     double share = parts.group(2) == null ? TOLERATED : Double.parseDouble(parts.group(2));
-    return parts.group(1).equals("respread") ? LossPolicy.respread(share) : LossPolicy.carryOn(share);
+    return parts.group(1).equals("respread")
+        ? LossPolicy.respread(share)
+        : LossPolicy.carryOn(share);
   }
 
   static String text(LossPolicy policy) {

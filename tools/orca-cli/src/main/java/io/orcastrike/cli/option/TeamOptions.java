@@ -69,7 +69,10 @@ public final class TeamOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    builder.swarmSize(swarmSize).onLoss(losses).on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
+    builder
+        .swarmSize(swarmSize)
+        .onLoss(losses)
+        .on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
     builder.sink(new RefusalPrinter(console.screen()));
   }
 
