@@ -41,6 +41,7 @@ public final class Feeder<T> {
   public sealed interface Source<T> {
 
     /** A resource beside the test's classes, with a header line, read as UTF-8. */
+    @Experimental
     record Csv(String resource, char separator) implements Source<Row> {
       /** Rejects separators that have another meaning in CSV. */
       public Csv {
@@ -53,12 +54,15 @@ public final class Feeder<T> {
     }
 
     /** A resource beside the test's classes, a JSON array of objects, read as UTF-8. */
+    @Experimental
     record JsonArray(String resource) implements Source<Row> {}
 
     /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
+    @Experimental
     record JsonLines(String resource) implements Source<Row> {}
 
     /** Rows that the test supplies itself, identical on every drone. */
+    @Experimental
     record Rows<T>(List<T> rows) implements Source<T> {
       /** Copies the rows. */
       public Rows {

@@ -67,6 +67,7 @@ public record Ledger(
   }
 
   /** Reads the ids that the system under test has stored. */
+  @Experimental
   @FunctionalInterface
   public interface Reader {
     /**

@@ -627,6 +627,7 @@ public sealed interface Metric {
   @Experimental
   record OfLedger(Anomaly anomaly, String ledger) implements WithMaximum {
     /** A difference between a ledger and what was found. */
+    @Experimental
     public enum Anomaly {
       /** Acknowledged, but not found. */
       LOST,

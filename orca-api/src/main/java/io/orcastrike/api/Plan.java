@@ -42,6 +42,7 @@ public final class Plan {
   @Experimental
   public record FinalCheck(String name, Body body) {
     /** The code of a final check. */
+    @Experimental
     @FunctionalInterface
     public interface Body {
       /** Throws an {@link AssertionError} if the invariant is violated. */

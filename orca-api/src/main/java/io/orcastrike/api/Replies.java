@@ -319,6 +319,7 @@ public final class Replies<K, V> implements AutoCloseable {
    *
    * <p>Used by one thread, once.
    */
+  @Experimental
   public final class Step {
     private final Iteration it;
     private final String step;

@@ -21,6 +21,7 @@ public record Selector(Optional<String> scenario, Scope scope, Optional<String> 
   public static final Selector ALL = new Selector(Optional.empty(), Optional.empty());
 
   /** What a metric measures. Later versions may add scopes. */
+  @Experimental
   public enum Scope {
     /** Whole iterations. */
     ITERATIONS,

@@ -15,6 +15,7 @@ public sealed interface Statistic {
    *
    * @param percent above 0, at most 100
    */
+  @Experimental
   record Percentile(double percent) implements Statistic {
     @Override
     public String toString() {
@@ -23,6 +24,7 @@ public sealed interface Statistic {
   }
 
   /** The arithmetic mean. */
+  @Experimental
   enum Mean implements Statistic {
     /** The only value. */
     MEAN;
@@ -34,6 +36,7 @@ public sealed interface Statistic {
   }
 
   /** The largest value. */
+  @Experimental
   enum Max implements Statistic {
     /** The only value. */
     MAX;

@@ -49,6 +49,7 @@ public interface Wait<M> {
    *
    * @param <M> the type of the messages
    */
+  @Experimental
   @FunctionalInterface
   interface Condition<M> {
     /** Tells whether this is the awaited message. An exception fails the step. */

@@ -77,6 +77,7 @@ public record DebugRun(
    *
    * @param errors as a run reports them, including those that did not end the iteration
    */
+  @Experimental
   public record ScenarioResult(
       String workload,
       String scenario,
@@ -152,6 +153,7 @@ public record DebugRun(
   }
 
   /** Thrown if an iteration cannot be repeated because the run did not have it. */
+  @Experimental
   public static final class NoSuchIterationException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

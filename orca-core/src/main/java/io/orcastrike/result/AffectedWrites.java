@@ -36,6 +36,7 @@ public record AffectedWrites(long count, List<ExampleWrite> examples, List<Perio
    *
    * @param second when it began; empty for an unexpected id
    */
+  @Experimental
   public record ExampleWrite(String id, OptionalLong second) {}
 
   /**
@@ -43,6 +44,7 @@ public record AffectedWrites(long count, List<ExampleWrite> examples, List<Perio
    *
    * @param toSecond exclusive
    */
+  @Experimental
   public record Period(int fromSecond, int toSecond, long count) {}
 
   /** Returns the ids of the examples. */

@@ -39,5 +39,6 @@ public interface ConnectionResult {
    * @param lost whether they were lost, or else ended normally
    * @param text at most 200 characters, which may come from the server
    */
+  @Experimental
   record Reason(boolean lost, String text, long count) {}
 }

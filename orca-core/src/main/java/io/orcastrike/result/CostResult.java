@@ -49,5 +49,6 @@ public interface CostResult {
    * @param share of the cost, 0 to 1
    * @param standardError of the share, due to sampling
    */
+  @Experimental
   record Method(String name, String label, double share, double standardError) {}
 }

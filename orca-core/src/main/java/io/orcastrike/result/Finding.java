@@ -42,6 +42,7 @@ public interface Finding {
   double share();
 
   /** What requests spent their time on. Later versions may add kinds. */
+  @Experimental
   enum Kind {
     /** The target's own computation. */
     CPU,

@@ -18,29 +18,37 @@ public sealed interface IterationEvent {
    * @param note its outcome in a few words, such as a status and an address; may be empty
    * @param phase whether it is a phase of another step, such as connecting
    */
+  @Experimental
   record Step(
       String name, Duration duration, Optional<Throwable> failure, String note, boolean phase)
       implements IterationEvent {}
 
   /** A check was counted. */
+  @Experimental
   record Check(String name, boolean passed) implements IterationEvent {}
 
   /** A request was sent and possibly answered. The text is built on demand. */
+  @Experimental
   record Exchange(Supplier<String> text) implements IterationEvent {}
 
   /** A trace id was set. */
+  @Experimental
   record Trace(String id) implements IterationEvent {}
 
   /** The iteration paused, or skipped a pause. */
+  @Experimental
   record Pause(Duration duration, boolean skipped) implements IterationEvent {}
 
   /** A write ended. Unless it was acknowledged, its outcome is unknown. */
+  @Experimental
   record Write(String ledger, String id, boolean acknowledged) implements IterationEvent {}
 
   /** A counter was incremented. */
+  @Experimental
   record Count(String name, long amount) implements IterationEvent {}
 
   /** A value of a distribution was recorded. */
+  @Experimental
   record Value(String name, long value) implements IterationEvent {}
 
   /**
@@ -48,6 +56,7 @@ public sealed interface IterationEvent {
    *
    * @param reason why it ended; empty if it was opened
    */
+  @Experimental
   record Connection(String protocol, State state, String reason) implements IterationEvent {
     /** What happened to a connection. */
     @Experimental

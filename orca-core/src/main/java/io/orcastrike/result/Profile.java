@@ -45,6 +45,7 @@ public interface Profile {
    * @param slow how many threads had this stack, summed over the dumps of the slow seconds
    * @param fast the same for the fast seconds
    */
+  @Experimental
   record Stack(List<Frame> frames, String activity, long slow, long fast) {
     /** Copies the frames. */
     public Stack {
@@ -60,6 +61,7 @@ public interface Profile {
    * @param line in the source file; 0 if it is unknown, and for a library
    * @param application whether it is the application's own code, or else a library's or the JDK's
    */
+  @Experimental
   record Frame(String type, String method, int line, boolean application) {
     /** Returns a short name, such as {@code Cart.add (line 12)}. */
     public String label() {

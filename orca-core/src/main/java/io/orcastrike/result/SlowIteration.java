@@ -66,6 +66,7 @@ public interface SlowIteration {
           .thenComparingLong(SlowIteration::number);
 
   /** A step of a slow iteration. */
+  @Experimental
   interface Step {
     /** Returns the name that the author gave it. */
     String name();

@@ -31,6 +31,7 @@ public record TargetMetric(
   }
 
   /** What the values of a metric mean. */
+  @Experimental
   public enum Kind {
     /**
      * The average number of blocked threads. The description follows "38 threads were", as in

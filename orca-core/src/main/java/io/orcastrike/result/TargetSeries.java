@@ -27,5 +27,6 @@ public record TargetSeries(TargetMetric metric, List<Point> points) {
    * @param mean of its seconds
    * @param max its highest measurement; for a metric that adds up events, its highest second
    */
+  @Experimental
   public record Point(int fromSecond, int toSecond, double mean, double max) {}
 }

@@ -41,6 +41,7 @@ public interface Probe {
    *
    * <p>Safe for use by many threads, and never blocks for long.
    */
+  @Experimental
   interface Recorder {
     /** Returns the names of the target's metrics and costs that the plan's thresholds check. */
     Set<String> required();

@@ -40,6 +40,7 @@ public final class ElasticsearchSetup {
    * @param histograms whether the server supports histogram fields; if not, it stores the same
    *     documents but cannot compute percentiles from them
    */
+  @Experimental
   public record Result(boolean histograms) {}
 
   /** Creates a setup with a retention of 90 days. */

@@ -38,6 +38,7 @@ public final class RedisAcl {
   private static final String RECEIVE = "+hello +ping +subscribe +unsubscribe";
 
   /** A side of the protocol. */
+  @Experimental
   public enum Role {
     LEADER,
     DRONE

@@ -75,6 +75,7 @@ public final class RedisProbe implements AutoCloseable {
    * @param ahead how far it is ahead of this machine's
    * @param within the uncertainty: half the round-trip time
    */
+  @Experimental
   public record ServerClock(Duration ahead, Duration within) {}
 
   /** Returns the server's clock offset, from the fastest of several round trips. */

@@ -89,6 +89,7 @@ public final class Baseline {
   }
 
   /** Whether a run became part of the baseline. */
+  @Experimental
   public enum Storage {
     /** It was stored. */
     STORED,
@@ -112,6 +113,7 @@ public final class Baseline {
    * @param accepted whether the run was {@linkplain Baseline#accepting accepted}
    * @param warnings about files that could not be read or written
    */
+  @Experimental
   public record Result(
       Verdict verdict,
       Optional<RunReport> reference,

@@ -58,6 +58,7 @@ public final class CapacityFinder {
   }
 
   /** Observes the trials, on the thread that called {@link #find(Listener)}. */
+  @Experimental
   public interface Listener {
     /**
      * Receives a sentence that says how long a trial takes: before the first one, and again if a
@@ -86,6 +87,7 @@ public final class CapacityFinder {
    * @param files the files of the search that were written, without those of its trials
    * @param warnings about files that could not be written
    */
+  @Experimental
   public record Result(
       CapacitySearchResult search,
       Verdict verdict,
@@ -187,6 +189,7 @@ public final class CapacityFinder {
    *
    * <p>Used by one thread at a time.
    */
+  @Experimental
   public static final class Builder {
     final Supplier<Orca.Builder> runs;
     List<Threshold> thresholds = List.of();

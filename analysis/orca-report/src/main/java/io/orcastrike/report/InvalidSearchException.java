@@ -8,6 +8,7 @@ public final class InvalidSearchException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   /** The part of a search that is invalid. */
+  @Experimental
   public enum Subject {
     /** There are no thresholds, or one is ambiguous. */
     THRESHOLDS,

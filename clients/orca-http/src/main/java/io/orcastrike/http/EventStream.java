@@ -41,6 +41,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    *
    * <p>Immutable.
    */
+  @Experimental
   public static final class Event extends JsonText {
     private final String type;
     private final String data;

@@ -102,6 +102,7 @@ public final class OtlpSink implements ResultSink {
   }
 
   /** Configures a sink. Later calls override earlier ones. Not thread-safe. */
+  @Experimental
   public static final class Builder {
     /** The leader waits 60 s for a sink. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(50);

@@ -49,6 +49,7 @@ public final class TestSwarm implements AutoCloseable {
   }
 
   /** Opens connections to the swarm's transport. */
+  @Experimental
   @FunctionalInterface
   public interface Connection {
 

@@ -18,6 +18,7 @@ public interface WarmUp {
   void run(Runner runner) throws Exception;
 
   /** Runs warm-up iterations. */
+  @Experimental
   @FunctionalInterface
   interface Runner {
     /**

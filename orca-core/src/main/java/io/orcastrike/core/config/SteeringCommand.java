@@ -23,6 +23,7 @@ public sealed interface SteeringCommand {
    *
    * @param factor of the plan's own rate: 1 is as planned
    */
+  @Experimental
   record Rate(double factor) implements SteeringCommand {
     /** Checks the factor. */
     public Rate {
@@ -39,9 +40,11 @@ public sealed interface SteeringCommand {
   }
 
   /** Starts no more iterations. Running ones may finish within the grace period. */
+  @Experimental
   record Stop() implements SteeringCommand {}
 
   /** Starts no more iterations and interrupts running ones. */
+  @Experimental
   record Abort() implements SteeringCommand {}
 
   /**

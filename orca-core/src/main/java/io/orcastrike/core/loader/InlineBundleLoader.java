@@ -31,6 +31,7 @@ public final class InlineBundleLoader implements TestLoader {
   private final LibraryResolver resolver;
 
   /** Gets the bytes of a bundle. */
+  @Experimental
   public interface Source {
     /**
      * Waits a bounded time for the bytes. Returns empty on timeout.

@@ -344,9 +344,9 @@ class ArchitectureTest {
             });
   }
 
-  /** The API check looks no further out than the directly enclosing type. */
+  /** Otherwise the API check reports a nested type when the type around it is removed. */
   @Test
-  void typesWithinExperimentalTypesAreExperimental() {
+  void typesWithinExperimentalTypesAreMarked() {
     assertThat(stableTypes())
         .allMatch(type -> type.getEnclosingClass().map(ArchitectureTest::isStable).orElse(true));
   }
@@ -594,9 +594,7 @@ class ArchitectureTest {
 
   /** The rule of the API check in the root POM. */
   private static boolean isStable(JavaClass type) {
-    return isExposed(type)
-        && Stream.concat(Stream.of(type), type.getEnclosingClass().stream())
-            .noneMatch(each -> each.isAnnotatedWith(Experimental.class));
+    return isExposed(type) && !type.isAnnotatedWith(Experimental.class);
   }
 
   private static boolean isExposed(JavaClass type) {

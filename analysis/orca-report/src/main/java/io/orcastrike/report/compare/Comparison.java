@@ -48,6 +48,7 @@ public interface Comparison {
   List<Difference> setUp();
 
   /** The outcome of a comparison, with the command's exit code. */
+  @Experimental
   enum Outcome {
     /** Significantly better, and by enough to matter. */
     BETTER(0),
@@ -71,6 +72,7 @@ public interface Comparison {
   }
 
   /** How a {@linkplain CostResult cost} of an iteration changed. Amounts are in the cost's unit. */
+  @Experimental
   interface CostChange {
     /** Returns the cost's {@linkplain CostResult#name name}. */
     String name();
@@ -112,6 +114,7 @@ public interface Comparison {
   }
 
   /** How an SQL statement became more expensive. */
+  @Experimental
   interface StatementChange {
     /** Returns the statement's text, as in the later run's result. */
     String text();
@@ -138,6 +141,7 @@ public interface Comparison {
   }
 
   /** How a figure of a series changed. */
+  @Experimental
   interface Change {
     /**
      * Returns which series changed. All steps of one name have the key of a request outside any
@@ -192,5 +196,6 @@ public interface Comparison {
    * @param before the earlier value; empty if absent
    * @param after the later value; empty if absent
    */
+  @Experimental
   record Difference(String what, String before, String after) {}
 }

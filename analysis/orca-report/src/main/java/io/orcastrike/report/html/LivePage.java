@@ -27,6 +27,7 @@ public final class LivePage implements ResultSink {
    *
    * <p>Safe for use by many threads.
    */
+  @Experimental
   public interface Steering {
     /**
      * Steers the run.
@@ -45,6 +46,7 @@ public final class LivePage implements ResultSink {
    * @param accepted whether the run accepted it
    * @param text when it takes effect, or why not, in plain words
    */
+  @Experimental
   public record Answer(boolean accepted, String text) {}
 
   /**

@@ -242,6 +242,7 @@ public final class Stomp implements Conversation<StompFrame> {
    *
    * <p>Used by one thread, once.
    */
+  @Experimental
   public final class Step implements Wait<StompFrame> {
     private final WebSocket.Step step;
 

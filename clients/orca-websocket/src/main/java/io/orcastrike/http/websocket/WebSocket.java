@@ -216,6 +216,7 @@ public final class WebSocket implements Conversation<String> {
    *
    * @param <M> the type of the messages
    */
+  @Experimental
   @FunctionalInterface
   public interface Listener<M> {
     /** Handles a message. An exception fails the socket. */
@@ -230,6 +231,7 @@ public final class WebSocket implements Conversation<String> {
    *
    * <p>Used by one thread, once.
    */
+  @Experimental
   public final class Step implements Wait<String> {
     private final MessageWait<Object> wait;
 

@@ -144,6 +144,7 @@ public final class WebSockets implements AutoCloseable {
    *
    * <p>Used by one thread. Methods throw {@link IllegalArgumentException} for invalid values.
    */
+  @Experimental
   public static final class Builder {
     private List<String> subprotocols = List.of();
     private final Set<Integer> closeCodes = new HashSet<>();
