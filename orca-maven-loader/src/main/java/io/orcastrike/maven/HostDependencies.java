@@ -1,6 +1,6 @@
 package io.orcastrike.maven;
 
-import io.orcastrike.core.loader.HostLibrary;
+import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.Optional;
 import java.util.Queue;

@@ -4,6 +4,9 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
+
+import io.orcastrike.core.internal.loader.HostLibrary;
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.spi.Transport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -123,9 +126,7 @@ public final class InlineBundle {
     List<Path> libraries = new ArrayList<>();
     for (Path entry : classPath) {
       if (HostLibrary.API.isAt(entry)) {
-        try (ClassPathEntry api = ClassPathEntry.open(entry)) {
-          OrcaVersion.ofApiIn(api).ifPresent(version -> declare(version, entries));
-        }
+        OrcaVersion.ofApiIn(entry).ifPresent(version -> declare(version, entries));
       }
       if (HostLibrary.provided().stream().anyMatch(library -> library.isAt(entry))) {
         continue;

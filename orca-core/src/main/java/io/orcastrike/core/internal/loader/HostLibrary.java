@@ -48,7 +48,7 @@ public final class HostLibrary {
     COPIED_WITHOUT_JACKSON
   }
 
-  static final HostLibrary API = api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest");
+  public static final HostLibrary API = api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest");
 
   /** The first that has a package owns it, so orca-websocket precedes orca-http. */
   private static final List<HostLibrary> ALL =
@@ -186,7 +186,7 @@ public final class HostLibrary {
   }
 
   /** Tells whether an entry of a class path is its jar, or its classes in a checkout of Orca. */
-  boolean isAt(Path entry) {
+  public boolean isAt(Path entry) {
     return entry.endsWith(Path.of(artifact, "target", "classes"))
         || entry.getFileName().toString().matches(Pattern.quote(artifact) + "-\\d.*\\.jar");
   }

@@ -1,9 +1,15 @@
-package io.orcastrike.core.loader;
+package io.orcastrike.core.internal.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.loader.Compiled;
+import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.Jar;
+import io.orcastrike.core.loader.JarLoader;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.orcastrike.core.loader;
+package io.orcastrike.core.internal.loader;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.spi.TestNotFoundException;
@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The version of Orca that a test was built for, and that of the host. Class files do not record
  * it, so either can be unknown; the test then runs.
  */
-final class OrcaVersion {
+public final class OrcaVersion {
   /** The file with the version of orca-api. Unlike the manifest, it survives shading. */
-  static final String FILE = "META-INF/maven/io.orcastrike/orca-api/pom.properties";
+  public static final String FILE = "META-INF/maven/io.orcastrike/orca-api/pom.properties";
 
   /** The manifest attribute of a test's jar that contains nothing of Orca. */
   private static final String ATTRIBUTE = "Orca-Version";
@@ -27,7 +28,7 @@ final class OrcaVersion {
   private OrcaVersion() {}
 
   /** Returns the host's version, or empty if Orca's classes are not in a jar, as in an IDE. */
-  static Optional<String> ofHost() {
+  public static Optional<String> ofHost() {
     try {
       return read(LoadTest.class.getClassLoader().getResourceAsStream(FILE));
     } catch (IOException e) {
@@ -36,9 +37,11 @@ final class OrcaVersion {
   }
 
   /** Returns the version of the orca-api in a jar or folder, if there is one. */
-  static Optional<String> ofApiIn(ClassPathEntry entry) throws IOException {
-    ClassPathResource file = entry.find(FILE);
-    return file == null ? Optional.empty() : read(file.open());
+  public static Optional<String> ofApiIn(Path jarOrFolder) throws IOException {
+    try (ClassPathEntry entry = ClassPathEntry.open(jarOrFolder)) {
+      ClassPathResource file = entry.find(FILE);
+      return file == null ? Optional.empty() : read(file.open());
+    }
   }
 
   /** Returns each version that a test's files declare. */
