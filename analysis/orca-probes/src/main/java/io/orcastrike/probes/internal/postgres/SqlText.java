@@ -44,7 +44,8 @@ record SqlText(String text, boolean isQuery) {
       return new SqlText(text.split("[^A-Za-z]", 2)[0].toUpperCase(Locale.ROOT) + " …", false);
     }
     text = ROWS.matcher(VALUES.matcher(text).replaceAll("$1")).replaceAll("$1");
-    return new SqlText(TextClipper.name(text, MAX_LENGTH), true);
+    // A name may have characters that reverse or hide the text around it.
+    return new SqlText(TextClipper.name(text.replaceAll("[\\p{Cc}\\p{Cf}]", ""), MAX_LENGTH), true);
   }
 
   private static String withoutLiterals(String sql) {

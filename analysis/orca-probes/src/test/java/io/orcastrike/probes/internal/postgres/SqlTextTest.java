@@ -39,6 +39,12 @@ class SqlTextTest {
   }
 
   @Test
+  void removesControlAndFormatCharactersFromNames() {
+    assertThat(SqlText.of("select a as \"b\u202e\u001bc\",\nd\u2066e from t").text())
+        .isEqualTo("select a as \"bc\", de from t");
+  }
+
+  @Test
   void takesVeryLongStatements() {
     String wide = "select " + "a, ".repeat(10_000);
 
