@@ -10,6 +10,7 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.CostResultData;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,10 @@ final class CostComparer {
     } else if (before.stream().noneMatch(this::hasProbes)) {
       omit("costs", "Costs are not compared, because the runs had different probes.");
     } else {
-      names.forEach(this::compare);
+      // Whether a method is blamed for time depends on what the database's costs show.
+      names.stream()
+          .sorted(Comparator.comparing(name -> !new CostFormat(name).isOfDatabase()))
+          .forEachOrdered(this::compare);
     }
   }
 
@@ -220,7 +224,6 @@ final class CostComparer {
       }
     }
     // A busier database slows down all code that shares its processors or waits for it.
-    // Its costs come first in Cost, so they have been compared by now.
     boolean isSideEffect = isTime && changes.stream().anyMatch(CostComparer::readsMore);
     GrownMethods methods =
         outcome == Outcome.WORSE && !isSideEffect

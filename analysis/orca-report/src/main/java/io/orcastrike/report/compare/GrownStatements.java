@@ -40,21 +40,21 @@ final class GrownStatements {
   /**
    * A statement, and the medians of the earlier runs.
    *
-   * @param calls per iteration
+   * @param calls per iteration; NaN if that is unknown
    * @param blocks per call
    * @param expected those blocks, after the growth of the tables
    */
   private record Pair(
       StatementResult later, boolean isNew, double calls, double blocks, double expected) {
     boolean readsMore() {
-      return calls > 0
+      return calls != 0
           && later.calls() >= MIN_CALLS
           && perCall(later) > FACTOR * expected + SPARE_BLOCKS;
     }
 
     /** A statement on a rare path may run twice as often by chance. */
     boolean runsFarMoreOften() {
-      return later.calls() > FACTOR * calls * later.iterations().orElse(0) + MIN_CALLS;
+      return later.calls() > FACTOR * calls * later.iterations().orElse(Double.NaN) + MIN_CALLS;
     }
 
     double moreCalls() {
@@ -171,8 +171,9 @@ final class GrownStatements {
         .orElse(0);
   }
 
+  /** Returns NaN if the iterations are unknown, so that no comparison finds an increase. */
   private static double perIteration(StatementResult statement) {
-    return statement.calls() / statement.iterations().orElse(0);
+    return statement.calls() / statement.iterations().orElse(Double.NaN);
   }
 
   private static double perCall(StatementResult statement) {

@@ -130,6 +130,22 @@ class StatementComparisonTest {
   }
 
   @Test
+  void judgesOnlyBlocksPerCallIfIterationsAreUnknown() {
+    RunReport known = run(statement(PETS, 1, 3, 100));
+    RunReport unknown =
+        run(new StatementResultData(PETS, 50, 50, 5_000, 1, OptionalDouble.empty(), Map.of()));
+    GrownStatements grown = new GrownStatements(List.of(known), unknown);
+
+    assertThat(grown.calling(1)).isEmpty();
+    assertThat(grown.reading(1)).isEmpty();
+    assertThat(grown.readingPerCall()).hasSize(1);
+    assertThat(
+            new GrownStatements(List.of(unknown), run(statement(PETS, 1, 900, 100)))
+                .readingPerCall())
+        .hasSize(1);
+  }
+
+  @Test
   void doesNotTakeMissingExtensionForZero() {
     RunReport without = RunReportData.toBuilder(run()).costs(List.of()).build();
 
@@ -177,7 +193,7 @@ class StatementComparisonTest {
     CostResult.Method templates =
         new CostResult.Method("org.thymeleaf", "org.thymeleaf", share, 0.01);
     List<CostResult> costs = new ArrayList<>(run.costs());
-    costs.add(new CostResultData("processorMillis", millis, 0, 1, List.of(templates)));
+    costs.addFirst(new CostResultData("processorMillis", millis, 0, 1, List.of(templates)));
     return RunReportData.toBuilder(run).costs(costs).build();
   }
 }
