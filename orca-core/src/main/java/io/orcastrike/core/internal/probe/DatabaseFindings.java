@@ -3,14 +3,14 @@ package io.orcastrike.core.internal.probe;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.probe.Suspect.Blame;
+import io.orcastrike.core.internal.profile.DatabaseRecorder;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
-import io.orcastrike.result.internal.FindingData;
-import io.orcastrike.result.internal.FindingDataBuilder;
+import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.TargetMetric;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +25,6 @@ import java.util.function.Predicate;
  * finding has followed the requests as far as the database, the statement continues that one.
  */
 final class DatabaseFindings {
-  /** Fewer samples may be chance. */
-  private static final int MIN_SAMPLES = 3;
-
   /** More sessions than a single background job has. */
   private static final double SEVERAL = 1.5;
 
@@ -54,64 +51,59 @@ final class DatabaseFindings {
 
   private DatabaseFindings() {}
 
-  /** Returns the findings with what the databases add to them, the most important first. */
-  static List<Finding> addTo(
-      List<Finding> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
+  /** Returns the suspects with what the databases add to them, the most important first. */
+  static List<Suspect> addTo(
+      List<Suspect> others, SlowSeconds seconds, List<DatabaseHistory> databases) {
     Optional<Cause> cause = cause(seconds, databases);
     if (cause.filter(Cause::isNotable).isEmpty() && seconds.neverFast()) {
       cause = cause(seconds.withoutFast(), databases);
     }
-    return cause.map(one -> addTo(others, one, seconds.when())).orElse(others);
+    return cause.map(one -> addTo(others, one)).orElse(others);
   }
 
-  private static List<Finding> addTo(List<Finding> others, Cause cause, String when) {
-    List<Finding> all = new ArrayList<>(others);
+  private static List<Suspect> addTo(List<Suspect> others, Cause cause) {
+    List<Suspect> all = new ArrayList<>(others);
     // Connections that are busy have not leaked.
-    all.removeIf(each -> each.kind() == Kind.CONNECTION_LEAK && cause.fillsPool);
-    List<Finding> symptoms = all.stream().filter(each -> leadsTo(each, cause)).toList();
-    Optional<Finding> start = symptoms.stream().min(comparing(each -> each.method().isEmpty()));
+    all.removeIf(each -> each.blame().kind() == Kind.CONNECTION_LEAK && cause.fillsPool);
+    List<Suspect> symptoms = all.stream().filter(each -> leadsTo(each.blame(), cause)).toList();
+    Optional<Suspect> start =
+        symptoms.stream().min(comparing(each -> each.blame().site().isEmpty()));
     if (start.isEmpty() && !cause.isNotable) {
       return others;
     }
-    FindingDataBuilder builder =
-        start
-            .map(
-                its ->
-                    FindingDataBuilder.builder((FindingData) its)
-                        .text(its.text() + "; " + cause.text))
-            .orElseGet(
-                () ->
-                    FindingData.builder(
-                        when + ", " + cause.text,
-                        DatabaseHistory.metric(cause.source, cause.state),
-                        cause.share));
-    // A pool that is too small is also full of running statements, so these do not take its blame.
-    boolean isPool = start.filter(its -> its.kind() == Kind.CONNECTION_POOL).isPresent();
-    if (!isPool || cause.state == State.BLOCKED) {
-      builder
-          .kind(cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT)
-          .resource(Optional.of(cause.statement).filter(text -> !text.isEmpty()));
-    }
-    Finding finding = builder.build();
+    Kind kind = cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT;
+    Blame blame = new Blame(kind, known(cause.statement));
+    TargetMetric metric = DatabaseHistory.metric(cause.source, cause.state);
+    Suspect alone = new Suspect(metric, cause.text, 0, cause.share, blame);
     // The other process that takes the target's processors may well be the database. But where
     // dumps show the requests in a method, the statement may be someone else's.
-    Predicate<Finding> comesLater =
+    Predicate<Suspect> comesLater =
         each ->
-            (cause.isNotable && each.kind() == Kind.CPU_CONTENTION)
+            (cause.isNotable && each.blame().kind() == Kind.CPU_CONTENTION)
                 || symptoms.contains(each)
-                || (start.isEmpty() && each.method().isEmpty() && each.share() < cause.share);
-    all.add((int) all.stream().takeWhile(comesLater.negate()).count(), finding);
+                || (start.isEmpty() && each.blame().site().isEmpty() && each.share() < cause.share);
+    int place = (int) all.stream().takeWhile(comesLater.negate()).count();
+    all.add(place, start.map(its -> join(its, alone)).orElse(alone));
     start.ifPresent(all::remove);
     return all;
   }
 
+  private static Suspect join(Suspect start, Suspect end) {
+    Blame blame = start.blame();
+    // A pool that is too small is also full of running statements, so these do not take its blame.
+    if (blame.kind() != Kind.CONNECTION_POOL || end.blame().kind() == Kind.DATABASE_LOCK) {
+      blame = new Blame(end.blame().kind(), end.blame().resource(), blame.site(), blame.handler());
+    }
+    String text = start.text() + "; " + end.text();
+    return new Suspect(start.metric(), text, start.level(), start.share(), blame);
+  }
+
   /** Where dumps show who held a pool's connections, a few busy sessions do not explain it. */
-  private static boolean leadsTo(Finding finding, Cause cause) {
-    return switch (finding.kind()) {
-      case NETWORK_IO -> finding.resource().equals(Optional.of("PostgreSQL"));
+  private static boolean leadsTo(Blame blame, Cause cause) {
+    return switch (blame.kind()) {
+      case NETWORK_IO -> blame.resource().equals(DatabaseRecorder.POSTGRESQL);
       case CONNECTION_POOL ->
-          cause.isNotable
-              && (finding.method().isEmpty() || cause.ofConnections >= Findings.NOTABLE);
+          cause.isNotable && (blame.site().isEmpty() || cause.ofConnections >= Findings.NOTABLE);
       default -> false;
     };
   }
@@ -138,7 +130,7 @@ final class DatabaseFindings {
     Session group = largest(more);
     double excess = more.getOrDefault(group, 0.0);
     double count = during.getOrDefault(group, 0.0);
-    if (excess < Math.max(sum(more), 1) / 2 || count * samples < MIN_SAMPLES) {
+    if (excess < Math.max(sum(more), 1) / 2 || count * samples < RequestTime.MIN_SAMPLES) {
       return Optional.empty();
     }
     boolean hasDoubled = excess >= count / 2;
@@ -175,9 +167,7 @@ final class DatabaseFindings {
   }
 
   private static String describe(State state, String statement, Map<Session, Double> sessions) {
-    String number = Formats.number(sum(sessions), sum(sessions) < 1 ? 1 : 2);
-    String subject =
-        "in the database, " + number + (number.equals("1") ? " session was" : " sessions were");
+    String subject = "in the database, " + Suspect.were(sum(sessions), "session");
     if (state == State.RUNNING) {
       return subject + " running " + shown(statement);
     }
@@ -200,8 +190,13 @@ final class DatabaseFindings {
         };
   }
 
+  /** Returns an empty text for the entry that stands for many statements. */
+  private static String known(String statement) {
+    return statement.equals(StatementResult.OTHER) ? "" : statement;
+  }
+
   private static String shown(String statement) {
-    return statement.isEmpty()
+    return known(statement).isEmpty()
         ? "a statement whose text is unknown"
         : '"' + TextClipper.statement(statement, MAX_STATEMENT) + '"';
   }

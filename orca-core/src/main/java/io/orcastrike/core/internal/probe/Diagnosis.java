@@ -38,18 +38,19 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     }
     SlowSeconds contrasted = SlowSeconds.of(load, failed);
     Findings rules = new Findings(contrasted, series, dumps);
-    if (rules.find().isEmpty() && contrasted.neverFast()) {
+    List<Suspect> suspects = rules.find();
+    if (suspects.isEmpty() && contrasted.neverFast()) {
       rules = new Findings(contrasted.withoutFast(), series, dumps);
+      suspects = rules.find();
     }
     Stream<Finding> deadlocks =
         dumps.stream()
             .flatMap(history -> RequestTime.deadlock(history).stream())
             .map(stuck -> stuck.finding(""));
-    List<Finding> findings =
-        Stream.concat(
-                deadlocks, DatabaseFindings.addTo(rules.find(), contrasted, databases).stream())
-            .limit(MAX_FINDINGS)
-            .toList();
+    Stream<Finding> others =
+        DatabaseFindings.addTo(suspects, contrasted, databases).stream()
+            .map(suspect -> suspect.finding(contrasted.when() + ", "));
+    List<Finding> findings = Stream.concat(deadlocks, others).limit(MAX_FINDINGS).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
     if (findings.isEmpty() && !contrasted.slow().isEmpty()) {
       warnings.add(rules.nothingStandsOut());

@@ -74,8 +74,8 @@ final class Findings {
         .orElse(0);
   }
 
-  /** Returns the findings, the most important first; none if nothing stands out. */
-  List<Finding> find() {
+  /** Returns the suspects, the most important first; none if nothing stands out. */
+  List<Suspect> find() {
     if (seconds.slow().isEmpty()) {
       return List.of();
     }
@@ -96,7 +96,7 @@ final class Findings {
     ranked.addAll(calls);
     // A full heap that causes no pauses may be harmless.
     fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
-    return ranked.stream().map(one -> one.finding(seconds.when() + ", ")).toList();
+    return ranked;
   }
 
   /** Says what was measured, for a run without findings. */

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public interface DatabaseRecorder {
+  /** The resource of a thread that waits for a database of the kind that is recorded here. */
+  String POSTGRESQL = "PostgreSQL";
+
   /** Records what each statement used between two readings, and counts the sums as costs. */
   void executed(String source, Instant from, Instant to, Map<String, Usage> statements);
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.State;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Usage;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.StatementResult;
 import io.orcastrike.result.TargetMetric;
-import io.orcastrike.result.internal.FindingData;
-import io.orcastrike.result.internal.FindingDataBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +33,16 @@ class DatabaseFindingsTest {
         .extracting(Finding::text)
         .asString()
         .endsWith(", in the database, 3 sessions were running \"select a from t\"");
+  }
+
+  @Test
+  void doesNotNameTheUnlistedStatementsAsOne() {
+    assertThat(slowWhile(Map.of(new Session(State.RUNNING, StatementResult.OTHER, null), 3)))
+        .singleElement()
+        .returns(Optional.empty(), Finding::resource)
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("running a statement whose text is unknown");
   }
 
   @Test
@@ -60,14 +70,14 @@ class DatabaseFindingsTest {
 
   @Test
   void continuesFindingThatEndsAtTheDatabase() {
-    Finding contention = finding(Kind.CPU_CONTENTION, "");
+    Suspect contention = suspect(Kind.CPU_CONTENTION, "");
 
     List<Finding> findings =
-        join(Map.of(SCAN, 8), contention, finding(Kind.NETWORK_IO, "PostgreSQL"));
+        join(Map.of(SCAN, 8), contention, suspect(Kind.NETWORK_IO, "PostgreSQL"));
 
     assertThat(findings)
         .extracting(Finding::kind)
-        .containsExactly(Kind.STATEMENT, contention.kind());
+        .containsExactly(Kind.STATEMENT, Kind.CPU_CONTENTION);
     assertThat(findings.getFirst().method()).contains("Pets.find");
     assertThat(findings.getFirst().text())
         .startsWith("threads waited; in the database, 8 sessions");
@@ -75,20 +85,20 @@ class DatabaseFindingsTest {
 
   @Test
   void explainsPoolOnlyIfItsConnectionsWereBusy() {
-    Finding pool = finding(Kind.CONNECTION_POOL, "main");
+    Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
 
-    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool);
+    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding(""));
     assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
-    assertThat(join(Map.of(SCAN, 10), finding(Kind.CONNECTION_LEAK, "main")))
+    assertThat(join(Map.of(SCAN, 10), suspect(Kind.CONNECTION_LEAK, "main")))
         .extracting(Finding::kind)
         .containsExactly(Kind.STATEMENT);
   }
 
   @Test
   void keepsBlameOnPoolWhoseConnectionsRunStatement() {
-    assertThat(join(Map.of(SCAN, 2), finding(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(Map.of(SCAN, 2), suspect(Kind.CONNECTION_POOL, "main")))
         .singleElement()
         .returns(Kind.CONNECTION_POOL, Finding::kind)
         .returns(Optional.of("main"), Finding::resource)
@@ -100,7 +110,7 @@ class DatabaseFindingsTest {
   @Test
   void namesStatementThatTakesMostOfTheDatabasesTimeOnFewConnections() {
     Map<Session, Integer> sessions = Map.of(SCAN, 2, HOLDER, 8);
-    Finding heldElsewhere = finding(Kind.CONNECTION_POOL, "main");
+    Suspect heldElsewhere = suspect(Kind.CONNECTION_POOL, "main");
 
     assertThat(join(sessions, barePool()))
         .singleElement()
@@ -108,7 +118,7 @@ class DatabaseFindingsTest {
         .asString()
         .endsWith("; in the database, 2 sessions were running \"select a from t\"");
     assertThat(join(sessions, heldElsewhere))
-        .startsWith(heldElsewhere)
+        .startsWith(heldElsewhere.finding(""))
         .extracting(Finding::kind)
         .containsExactly(Kind.CONNECTION_POOL, Kind.STATEMENT);
   }
@@ -117,12 +127,12 @@ class DatabaseFindingsTest {
   void putsLockBeforeThePoolThatItEmptied() {
     Map<Session, Integer> sessions = Map.of(WAITER, 4, HOLDER, 1, IDLE, 5);
 
-    assertThat(join(sessions, barePool(), finding(Kind.NETWORK_IO, "PostgreSQL")))
+    assertThat(join(sessions, barePool(), suspect(Kind.NETWORK_IO, "PostgreSQL")))
         .extracting(Finding::kind, Finding::method)
         .containsExactly(
             tuple(Kind.DATABASE_LOCK, Optional.of("Pets.find")),
             tuple(Kind.CONNECTION_POOL, Optional.empty()));
-    assertThat(join(sessions, finding(Kind.CONNECTION_POOL, "main")))
+    assertThat(join(sessions, suspect(Kind.CONNECTION_POOL, "main")))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
   }
@@ -148,10 +158,8 @@ class DatabaseFindingsTest {
     assertThat(periodic.findings(true)).extracting(Finding::kind).contains(Kind.DATABASE_LOCK);
   }
 
-  private static Finding barePool() {
-    return FindingDataBuilder.builder((FindingData) finding(Kind.CONNECTION_POOL, "main"))
-        .method(Optional.empty())
-        .build();
+  private static Suspect barePool() {
+    return suspect(new Suspect.Blame(Kind.CONNECTION_POOL, "main"));
   }
 
   private static TargetModel spike() {
@@ -163,27 +171,29 @@ class DatabaseFindingsTest {
   }
 
   /** Adds the sessions to other findings, for a run in which 100 requests always waited. */
-  private static List<Finding> join(Map<Session, Integer> sessions, Finding... others) {
+  private static List<Finding> join(Map<Session, Integer> sessions, Suspect... others) {
     return join(sessions, Usage.NONE, others);
   }
 
   /** The same, with what the scan used in each second. */
-  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, Finding... others) {
+  private static List<Finding> join(Map<Session, Integer> sessions, Usage scan, Suspect... others) {
     DatabaseHistory database = new DatabaseHistory("db", text -> text);
     IntStream.range(0, 10).forEach(second -> database.add(second, sessions));
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
     LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
     SlowSeconds seconds =
         new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
-    return DatabaseFindings.addTo(List.of(others), seconds, List.of(database));
+    return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
+        .map(each -> each.finding(""))
+        .toList();
   }
 
-  private static Finding finding(Kind kind, String resource) {
+  private static Suspect suspect(Kind kind, String resource) {
+    return suspect(new Suspect.Blame(kind, resource, Optional.of(new Site("Pets.find", "")), ""));
+  }
+
+  private static Suspect suspect(Suspect.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
-    return FindingData.builder("threads waited", metric, 0.9)
-        .kind(kind)
-        .resource(Optional.of(resource))
-        .method(Optional.of("Pets.find"))
-        .build();
+    return new Suspect(metric, "threads waited", 1, 0.9, blame);
   }
 }

@@ -1,13 +1,14 @@
 package io.orcastrike.probes.internal.threads;
 
 import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.DatabaseRecorder;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What a thread waits for inside a well-known client or server. */
 enum Peer {
-  POSTGRESQL("PostgreSQL", "org\\.postgresql\\."),
+  POSTGRESQL(DatabaseRecorder.POSTGRESQL, "org\\.postgresql\\."),
   MYSQL("MySQL", "com\\.mysql\\."),
   MARIADB("MariaDB", "org\\.mariadb\\."),
   ORACLE("Oracle", "oracle\\.(jdbc|net)\\."),
