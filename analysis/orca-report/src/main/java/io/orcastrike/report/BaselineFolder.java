@@ -87,11 +87,13 @@ final class BaselineFolder {
 
   /** Returns the runs of the same plan and load, the latest first. */
   private List<StoredRun> kept(RunReport like) {
+    HistoryFolder load = HistoryFolder.of(folder, like, ignored);
     List<StoredRun> kept = new ArrayList<>();
     for (Path file : files(like.info())) {
       read(file)
-          .filter(report -> isGood(report) && isSameLoad(report, like))
-          .ifPresent(report -> kept.add(new StoredRun(file, report)));
+          .filter(run -> isGood(run) && HistoryFolder.of(folder, run, ignored).equals(load))
+          .filter(run -> run.workloads().keySet().equals(like.workloads().keySet()))
+          .ifPresent(run -> kept.add(new StoredRun(file, run)));
     }
     kept.sort(Comparator.comparing((StoredRun each) -> each.report.info().startedAt()).reversed());
     return kept;
@@ -122,11 +124,6 @@ final class BaselineFolder {
       troubles.add("skipping a baseline run: " + e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private boolean isSameLoad(RunReport one, RunReport other) {
-    return HistoryFolder.of(folder, one, ignored).equals(HistoryFolder.of(folder, other, ignored))
-        && one.workloads().keySet().equals(other.workloads().keySet());
   }
 
   private static String prefix(RunInfo info) {

@@ -76,8 +76,8 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     return seconds.stream().filter(s -> values.containsKey(s.slot().fromSecond())).toList();
   }
 
-  /** Returns the highest value that at least half of the seconds reach. */
-  private static double median(List<Second> seconds, ToDoubleFunction<Second> value) {
-    return seconds.stream().mapToDouble(value).sorted().toArray()[seconds.size() / 2];
+  /** Returns the highest value that at least half of the items reach. */
+  static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import static io.orcastrike.core.internal.probe.Evidence.median;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -178,9 +178,5 @@ final class Leaks {
     List<Point> late = points.subList(points.size() / 2, points.size());
     return (median(late, Point::mean) - median(early, Point::mean))
         / (median(late, Point::fromSecond) - median(early, Point::fromSecond));
-  }
-
-  private static double median(List<Point> points, ToDoubleFunction<Point> value) {
-    return points.stream().mapToDouble(value).sorted().toArray()[points.size() / 2];
   }
 }

@@ -72,11 +72,8 @@ record InterruptedEvaluator(Threshold threshold, Origin origin, Selector of)
     }
   }
 
-  /** Tells whether the threshold covers a scenario, and has failed. */
-  boolean failsFor(Scenario scenario, Measurements run) {
-    return of.covers(scenario.name())
-        && results(run, 0, Verified.NOTHING).stream()
-            .anyMatch(each -> each.state() == State.FAILED);
+  boolean hasFailed(Measurements run) {
+    return results(run, 0, Verified.NOTHING).stream().anyMatch(one -> one.state() == State.FAILED);
   }
 
   @Override

@@ -53,7 +53,7 @@ public record Measurements(
    */
   double perSecond(List<Schedule> workloads, ToDoubleFunction<String> count) {
     List<Schedule> inOrder = inOrder(workloads);
-    double all = seconds(workloads);
+    double all = measured(inOrder, 0, Double.POSITIVE_INFINITY);
     double sum = 0;
     for (Schedule workload : workloads) {
       if (seconds(workload) > 0) {

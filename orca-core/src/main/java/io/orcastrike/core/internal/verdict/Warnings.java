@@ -143,17 +143,18 @@ final class Warnings {
    * failed, and for each of which no iteration reached its end.
    */
   static List<Notice> interrupted(Measurements run, List<ThresholdEvaluator> thresholds) {
+    List<Selector> reported = new ArrayList<>();
+    for (ThresholdEvaluator each : thresholds) {
+      if (each instanceof InterruptedEvaluator limit && limit.hasFailed(run)) {
+        reported.add(limit.of());
+      }
+    }
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         Selector of = Metric.interrupted(scenario.name()).of();
         InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
-        boolean isReported =
-            thresholds.stream()
-                .anyMatch(
-                    each ->
-                        each instanceof InterruptedEvaluator limit
-                            && limit.failsFor(scenario, run));
+        boolean isReported = reported.stream().anyMatch(each -> each.covers(scenario.name()));
         if (arrivals.interrupted() > 0 && !isReported) {
           warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
         }

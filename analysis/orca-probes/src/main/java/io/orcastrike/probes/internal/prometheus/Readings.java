@@ -99,8 +99,11 @@ final class Readings {
     Readings readings = new Readings(source, page);
     readings.addProcess();
     readings.addGcPauses();
-    readings.addConnectionPools(Kind.WAITING, "pool", HIKARI_PENDING, HIKARI_ACTIVE, HIKARI_MAX);
-    readings.addConnectionPools(Kind.PENDING, "name", R2DBC_PENDING, R2DBC_ACQUIRED, R2DBC_MAX);
+    readings.addConnectionPools(
+        Kind.WAITING, "", "pool", HIKARI_PENDING, HIKARI_ACTIVE, HIKARI_MAX);
+    // R2DBC's pools have the names of beans, such as connectionFactory.
+    readings.addConnectionPools(
+        Kind.PENDING, "the R2DBC pool ", "name", R2DBC_PENDING, R2DBC_ACQUIRED, R2DBC_MAX);
     readings.addHttpCalls();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
@@ -163,11 +166,9 @@ final class Readings {
   }
 
   private void addConnectionPools(
-      Kind kind, String label, String waiting, String inUse, String max) {
+      Kind kind, String prefix, String label, String waiting, String inUse, String max) {
     for (SeriesName pending : page.series(waiting)) {
-      // R2DBC's pools have the names of beans, such as connectionFactory.
-      String pool =
-          (waiting.equals(R2DBC_PENDING) ? "the R2DBC pool " : "") + pool(pending, label, max);
+      String pool = prefix + pool(pending, label, max);
       addKnown(
           metric(pending, kind, "waiting for a connection from " + pool)
               .withCause(Finding.Kind.CONNECTION_POOL)
