@@ -76,6 +76,9 @@ final class ArtifactResolver {
     VersionResult version = version(coordinates);
     Artifact test = artifact(coordinates, version.getVersion());
     ArtifactDescriptorResult description = describe(test, version);
+    description.getDependencies().stream()
+        .filter(each -> each.getScope().equals(JavaScopes.PROVIDED))
+        .forEach(each -> ofHost.add(each.getArtifact()));
     List<Dependency> needed =
         description.getDependencies().stream()
             .filter(each -> !each.isOptional() && ClassPath.atRunTime(each))
@@ -84,10 +87,6 @@ final class ArtifactResolver {
         collect(
             new CollectRequest(needed, description.getManagedDependencies(), repositories.all())
                 .setRootArtifact(test));
-    description.getDependencies().stream()
-        .filter(each -> each.getScope().equals(JavaScopes.PROVIDED))
-        .forEach(each -> ofHost.add(each.getArtifact()));
-    ofHost.requireSupported(wanted);
     List<Path> files = new ArrayList<>();
     List<LockedFile> lock = new ArrayList<>();
     for (ArtifactResult result : fetch(root)) {
@@ -198,6 +197,7 @@ final class ArtifactResolver {
   private List<ArtifactResult> fetch(DependencyNode root) throws TestNotFoundException {
     Artifact test = root.getArtifact();
     ClassPath classPath = ClassPath.of(root);
+    ofHost.requireSupported(wanted);
     requireReleases(root, classPath);
     List<ArtifactRequest> requests =
         Stream.concat(

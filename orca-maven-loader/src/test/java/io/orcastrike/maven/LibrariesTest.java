@@ -79,6 +79,16 @@ class LibrariesTest {
   }
 
   @Test
+  void refusesLibraryForNewerOrca() throws Exception {
+    repository.deploy(Artifact.of("com.acme:journeys:1").needing("io.orcastrike:orca-api:1.10.0"));
+
+    assertThatThrownBy(() -> jars("com.acme:journeys:1"))
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageContaining("built for Orca 1.10.0, but this is Orca 1.9.0")
+        .hasMessageContaining("where: com.acme:journeys:1");
+  }
+
+  @Test
   void namesTheMissingLibrary() {
     assertThatThrownBy(() -> jars("org.lib:a:1", "org.lib:gone:1"))
         .isInstanceOf(TestNotFoundException.class)
