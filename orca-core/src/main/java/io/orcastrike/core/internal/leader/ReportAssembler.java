@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Loss;
@@ -28,7 +29,6 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,8 +158,8 @@ final class ReportAssembler {
         .note(settings.note())
         .maxLag(settings.maxLag())
         .drones(load.map(RunningLoad::names).orElse(List.of()))
-        .orcaVersion(Versions.orca())
-        .javaVersion(Versions.java())
+        .orcaVersion(OrcaVersion.ofHost().orElse("development"))
+        .javaVersion(Runtime.version().toString())
         .build();
   }
 
@@ -345,26 +345,6 @@ final class ReportAssembler {
             Kind.TEST,
             "parameter \"%s\" is not used; the test reads only %s".formatted(given, asked));
       }
-    }
-  }
-
-  /** The Orca and Java versions of this process. */
-  private static final class Versions {
-    private Versions() {}
-
-    static String orca() {
-      Class<?> here = Versions.class;
-      // In a named module, the version is on the module, not the package.
-      ModuleDescriptor module = here.getModule().getDescriptor();
-      @Nullable String version =
-          module == null
-              ? here.getPackage().getImplementationVersion()
-              : module.rawVersion().orElse(null);
-      return version == null ? "development" : version;
-    }
-
-    static String java() {
-      return Runtime.version().toString();
     }
   }
 }
