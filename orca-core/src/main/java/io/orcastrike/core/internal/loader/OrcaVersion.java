@@ -65,7 +65,7 @@ public final class OrcaVersion {
       throw TestNotFoundException.of(
           "the test was built for Orca %s, but this is Orca %s".formatted(builtFor, host.get()),
           test,
-          "the test or one of its libraries was upgraded first",
+          "the test, one of its libraries, or the leader that compiled it uses a newer Orca",
           "upgrade Orca here to %s or newer, or build the test with Orca %s"
               .formatted(builtFor, host.get()));
     }
