@@ -143,8 +143,8 @@ public interface RunReport {
   Optional<Duration> measured(Metric.Latency metric);
 
   /**
-   * Returns an error rate, 0 to 1, such as {@code errorRate("buy")}. Unless it is narrowed, it is
-   * the higher of those of iterations and of all requests, including steps with a limit of their
+   * Returns an error rate, 0 to 1, such as {@code errorRate("buy")}. For the run or a scenario, it
+   * is the higher of the rates of iterations and of all requests, even those with a limit of their
    * own. With {@code eachRequest()} it is the highest.
    *
    * @return empty if nothing was measured

@@ -79,9 +79,12 @@ record MetricValues(List<SeriesStats> series, Rates rates) {
               .mapToDouble(it -> it)
               .findAny();
     }
-    return of.scope() == Scope.ALL_REQUESTS && of.scenario().isEmpty()
-        ? rates.requests()
-        : worst(of, this::successesPerSecond, Math::min);
+    if (of.scope() == Scope.ALL_REQUESTS) {
+      return of.scenario().isEmpty() ? rates.requests() : successesPerSecond(of);
+    }
+    // As a step, since a name that also is a group's stands for all its calls.
+    return worst(
+        of, each -> successesPerSecond(new Selector(of.scenario(), each.step())), Math::min);
   }
 
   private OptionalDouble successesPerSecond(Selector of) {

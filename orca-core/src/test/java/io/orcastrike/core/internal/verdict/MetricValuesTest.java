@@ -139,6 +139,18 @@ class MetricValuesTest {
   }
 
   @Test
+  void reportCountsAllCallsOfAGroupThatFailedByItself() {
+    SeriesKey pay =
+        Slices.key("a", "", IterationOutcome.SUCCEEDED).withStep(SeriesKey.Kind.GROUP, "", "pay");
+    content = s -> s.iterations(9, 1, 30).series(pay, 9, 5).step("pay", 0, 1, 5);
+    Metric.Throughput each = Metric.throughput().eachRequest();
+
+    assertThat(ScriptedRun.of().second(content).report().measured(each))
+        .hasValue(9)
+        .hasValue(value(each.above(perSecond(1_000))));
+  }
+
+  @Test
   void reportHasNoValueForWhatWasNotMeasured() {
     RunReport report =
         ScriptedRun.of()
