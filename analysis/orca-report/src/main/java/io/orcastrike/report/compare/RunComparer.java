@@ -292,6 +292,6 @@ public final class RunComparer {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
       return Stream.of("%s was %s%s".formatted(name, verdict.name().replace('_', ' '), why));
     }
-    return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: drone data is missing");
+    return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }
 }

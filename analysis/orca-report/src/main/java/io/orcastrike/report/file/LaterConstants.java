@@ -44,6 +44,9 @@ final class LaterConstants extends DeserializationProblemHandler {
 
   private final Set<String> unknown = new TreeSet<>();
 
+  /** False once a series or a threshold cannot be judged, so that no comparison relies on it. */
+  private boolean isComplete = true;
+
   private LaterConstants() {}
 
   /** Returns the report in a document, with a warning if it has unknown constants. */
@@ -64,6 +67,7 @@ final class LaterConstants extends DeserializationProblemHandler {
                 + later.unknown.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")),
             "read it with the version that wrote it");
     return RunReportData.toBuilder(report)
+        .complete(report.complete() && later.isComplete)
         .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
         .build();
   }
@@ -75,6 +79,7 @@ final class LaterConstants extends DeserializationProblemHandler {
       if (Stream.of(SeriesKey.Kind.values()).noneMatch(known -> known.name().equals(kind))
           && CONSTANT.matcher(kind).matches()) {
         unknown.add(kind);
+        isComplete = false;
         each.remove();
       }
     }
@@ -86,6 +91,7 @@ final class LaterConstants extends DeserializationProblemHandler {
     for (Enum<?> substitute : SUBSTITUTES) {
       if (substitute.getDeclaringClass() == type && CONSTANT.matcher(value).matches()) {
         unknown.add(value);
+        isComplete &= type != IterationOutcome.class && type != ThresholdResult.State.class;
         return substitute;
       }
     }

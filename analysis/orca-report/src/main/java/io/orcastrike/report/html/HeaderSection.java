@@ -189,8 +189,8 @@ final class HeaderSection {
       case NOT_PREPARED -> "The test could not be prepared.";
       case NOT_COMPLETED -> "The run ended early.";
       case INTERRUPTED -> "Stopped by the user; the result is partial.";
-      case UNKNOWN -> "The verdict is one of a later version of Orca.";
       case TERMINATED -> "Stopped by the system; the result is partial.";
+      case UNKNOWN -> "Only a later version of Orca knows this verdict.";
     };
   }
 }

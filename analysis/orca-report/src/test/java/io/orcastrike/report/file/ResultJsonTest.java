@@ -118,6 +118,20 @@ class ResultJsonTest {
   }
 
   @Test
+  void isIncompleteIfASeriesOrThresholdCannotBeJudged() throws IOException {
+    assertThat(withUnknown("/series/0/key", "kind").complete()).isFalse();
+    assertThat(withUnknown("/series/0/key", "outcome").complete()).isFalse();
+    assertThat(withUnknown("/thresholds/0", "state").complete()).isFalse();
+    assertThat(withUnknown("/thresholds/0", "kind").complete()).isTrue();
+  }
+
+  private RunReport withUnknown(String path, String field) throws IOException {
+    ObjectNode later = document().put("complete", true);
+    ((ObjectNode) later.at(path)).put(field, "LATER");
+    return read(later.toString());
+  }
+
+  @Test
   void leavesOutSeriesOfUnknownKind() throws IOException {
     ObjectNode later = document();
     ((ObjectNode) later.at("/series/0/key")).put("kind", "SESSION");
