@@ -202,7 +202,8 @@ final class SchemaOfRecords {
   /** An interface declares its accessors before its nested types, so the first match is its own. */
   private static String accessor(String source, Class<?> type, String name) {
     String body = source.substring(source.indexOf("interface " + type.getSimpleName() + " "));
-    return firstGroup("(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+.* " + name + "\\(\\)(?:;| \\{)", body);
+    return firstGroup(
+        "(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+(?:@\\w+\\s+)?.* " + name + "\\(\\)(?:;| \\{)", body);
   }
 
   private static String firstGroup(String pattern, String text) {
