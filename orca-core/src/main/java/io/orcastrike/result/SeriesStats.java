@@ -47,7 +47,7 @@ public interface SeriesStats {
             .filter(
                 series ->
                     series.key().outcome() == IterationOutcome.SUCCEEDED && !series.key().warmUp())
-            .filter(series -> series.count() > 0)
+            .filter(series -> !series.judged().isEmpty())
             .toList();
     List<SeriesStats> requests =
         byName(

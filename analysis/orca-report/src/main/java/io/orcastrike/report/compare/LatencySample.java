@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import java.util.List;
 
@@ -29,9 +30,9 @@ record LatencySample(
     return new LatencySample(values, pieces, failed, delay, factor * more);
   }
 
-  /** Returns the percentile as it was measured. */
+  /** Returns the percentile as it was measured; NaN without values. */
   double percentile(double percent) {
-    return factor * values.percentile(percent).orElse(0);
+    return factor * Formats.orNaN(values.percentile(percent));
   }
 
   /**

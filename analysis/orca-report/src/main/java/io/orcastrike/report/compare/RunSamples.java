@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -177,9 +178,7 @@ final class RunSamples {
 
   /** Returns a percentile of the successes; NaN if there are none. */
   double millis(SeriesKey key, double percent) {
-    return hasSucceeded(key)
-        ? series(key).judged().percentile(percent).orElseThrow() / 1e3
-        : Double.NaN;
+    return Formats.orNaN(series(key).judged().percentile(percent)) / 1e3;
   }
 
   /** Returns p50 of the last third of the run, divided by that of the first. */

@@ -33,15 +33,19 @@ public final class RunTables {
   public record CustomMetric(String name, long count, Optional<Distribution> values) {
     /** Returns the count of a counter, or the percentiles of a distribution. */
     public String summary() {
-      return values.isEmpty()
+      return !hasValues()
           ? Formats.count(count)
           : PERCENTS.stream()
               .map(percent -> Table.title(percent) + " " + Formats.count(at(percent)))
               .collect(joining("  "));
     }
 
+    private boolean hasValues() {
+      return values.isPresent() && count > 0;
+    }
+
     private long at(double percent) {
-      return values.orElseThrow().percentile(percent).orElse(0);
+      return values.orElseThrow().percentile(percent).orElseThrow();
     }
   }
 
@@ -108,7 +112,7 @@ public final class RunTables {
     for (double percent : PERCENTS) {
       table
           .count(Table.title(percent), metric -> metric.at(percent))
-          .blankIf(metric -> metric.values.isEmpty());
+          .blankIf(metric -> !metric.hasValues());
     }
     return table;
   }
