@@ -108,7 +108,7 @@ public final class ProgressLog implements ResultSink {
                 number,
                 new Rate(trial.rate()),
                 trial.outcome().name().toLowerCase(Locale.ROOT),
-                rate(trial.achieved()),
+                rate(trial.achieved().orElse(Double.NaN)),
                 Formats.percent(trial.errorRate().orElse(Double.NaN)),
                 millis(trial.p50Micros()),
                 millis(trial.p95Micros()),

@@ -62,7 +62,7 @@ class JourneySearchTest {
     RunReport report = result.best().orElseThrow();
 
     assertThat(onlyTrial(result).outcome()).as("%s", report.reasons()).isEqualTo(Outcome.PASSED);
-    assertThat(onlyTrial(result).achieved()).isBetween(7.0, 10.0);
+    assertThat(onlyTrial(result).achieved().orElseThrow()).isBetween(7.0, 10.0);
     assertThat(report.rates().throughput().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(report.totals().interrupted()).isPositive();
     assertThat(report.reasons()).isEmpty();

@@ -48,7 +48,7 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
     String reason = outcome == Outcome.PASSED ? "" : outcome + " it was";
     return TrialDataBuilder.builder()
         .rate(rate)
-        .achieved(rate)
+        .achieved(OptionalDouble.of(rate))
         .p50Micros(OptionalLong.of(1))
         .p95Micros(OptionalLong.of(2))
         .p99Micros(OptionalLong.of(3))

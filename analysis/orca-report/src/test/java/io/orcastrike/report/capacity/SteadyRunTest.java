@@ -35,6 +35,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,8 @@ class SteadyRunTest {
         .contains(
             TrialDataBuilder.builder()
                 .rate(150)
-                .achieved(150)
+                .achieved(OptionalDouble.of(150))
+                .errorRate(OptionalDouble.of(0))
                 .p50Micros(report.find(key(false)).orElseThrow().response().percentile(50))
                 .p95Micros(report.find(key(false)).orElseThrow().response().percentile(95))
                 .p99Micros(report.find(key(false)).orElseThrow().response().percentile(99))
@@ -99,7 +101,7 @@ class SteadyRunTest {
             "threshold failed: errorRate was 50% (limit 10%); 50 of the run's 100 iterations"
                 + " failed, most often in scenario \"scenario\": required: every other");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
-    assertThat(trial.achieved()).isEqualTo(100);
+    assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
   }
 
   @Test
@@ -116,7 +118,7 @@ class SteadyRunTest {
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason()).contains("% of arrivals hit the in-flight limit");
-    assertThat(trial.achieved()).isLessThan(20);
+    assertThat(trial.achieved().orElseThrow()).isLessThan(20);
   }
 
   @Test

@@ -62,7 +62,7 @@ class CapacityJsonTest {
             List.of(
                 TrialDataBuilder.builder()
                     .rate(100)
-                    .achieved(99.9)
+                    .achieved(OptionalDouble.of(99.9))
                     .p50Micros(OptionalLong.of(1))
                     .p95Micros(OptionalLong.of(2))
                     .p99Micros(OptionalLong.of(3))
@@ -73,7 +73,7 @@ class CapacityJsonTest {
                     .build(),
                 TrialDataBuilder.builder()
                     .rate(200)
-                    .achieved(1)
+                    .achieved(OptionalDouble.of(1))
                     .p50Micros(OptionalLong.of(1))
                     .p95Micros(OptionalLong.of(2))
                     .p99Micros(OptionalLong.of(3))

@@ -264,7 +264,7 @@ class ReportPageTest {
       double rate, long p95, Capacity.Outcome outcome, String reason) {
     return TrialDataBuilder.builder()
         .rate(rate)
-        .achieved(rate)
+        .achieved(OptionalDouble.of(rate))
         .p50Micros(OptionalLong.of(5_000))
         .p95Micros(OptionalLong.of(p95))
         .p99Micros(OptionalLong.of(2 * p95))

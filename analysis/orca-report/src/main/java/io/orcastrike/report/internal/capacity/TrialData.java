@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 @RecordBuilder
 public record TrialData(
     double rate,
-    double achieved,
+    OptionalDouble achieved,
     OptionalLong p50Micros,
     OptionalLong p95Micros,
     OptionalLong p99Micros,

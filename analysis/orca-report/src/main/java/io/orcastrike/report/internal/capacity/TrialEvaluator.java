@@ -112,9 +112,9 @@ public record TrialEvaluator(Set<String> arrivals, List<Threshold> thresholds, J
     return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(
-            seconds <= 0
-                ? 0
-                : Math.min(Math.min(arrived, report.rates().started().orElse(0)), served(report)))
+            report.rates().started().stream()
+                .map(started -> Math.min(Math.min(arrived, started), served(report)))
+                .findAny())
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))

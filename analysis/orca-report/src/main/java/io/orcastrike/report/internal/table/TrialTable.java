@@ -11,7 +11,7 @@ public final class TrialTable {
   public static Table<Trial> addTo(Table<Trial> trials) {
     return trials
         .number("rate/s", Trial::rate, Formats::number)
-        .number("achieved/s", Trial::achieved, Formats::threeDigits)
+        .number("achieved/s", trial -> trial.achieved().orElse(Double.NaN), Formats::threeDigits)
         .errorRate("errors", trial -> trial.errorRate().orElse(Double.NaN))
         .millisIfKnown("p50 ms", Trial::p50Micros)
         .millisIfKnown("p95 ms", Trial::p95Micros)
