@@ -150,7 +150,7 @@ public final class Orca {
 
     /**
      * Uses a swarm instead of in-process drones. The number set by {@link #drones} must join within
-     * the time that {@link Swarm#timing} allows.
+     * the time that {@link Swarm#quorumWithin(Duration)} allows.
      */
     public Builder on(Swarm where) {
       swarm = Optional.of(where);
