@@ -73,9 +73,16 @@ public final class Swarm {
     return namespace;
   }
 
-  /** Returns a copy whose leader waits this long for enough drones. The default is 60 s. */
+  /**
+   * Returns a copy whose leader waits this long for enough drones. The default is 60 s.
+   *
+   * @throws IllegalArgumentException if the limit is negative
+   */
   @CheckReturnValue
   public Swarm quorumWithin(Duration limit) {
+    if (limit.isNegative()) {
+      throw new IllegalArgumentException("quorumWithin must be >= 0, was " + limit);
+    }
     return new Swarm(transport, namespace, limit, timeScale);
   }
 

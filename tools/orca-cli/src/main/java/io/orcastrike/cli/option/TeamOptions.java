@@ -69,10 +69,12 @@ public final class TeamOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    builder
-        .swarmSize(swarmSize)
-        .onLoss(losses)
-        .on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
+    try {
+      builder.on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
+    } catch (IllegalArgumentException e) {
+      throw LoadOptions.slip("--quorum-within: " + e.getMessage(), "orca lead --help");
+    }
+    builder.swarmSize(swarmSize).onLoss(losses);
     builder.sink(new RefusalPrinter(console.screen()));
   }
 
