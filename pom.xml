@@ -1108,6 +1108,7 @@
                 <configuration>
                   <parameter>
                     <includes>
+                      <include>io.orcastrike.api.client</include>
                       <include>io.orcastrike.http</include>
                       <include>io.orcastrike.spi</include>
                     </includes>
