@@ -75,6 +75,7 @@ public record Threshold(
     }
 
     /** Tells whether {@code over}, {@code holdingFor} and {@code abort} are available. */
+    @Experimental
     public boolean hasWindows() {
       return switch (this) {
         case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
@@ -92,6 +93,7 @@ public record Threshold(
     }
 
     /** Tells whether a failure suggests that the target was too slow. */
+    @Experimental
     public boolean measuresSpeed() {
       return switch (this) {
         case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;

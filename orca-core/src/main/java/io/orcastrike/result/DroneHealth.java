@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * A drone's resource usage over a period.
  *
@@ -16,5 +18,6 @@ public interface DroneHealth {
   long heapMegabytes();
 
   /** Returns the higher value of each figure. */
+  @Experimental
   DroneHealth worst(DroneHealth other);
 }

@@ -49,6 +49,7 @@ public interface Interval {
   long failedRequests();
 
   /** Merges this interval with a later one. */
+  @Experimental
   Interval join(Interval later);
 
   /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */

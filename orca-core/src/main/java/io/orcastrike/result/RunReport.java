@@ -161,6 +161,7 @@ public interface RunReport {
   OptionalDouble measured(Metric.Throughput metric);
 
   /** Returns the warnings that are not already among the reasons. */
+  @Experimental
   default List<Notice> otherWarnings() {
     return warnings().stream().filter(warning -> !reasons().contains(warning)).toList();
   }

@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Identifies a series: the iterations of a scenario, its requests or one of its steps, with one
  * outcome.
@@ -68,6 +70,7 @@ public record SeriesKey(
   }
 
   /** Returns the step name of a phase, such as {@code catalog > first byte}. */
+  @Experimental
   public static String nameOfPhase(String request, String phase) {
     return request + BEFORE_PHASE + phase;
   }
@@ -79,11 +82,13 @@ public record SeriesKey(
   }
 
   /** Returns a copy with the given outcome and warm-up flag. */
+  @Experimental
   public SeriesKey with(IterationOutcome otherOutcome, boolean ofWarmUp) {
     return new SeriesKey(workload, scenario, kind, parent, step, otherOutcome, ofWarmUp);
   }
 
   /** Returns the key of another series of the same scenario. */
+  @Experimental
   public SeriesKey withStep(Kind otherKind, String otherParent, String otherStep) {
     return new SeriesKey(workload, scenario, otherKind, otherParent, otherStep, outcome, warmUp);
   }

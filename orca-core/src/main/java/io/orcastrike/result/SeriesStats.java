@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public interface SeriesStats {
   long duringLoad();
 
   /** Returns the same measurements under another key. */
+  @Experimental
   SeriesStats withKey(SeriesKey other);
 
   /** Returns the sum of this series and another, under this one's key. */

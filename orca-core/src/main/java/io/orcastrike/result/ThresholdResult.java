@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -120,5 +121,6 @@ public interface ThresholdResult {
    * Returns the margin in words, such as {@code margin 94%}; empty where there is none. For a share
    * it returns the limit instead, such as {@code limit 5%}.
    */
+  @Experimental
   String marginText();
 }

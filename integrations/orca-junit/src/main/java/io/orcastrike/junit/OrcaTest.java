@@ -1,5 +1,6 @@
 package io.orcastrike.junit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -54,6 +55,7 @@ public @interface OrcaTest {
    * the environment as on the command line. If a port is known only at run time, or for further
    * settings, give an {@link OrcaRunner} a run with a {@link io.orcastrike.probes.PrometheusProbe}.
    */
+  @Experimental
   String[] metrics() default {};
 
   /**
@@ -62,14 +64,17 @@ public @interface OrcaTest {
    * known only at run time, give an {@link OrcaRunner} a run with a {@link
    * io.orcastrike.probes.JvmProbe}.
    */
+  @Experimental
   String[] jvm() default {};
 
   /**
    * Returns the packages of the application's own code in those JVMs, to tell it from libraries.
    */
+  @Experimental
   String[] jvmPackages() default {};
 
   /** Returns whether to take thread dumps of those JVMs, each of which pauses them briefly. */
+  @Experimental
   boolean jvmSampling() default true;
 
   /**
@@ -78,6 +83,7 @@ public @interface OrcaTest {
    * command line. If a port is known only at run time, give an {@link OrcaRunner} a run with a
    * {@link io.orcastrike.probes.PostgresProbe}.
    */
+  @Experimental
   String[] database() default {};
 
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */

@@ -52,6 +52,7 @@ public record LossPolicy(Kind kind, double tolerated) {
     return new LossPolicy(Kind.RESPREAD, tolerated);
   }
 
+  /** Tells whether a run may go on after losing so many drones of its team. */
   @Experimental
   public boolean canContinue(int lost, int team) {
     return kind != Kind.STOP && lost < team && lost <= tolerated * team;
