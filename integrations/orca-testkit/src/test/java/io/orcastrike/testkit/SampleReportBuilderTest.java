@@ -11,6 +11,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SampleReportBuilderTest {
@@ -33,7 +34,7 @@ class SampleReportBuilderTest {
     assertThat(report.totals().failed()).isEqualTo(10);
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.rates().throughput().orElseThrow()).isEqualTo(9);
-    assertThat(report.rates().scenarioThroughput().values()).containsExactly(9.0);
+    assertThat(report.rates().scenarioThroughput()).isEqualTo(Map.of("buy", 9.0, "browse", 0.0));
     assertThat(report.rates().requests().orElseThrow()).isEqualTo(50);
     assertThat(report.series().getFirst().judged().percentile(50).orElseThrow()).isEqualTo(100);
     assertThat(report.series().getFirst().judged().max().orElseThrow()).isEqualTo(200);
