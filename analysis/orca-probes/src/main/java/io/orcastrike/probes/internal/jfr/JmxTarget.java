@@ -149,7 +149,9 @@ public final class JmxTarget {
   private JMXConnector logIn(Map<String, Object> environment, Consumer<String> remedy)
       throws IOException {
     remedy.accept(
-        "check that the target is running with -Dcom.sun.management.jmxremote.port=" + portOrPid);
+        "check that the target is running with -Dcom.sun.management.jmxremote.port="
+            + portOrPid
+            + ", or that this port is forwarded to its JMX port");
     JmxPort server = JmxPort.find(host, (int) portOrPid);
     if (requiresTls && !server.usesTls()) {
       remedy.accept(
