@@ -6,7 +6,8 @@ import java.util.OptionalLong;
 
 /**
  * The comparison of a ledger with what its reader found in its last call. Warm-up is included. What
- * depends on the reader is empty after a {@link #failure}, and may be too low with a {@link #gap}.
+ * depends on the reader is empty after a {@link #failure}. With a {@link #gap} it may be too low,
+ * so lost, duplicated and unexpected writes are then empty if none was found.
  *
  * <p>Immutable.
  */

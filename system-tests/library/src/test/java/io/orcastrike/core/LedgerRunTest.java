@@ -213,7 +213,7 @@ class LedgerRunTest {
     RunReport report = run(plan(this::store).verify(ORDERS, Duration.ZERO, breaksOff));
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
+    assertThat(report.ledgers().getFirst().lost()).isEmpty();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
     assertThat(report.reasons())
         .map(Notice::toString)

@@ -170,5 +170,6 @@ class LedgerSettlingTest {
     LedgerResult orders = run.await().ledgers().getFirst();
     assertThat(orders.lost().orElseThrow().ids()).contains(written.get());
     assertThat(orders.gap()).contains("late duplicates are unknown");
+    assertThat(orders.duplicated()).isEmpty();
   }
 }

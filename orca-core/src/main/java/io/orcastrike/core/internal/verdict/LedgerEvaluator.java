@@ -14,6 +14,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -47,17 +48,18 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
                   : "no write was acknowledged")
           .build();
     }
-    if (!found.failure().isEmpty()) {
+    Optional<AffectedWrites> known =
+        switch (anomaly) {
+          case LOST -> found.lost();
+          case DUPLICATED -> found.duplicated();
+          case UNEXPECTED -> found.unexpected();
+        };
+    if (known.isEmpty()) {
       return ThresholdResultData.builder(threshold, origin, State.INCONCLUSIVE)
-          .explanation(found.failure())
+          .explanation(found.failure().isEmpty() ? found.gap() : found.failure())
           .build();
     }
-    AffectedWrites writes =
-        switch (anomaly) {
-          case LOST -> found.lost().orElseThrow();
-          case DUPLICATED -> found.duplicated().orElseThrow();
-          case UNEXPECTED -> found.unexpected().orElseThrow();
-        };
+    AffectedWrites writes = known.get();
     double count = (double) writes.count();
     String explanation = writes.count() == 0 ? "" : describe(anomaly, writes, found);
     State state = State.PASSED;
@@ -108,7 +110,8 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
     if (anomaly == Anomaly.LOST && found.found().orElseThrow() == 0) {
       text.append("; the reader found none of the writes, so check that it ")
           .append(
-              found.ignored().orElseThrow() + found.unexpected().orElseThrow().count() == 0
+              found.ignored().orElseThrow() == 0
+                      && found.unexpected().stream().allMatch(ids -> ids.count() == 0)
                   ? "reads where they are stored"
                   : "returns each id exactly as it was written");
     }
