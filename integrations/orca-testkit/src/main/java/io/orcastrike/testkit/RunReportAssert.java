@@ -108,8 +108,9 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return rule(nonNullReport().warnings().isEmpty(), "no warnings");
   }
 
-  /** Verifies that no iteration or step failed. */
+  /** Verifies that an iteration started, and that no iteration or step failed. */
   public RunReportAssert hasNoErrors() {
+    rule(nonNullReport().totals().started() > 0, "at least one iteration");
     boolean none = nonNullReport().errors().isEmpty() && nonNullReport().totals().failed() == 0;
     return rule(none, "no errors");
   }

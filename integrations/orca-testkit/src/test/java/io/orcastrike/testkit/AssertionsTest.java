@@ -115,6 +115,8 @@ class AssertionsTest {
         .hasMessageContaining("p99 of scenario \"shop-0\" (response)")
         .hasMessageContaining("totals: ");
     fails(() -> assertThat(failed).hasNoErrors());
+    fails(() -> assertThat(SampleReports.builder("idle").build()).hasNoErrors())
+        .hasMessageContaining("at least one iteration");
     fails(() -> assertThat(failed).hasNoWarnings());
     fails(() -> assertThat(failed).hasError("shop 9")).hasMessageContaining("shop 9");
     fails(() -> assertThat(failed).hasReason("noise"));
