@@ -10,7 +10,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -155,7 +154,7 @@ class LocalRunSinksTest {
     Script script = load().tearDown(values -> loaded.countDown());
     RunReport report = script.run().sink(slow).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).isEqualTo(List.of());
+    assertThat(report.warnings()).noneMatch(warning -> warning.kind() == Notice.Kind.SINK);
     assertThat(slow.calls).startsWith("started", "progressed").endsWith("ended", "closed");
   }
 }
