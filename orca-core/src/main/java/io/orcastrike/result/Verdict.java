@@ -26,7 +26,7 @@ public enum Verdict {
   INTERRUPTED(130),
   /** Stopped by a termination signal, with the full result up to then. */
   TERMINATED(143),
-  /** A verdict that only a later version knows. It occurs only in results read from files. */
+  /** Only a later version can tell the verdict. It occurs only in results read from files. */
   UNKNOWN(98);
 
   private final int exitCode;

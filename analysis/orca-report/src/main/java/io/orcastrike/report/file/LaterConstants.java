@@ -32,6 +32,7 @@ final class LaterConstants extends DeserializationProblemHandler {
           ThresholdResult.State.INCONCLUSIVE,
           ThresholdResult.Origin.PLAN,
           Threshold.Kind.OTHER,
+          Threshold.Comparison.BELOW,
           Threshold.Unit.NONE,
           DroneResult.State.INCOMPLETE,
           IterationOutcome.FAILED,
@@ -39,12 +40,20 @@ final class LaterConstants extends DeserializationProblemHandler {
           Finding.Kind.OTHER,
           TargetMetric.Kind.NUMBER);
 
+  /** The types whose constants must be known to judge a run. */
+  private static final Set<Class<?>> DECISIVE =
+      Set.of(
+          ThresholdResult.State.class,
+          Threshold.Comparison.class,
+          DroneResult.State.class,
+          IterationOutcome.class);
+
   private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]{0,63}");
   private static final int MAX_NAMED = 10;
 
   private final Set<String> unknown = new TreeSet<>();
 
-  /** False once a series or a threshold cannot be judged, so that no comparison relies on it. */
+  /** False once a series, a threshold or a drone cannot be judged. */
   private boolean isComplete = true;
 
   private LaterConstants() {}
@@ -66,7 +75,9 @@ final class LaterConstants extends DeserializationProblemHandler {
             "the result has values that this version of Orca does not know: "
                 + later.unknown.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")),
             "read it with the version that wrote it");
+    boolean cannotPass = !later.isComplete && report.verdict() == Verdict.PASSED;
     return RunReportData.toBuilder(report)
+        .verdict(cannotPass ? Verdict.UNKNOWN : report.verdict())
         .complete(report.complete() && later.isComplete)
         .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
         .build();
@@ -91,7 +102,7 @@ final class LaterConstants extends DeserializationProblemHandler {
     for (Enum<?> substitute : SUBSTITUTES) {
       if (substitute.getDeclaringClass() == type && CONSTANT.matcher(value).matches()) {
         unknown.add(value);
-        isComplete &= type != IterationOutcome.class && type != ThresholdResult.State.class;
+        isComplete &= !DECISIVE.contains(type);
         return substitute;
       }
     }

@@ -57,8 +57,9 @@ public final class ResultJson implements ResultSink {
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
    * empty. A constant that only a later version knows is replaced, never by a pass, and a warning
-   * names it. If a series or a threshold then cannot be judged, the report is not {@linkplain
-   * RunReport#complete complete}.
+   * names it. If a series, a threshold or a drone then cannot be judged, the report is not
+   * {@linkplain RunReport#complete complete}, and a verdict of {@code PASSED} becomes {@code
+   * UNKNOWN}.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     the version {@link #SCHEMA}; the message says what is wrong, and where

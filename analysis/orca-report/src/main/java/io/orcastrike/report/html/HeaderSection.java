@@ -190,7 +190,7 @@ final class HeaderSection {
       case NOT_COMPLETED -> "The run ended early.";
       case INTERRUPTED -> "Stopped by the user; the result is partial.";
       case TERMINATED -> "Stopped by the system; the result is partial.";
-      case UNKNOWN -> "Only a later version of Orca knows this verdict.";
+      case UNKNOWN -> "Only a later version of Orca can tell the verdict.";
     };
   }
 }

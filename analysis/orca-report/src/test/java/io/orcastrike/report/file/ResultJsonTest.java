@@ -118,15 +118,21 @@ class ResultJsonTest {
   }
 
   @Test
-  void isIncompleteIfASeriesOrThresholdCannotBeJudged() throws IOException {
-    assertThat(withUnknown("/series/0/key", "kind").complete()).isFalse();
-    assertThat(withUnknown("/series/0/key", "outcome").complete()).isFalse();
-    assertThat(withUnknown("/thresholds/0", "state").complete()).isFalse();
-    assertThat(withUnknown("/thresholds/0", "kind").complete()).isTrue();
+  void doesNotPassIfAPartCannotBeJudged() throws IOException {
+    assertThat(
+            List.of(
+                withUnknown("/series/0/key", "kind"),
+                withUnknown("/series/0/key", "outcome"),
+                withUnknown("/thresholds/0", "state"),
+                withUnknown("/thresholds/0", "comparison"),
+                withUnknown("/drones/0", "state")))
+        .allMatch(report -> !report.complete() && report.verdict() == Verdict.UNKNOWN);
+    assertThat(withUnknown("/thresholds/0", "kind"))
+        .matches(report -> report.complete() && report.verdict() == Verdict.PASSED);
   }
 
   private RunReport withUnknown(String path, String field) throws IOException {
-    ObjectNode later = document().put("complete", true);
+    ObjectNode later = document().put("complete", true).put("verdict", "PASSED");
     ((ObjectNode) later.at(path)).put(field, "LATER");
     return read(later.toString());
   }
