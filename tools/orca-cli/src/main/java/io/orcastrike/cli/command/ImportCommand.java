@@ -148,6 +148,13 @@ public final class ImportCommand implements Callable<Integer> {
     } catch (IOException | IllegalArgumentException e) {
       String what = TerminalText.brief("cannot read the recording: " + e.getMessage(), MAX_COLUMNS);
       String where = har == null ? "--curl" : TerminalText.harmless(har.toString());
+      if (har != null && Files.notExists(directory.resolve(har))) {
+        throw CliException.of(
+            "recording not found",
+            where,
+            "a wrong path",
+            "name the file that your browser saved; docs/how-to/record.md shows how to make one");
+      }
       if (isCurl) {
         throw CliException.of(
             what,

@@ -281,6 +281,13 @@ class ImportCommandTest {
   }
 
   @Test
+  void saysThatRecordingIsMissing() {
+    TestConsole console = new TestConsole().in(folder);
+    assertThat(console.run("import", "visit.har")).isEqualTo(2);
+    assertThat(console.err()).contains("recording not found", "visit.har", "a wrong path");
+  }
+
+  @Test
   void givesUpOnImportThatDoesNotEnd() {
     CompletableFuture<String> never = new CompletableFuture<>();
     assertThatThrownBy(() -> ImportCommand.within(Duration.ofMillis(1), never::get))
