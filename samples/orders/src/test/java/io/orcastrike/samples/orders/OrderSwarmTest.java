@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,12 +134,8 @@ class OrderSwarmTest {
 
       assertThat(report.losses()).hasSize(1);
       assertThat(evidence.missing()).isEmpty();
-      assertThat(
-              List.of(
-                  orders.lost().orElseThrow(),
-                  orders.duplicated().orElseThrow(),
-                  orders.unexpected().orElseThrow()))
-          .allMatch(writes -> writes.count() == 0);
+      assertThat(List.of(orders.lost(), orders.duplicated(), orders.unexpected()))
+          .containsOnly(Optional.empty());
       assertThat(orders.unreported().orElseThrow())
           .isPositive()
           .isEqualTo(evidence.rows().size() - orders.found().orElseThrow());
