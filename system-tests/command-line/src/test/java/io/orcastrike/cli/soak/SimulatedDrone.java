@@ -3,6 +3,7 @@ package io.orcastrike.cli.soak;
 import static io.orcastrike.result.IterationOutcome.FAILED;
 import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
+import com.example.SoakPlan;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.soak;
 
+import com.example.SoakPlan;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.soak;
 
+import com.example.SoakPlan;
 import com.sun.management.ThreadMXBean;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.core.Orca;

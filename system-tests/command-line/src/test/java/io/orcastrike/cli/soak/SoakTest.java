@@ -2,6 +2,7 @@ package io.orcastrike.cli.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.SoakPlan;
 import io.orcastrike.cli.Main;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;

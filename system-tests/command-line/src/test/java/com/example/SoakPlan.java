@@ -1,4 +1,4 @@
-package io.orcastrike.cli.soak;
+package com.example;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Metric.errorRate;
@@ -17,13 +17,13 @@ import java.time.Duration;
  * The plan of a simulated run. Its scenario never runs; {@link SimulatedSwarm} stands in for it.
  */
 public final class SoakPlan implements LoadTest {
-  static final int DRONES = 3;
+  public static final int DRONES = 3;
 
   /** Iterations per second, of each drone. */
-  static final int RATE = 20;
+  public static final int RATE = 20;
 
   /** Every so many iterations write to the ledger. */
-  static final int WRITE_EVERY = 10;
+  public static final int WRITE_EVERY = 10;
 
   @Override
   public Plan plan(Parameters parameters) {
