@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares what an iteration cost the target, among the runs that had the same probes. */
 final class CostComparer {
   private static final double MIN_BYTES = 0.03;
-  private static final double MIN_COUNTER = 0.05;
+  static final double MIN_COUNTER = 0.05;
 
   /** Keeps rare background work from counting where a counter is 0, or nearly so. */
   private static final double MIN_EVENTS = 0.05;
@@ -42,6 +42,10 @@ final class CostComparer {
 
   private final List<RunReport> before;
   private final List<RunReport> after;
+
+  /** The earlier runs, without those before the last accepted one. */
+  private final List<RunReport> recent;
+
   private final @Nullable History history;
   private final Load load;
   private final CompareSettings settings;
@@ -51,6 +55,7 @@ final class CostComparer {
   private final List<String> unjudged = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private List<StatementChange> heavierCalls = List.of();
   private boolean knowsSpread = true;
 
   CostComparer(
@@ -65,7 +70,7 @@ final class CostComparer {
     this.load = load;
     this.settings = settings;
     this.probes = SetupDifferences.probes(after.getLast());
-    List<RunReport> recent = history == null ? before : history.sinceAccepted();
+    this.recent = history == null ? before : history.sinceAccepted();
     List<RunReport> all = Stream.concat(after.stream(), recent.stream()).toList();
     all.stream()
         .filter(this::hasProbes)
@@ -75,13 +80,23 @@ final class CostComparer {
     }
     if (load == Load.UNSOUND) {
       omit("costs", "Costs are not compared, because a run was invalid or overloaded.");
+      compareBlocksPerCall();
     } else if (load == Load.OTHER) {
       omit("costs", "Costs are not compared, because the runs had different loads.");
     } else if (before.stream().noneMatch(this::hasProbes)) {
       omit("costs", "Costs are not compared, because the runs had different probes.");
     } else {
+      String blocks = Cost.DATABASE_BLOCKS.id();
+      if (figures(recent, blocks).isEmpty() || figures(after, blocks).isEmpty()) {
+        compareBlocksPerCall();
+      }
+      List<String> unknown = names.stream().filter(this::lacksIterations).toList();
+      if (!unknown.isEmpty()) {
+        explain(unknown);
+      }
       // Whether a method is blamed for time depends on what the database's costs show.
       names.stream()
+          .filter(name -> !unknown.contains(name))
           .sorted(Comparator.comparing(name -> !new CostFormat(name).isOfDatabase()))
           .forEachOrdered(this::compare);
     }
@@ -91,16 +106,16 @@ final class CostComparer {
     return changes;
   }
 
-  /** Names the statements that read more in an overloaded run, as they do after a lost index. */
-  Optional<String> causeOfOverload() {
-    List<RunReport> recent = history == null ? before : history.sinceAccepted();
-    List<StatementChange> statements =
-        load == Load.UNSOUND
-            ? new GrownStatements(recent, after.getLast()).readingPerCall()
-            : List.of();
-    return statements.isEmpty()
+  /** Names the statements that read more per call, where blocks per iteration are not compared. */
+  Optional<String> heavierCalls() {
+    return heavierCalls.isEmpty()
         ? Optional.empty()
-        : Optional.of("in the database, " + CostSummary.statements(statements, text -> text));
+        : Optional.of("in the database, " + CostSummary.statements(heavierCalls, text -> text));
+  }
+
+  /** Tells whether those statements count as a regression, which takes sound runs. */
+  boolean isWorsePerCall() {
+    return !heavierCalls.isEmpty() && load != Load.UNSOUND;
   }
 
   /** Returns the titles of the costs that could not be judged. */
@@ -125,6 +140,42 @@ final class CostComparer {
   private void omit(String title, String note) {
     unjudged.add(title);
     notes.add(note);
+  }
+
+  private void compareBlocksPerCall() {
+    heavierCalls = new GrownStatements(recent, after.getLast()).readingPerCall();
+  }
+
+  /** Tells whether partly measured iterations, and no probe, keep a cost from being compared. */
+  private boolean lacksIterations(String name) {
+    return isPartlyMeasured(figures(after, name).isEmpty() ? after : recent, name);
+  }
+
+  /** Tells whether no run has a figure for a cost, although the probes of one have read it. */
+  private boolean isPartlyMeasured(List<RunReport> runs, String name) {
+    return figures(runs, name).isEmpty()
+        && runs.stream()
+            .filter(run -> hasProbes(run) && probesWorked(run))
+            .flatMap(run -> run.cost(name).stream())
+            .anyMatch(cost -> cost.perIteration().isEmpty());
+  }
+
+  /** Says once why costs are unknown. That is a doubt only if the earlier runs had them. */
+  private void explain(List<String> unknown) {
+    boolean inEarlier = unknown.stream().anyMatch(name -> isPartlyMeasured(recent, name));
+    boolean inLater = unknown.stream().anyMatch(name -> isPartlyMeasured(after, name));
+    String runs =
+        inEarlier && inLater ? "both runs" : inLater ? "the later run" : "the earlier run";
+    String why =
+        ("because too many iterations of %s were cut off or too long; run much longer than an"
+                + " iteration, or leave out the warm-up and let every iteration finish")
+            .formatted(runs);
+    String costs = unknown.size() < names.size() ? "some costs" : "costs";
+    if (unknown.stream().allMatch(name -> figures(recent, name).isEmpty())) {
+      omit(costs, "Orca cannot compare %s per iteration, %s.".formatted(costs, why));
+    } else {
+      doubts.add("%s per iteration are unknown, %s".formatted(costs, why));
+    }
   }
 
   private void compare(String name) {
@@ -286,7 +337,11 @@ final class CostComparer {
 
   /** Tells whether the target did not have a cost, although all probes worked. */
   private static boolean isAbsent(RunReport run, String name) {
-    return run.cost(name).isEmpty() && run.probes().stream().allMatch(ProbeResult::hasData);
+    return run.cost(name).isEmpty() && probesWorked(run);
+  }
+
+  private static boolean probesWorked(RunReport run) {
+    return run.probes().stream().allMatch(ProbeResult::hasData);
   }
 
   private static double[] scaled(List<CostResult> runs) {

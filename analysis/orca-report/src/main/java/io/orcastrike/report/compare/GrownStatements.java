@@ -65,6 +65,10 @@ final class GrownStatements {
       return perIteration(later) * perCall(later) - calls * expected;
     }
 
+    double moreBlocksInTotal() {
+      return later.blocks() - later.calls() * expected;
+    }
+
     StatementChange ofCalls() {
       Kind kind = isNew ? Kind.NEW : Kind.MORE_CALLS;
       return new StatementChangeData(later.text(), kind, isNew ? 0 : calls, perIteration(later));
@@ -79,11 +83,13 @@ final class GrownStatements {
 
   private final List<RunReport> earlier;
   private final Set<String> texts;
+  private final long allBlocks;
   private final List<Pair> pairs;
 
   GrownStatements(List<RunReport> earlier, RunReport later) {
     this.earlier = earlier.stream().filter(run -> !run.statements().isEmpty()).toList();
     this.texts = later.statements().stream().map(StatementResult::text).collect(Collectors.toSet());
+    this.allBlocks = later.statements().stream().mapToLong(StatementResult::blocks).sum();
     this.pairs =
         later.statements().stream()
             .filter(each -> !this.earlier.isEmpty() && !each.text().equals(StatementResult.OTHER))
@@ -105,9 +111,14 @@ final class GrownStatements {
     return largest(isWorse, Pair::moreBlocks).map(Pair::ofBlocks).toList();
   }
 
-  /** Returns the statements that read more in each call, which does not depend on the load. */
+  /**
+   * Returns the statements that read more in each call, by enough to matter among all blocks. That
+   * depends neither on the load nor on a count of iterations.
+   */
   List<StatementChange> readingPerCall() {
-    return largest(Pair::readsMore, pair -> pair.later.blocks()).map(Pair::ofBlocks).toList();
+    double least = CostComparer.MIN_COUNTER * allBlocks;
+    Predicate<Pair> isWorse = pair -> pair.readsMore() && pair.moreBlocksInTotal() >= least;
+    return largest(isWorse, Pair::moreBlocksInTotal).map(Pair::ofBlocks).toList();
   }
 
   private Stream<Pair> largest(Predicate<Pair> wanted, ToDoubleFunction<Pair> size) {
@@ -138,9 +149,12 @@ final class GrownStatements {
             () ->
                 run.statements().stream()
                     .filter(each -> !texts.contains(each.text()) && isAlike(each, later))
-                    .min(
-                        comparingDouble(
-                            each -> Math.abs(perIteration(each) - perIteration(later)))));
+                    .min(comparingDouble(each -> differenceInCalls(each, later))));
+  }
+
+  private static double differenceInCalls(StatementResult one, StatementResult other) {
+    double perIteration = perIteration(one) - perIteration(other);
+    return Math.abs(Double.isNaN(perIteration) ? one.calls() - other.calls() : perIteration);
   }
 
   private static boolean isAlike(StatementResult one, StatementResult other) {

@@ -180,7 +180,10 @@ public final class RunComparer {
         .filter(change -> change.outcome() != Outcome.NOISE)
         .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
         .forEach(change -> reasons.add(change.describe(name -> name)));
-    costs.causeOfOverload().ifPresent(reasons::add);
+    costs.heavierCalls().ifPresent(reasons::add);
+    if (costs.isWorsePerCall()) {
+      outcomes.add(Outcome.WORSE);
+    }
     reasons.addAll(ChangeSummary.of(changes));
 
     List<String> doubts =

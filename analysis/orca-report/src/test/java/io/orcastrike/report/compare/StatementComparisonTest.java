@@ -101,8 +101,11 @@ class StatementComparisonTest {
   void allowsForGrowthOfTables(
       String name, String text, int was, int rowsBefore, int is, int rowsAfter, Outcome outcome) {
     RunReport before = run(statement(PETS, 1, was, rowsBefore));
+    RunReport after = run(statement(text, 1, is, rowsAfter));
 
-    assertThat(judged(before, run(statement(text, 1, is, rowsAfter))).outcome()).isEqualTo(outcome);
+    assertThat(judged(before, after).outcome()).isEqualTo(outcome);
+    assertThat(judged(cutOff(before), cutOff(after)).outcome())
+        .isEqualTo(outcome == Outcome.WORSE ? Outcome.WORSE : Outcome.NOISE);
   }
 
   @Test
@@ -143,6 +146,101 @@ class StatementComparisonTest {
             new GrownStatements(List.of(unknown), run(statement(PETS, 1, 900, 100)))
                 .readingPerCall())
         .hasSize(1);
+  }
+
+  @Test
+  void namesStatementThatLostItsIndexIfJourneysWereCutOff() {
+    RunReport known = run(OWNERS, statement(PETS, 1, 5, 90_000));
+    RunReport before = cutOff(known);
+    RunReport scan = run(OWNERS, statement(PETS, 1, 842, 90_000));
+    RunReport after = cutOff(scan);
+
+    Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
+
+    String named = "select a from pets reads more (blocks per call: 5 to 842)";
+    assertThat(comparison.reasons()).containsExactly("in the database, " + named);
+    assertThat(TextSummary.of(before, after, comparison).text()).contains(named);
+    assertThat(SummaryMarkdown.text(after, comparison)).contains(named);
+    assertThat(ReportPage.of(after).against(before, comparison).html()).contains(named);
+    assertThat(List.of(comparison, judged(known, after), judged(before, scan)))
+        .allMatch(each -> each.outcome() == Outcome.WORSE)
+        .allMatch(each -> each.reasons().getFirst().endsWith(named));
+  }
+
+  @Test
+  void saysOnceWhyCostsOfLongJourneysAreUnknown() {
+    RunReport run = cutOff(run(OWNERS));
+
+    Comparison comparison = judged(run, run);
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(comparison.reasons()).isEmpty();
+    assertThat(comparison.unjudged()).containsExactly("costs");
+    assertThat(comparison.notes())
+        .filteredOn(note -> !note.contains("p95"))
+        .containsExactly(
+            "Orca cannot compare costs per iteration, because too many iterations of both runs"
+                + " were cut off or too long; run much longer than an iteration, or leave out the"
+                + " warm-up and let every iteration finish.");
+    assertThat(judged(run, run(OWNERS)).notes())
+        .filteredOn(note -> !note.contains("p95"))
+        .singleElement()
+        .asString()
+        .contains("iterations of the earlier run were cut off");
+  }
+
+  @Test
+  void isNotComparableIfOnlyLaterJourneysWereCutOff() {
+    Comparison comparison = judged(run(OWNERS), cutOff(run(OWNERS)));
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(comparison.reasons())
+        .singleElement()
+        .asString()
+        .contains("iterations of the later run were cut off");
+  }
+
+  @Test
+  void blamesProbeThatFailedDuringLongJourneys() {
+    RunReport run = cutOff(run(OWNERS));
+    RunReport failed =
+        RunReportData.toBuilder(run)
+            .probes(List.of(new ProbeResult("PostgresProbe", false)))
+            .build();
+
+    Comparison comparison = judged(run, failed);
+
+    assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
+    assertThat(comparison.reasons()).allMatch(reason -> reason.endsWith("check its probes"));
+  }
+
+  @Test
+  void raisesNoAlarmForSmallShareOfAllBlocks() {
+    StatementResult heavy = statement("select a from visits", 1, 1_000, 100_000);
+    RunReport before = cutOff(run(heavy, statement(PETS, 1, 3, 100)));
+    RunReport after = cutOff(run(heavy, statement(PETS, 1, 20, 100)));
+
+    assertThat(judged(before, after).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void raisesNoAlarmIfTwoStatementsOfLongJourneysGainColumn() {
+    RunReport before =
+        run(
+            statement("select a from pets", 9, 3, 100),
+            statement("select b from pets", 1, 90, 100));
+    RunReport after =
+        run(
+            statement("select a, c from pets", 9, 3, 100),
+            statement("select b, c from pets", 1, 90, 100));
+
+    assertThat(judged(cutOff(before), cutOff(after)).outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void saysThatTotalsLeaveOutWarmUp() {
+    assertThat(TextSummary.of(cutOff(run(OWNERS))).text())
+        .contains("in total without warm-up, of the statement");
   }
 
   @Test
@@ -187,6 +285,25 @@ class StatementComparisonTest {
                 new CostResultData("databaseBlocks", blocks, 0, 1, List.of())))
         .statements(List.of(statements))
         .build();
+  }
+
+  /** Returns a run as it is reported if too many of its iterations were only partly measured. */
+  private static RunReport cutOff(RunReport run) {
+    OptionalDouble unknown = OptionalDouble.empty();
+    List<CostResult> costs = new ArrayList<>(run.costs());
+    costs.replaceAll(cost -> new CostResultData(cost.name(), unknown, unknown, 0, List.of()));
+    List<StatementResult> statements = new ArrayList<>(run.statements());
+    statements.replaceAll(
+        each ->
+            new StatementResultData(
+                each.text(),
+                each.calls(),
+                each.rows(),
+                each.blocks(),
+                each.millis(),
+                unknown,
+                each.tables()));
+    return RunReportData.toBuilder(run).costs(costs).statements(statements).build();
   }
 
   private static RunReport withTime(RunReport run, double millis, double share) {

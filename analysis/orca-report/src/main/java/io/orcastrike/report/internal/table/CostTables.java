@@ -33,7 +33,7 @@ public final class CostTables {
 
   /**
    * Returns the statements that took the most time. If their iterations are unknown, it has the
-   * amounts of the whole run.
+   * totals after the warm-up.
    *
    * @param maxText the length to which a statement is clipped
    */
@@ -47,7 +47,9 @@ public final class CostTables {
         .number("blocks", each -> each.blocks() / divisor, Formats::number)
         .number("ms", each -> each.millis() / divisor, Formats::number)
         .column(
-            iterations > 0 ? "per iteration, of the statement" : "in total, of the statement",
+            iterations > 0
+                ? "per iteration, of the statement"
+                : "in total without warm-up, of the statement",
             Kind.TEXT,
             each -> new Cell.Code(TextClipper.statement(each.text(), maxText)));
   }
