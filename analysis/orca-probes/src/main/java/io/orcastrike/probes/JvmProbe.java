@@ -107,7 +107,7 @@ public final class JvmProbe implements Probe {
 
   /**
    * Returns a copy that takes no thread dumps, and so gives no profile. By default, dumps pause the
-   * target for up to about 0.5% of the time.
+   * target for about 0.5% of the time, or 2% on a busy machine.
    */
   public JvmProbe withoutSampling() {
     return new JvmProbe(target, false, packages);

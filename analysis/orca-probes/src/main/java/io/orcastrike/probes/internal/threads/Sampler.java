@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread runs it; any thread may report pauses.
  */
 public final class Sampler {
-  /** The share of the time for which dumps may pause the target. */
-  private static final double PAUSE_BUDGET = 0.005;
-
   private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
 
   /** A dump that took longer was held up by the target, and is no reason to look away. */
@@ -44,12 +41,6 @@ public final class Sampler {
 
   /** Writing many virtual threads takes long even in a healthy JVM. */
   private static final Duration MAX_VIRTUAL_REST = Duration.ofSeconds(10);
-
-  /** The weight of the latest pause in the average. */
-  private static final double LATEST = 0.25;
-
-  /** A pause counts as at most so many usual ones, or a single long one would end the profile. */
-  private static final double OUTLIER = 4;
 
   /** The carriers of a small machine are often all busy by chance. */
   private static final int MIN_BUSY_DUMPS = 3;
@@ -62,7 +53,7 @@ public final class Sampler {
   private final Recorder recorder;
   private final Path file;
   private final DumpParser parser;
-  private volatile double usualPauseNanos = 2e6;
+  private final PauseBudget budget = new PauseBudget();
   private volatile @Nullable String unseenVirtualThreads;
   private volatile boolean sawPlatformRequest;
   private volatile boolean sawVirtualRequest;
@@ -84,9 +75,8 @@ public final class Sampler {
   }
 
   /** Notes for how long a dump has paused the JVM, which decides when the next ones are taken. */
-  public synchronized void paused(Instant time, Duration pause) {
-    double nanos = Math.min((double) pause.toNanos(), OUTLIER * usualPauseNanos);
-    usualPauseNanos = (1 - LATEST) * usualPauseNanos + LATEST * nanos;
+  public void paused(Instant time, Duration pause) {
+    budget.add(pause);
     if (recorder instanceof DumpRecorder dumps) {
       dumps.paused(source, time, pause);
     }
@@ -120,8 +110,7 @@ public final class Sampler {
   }
 
   private long interval(long rest) {
-    double mean =
-        Math.max((double) Math.max(rest, MIN_INTERVAL.toNanos()), usualPauseNanos / PAUSE_BUDGET);
+    long mean = Math.max(Math.max(rest, MIN_INTERVAL.toNanos()), budget.interval().toNanos());
     return (long) (mean * ThreadLocalRandom.current().nextDouble(0.5, 1.5));
   }
 
