@@ -1,7 +1,9 @@
 package io.orcastrike.probes.internal.jfr;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.spi.Probe.Recorder;
 import java.io.Closeable;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session implements AutoCloseable {
   private static final int START_SECONDS = 13;
   private static final Duration MAX_DRAIN = Duration.ofSeconds(6);
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
   private static final Duration MAX_CLEANUP = Duration.ofSeconds(3);
 
   private final JmxTarget target;
@@ -51,6 +54,7 @@ public final class Session implements AutoCloseable {
   private final Thread watcher;
   private volatile String remedy = "";
   private volatile boolean connected;
+  private volatile long answeredNanos = System.nanoTime();
   private volatile @Nullable RemoteRecording recording;
 
   private Session(JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
@@ -148,6 +152,7 @@ public final class Session implements AutoCloseable {
       boolean isLast;
       do {
         polled.poll();
+        answeredNanos = System.nanoTime();
         opened.requireReader();
         opened.renew();
         isLast = closing.await(1, SECONDS);
@@ -185,7 +190,7 @@ public final class Session implements AutoCloseable {
     sampler.finish();
     try {
       if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
-        recorder.warn("the JVM's last events did not arrive in time, so some seconds are missing");
+        recorder.warn(missingEnd());
       }
       events.end();
       closing.countDown();
@@ -198,6 +203,15 @@ public final class Session implements AutoCloseable {
     } finally {
       abandon();
     }
+  }
+
+  private String missingEnd() {
+    Duration silence = Duration.ofSeconds(NANOSECONDS.toSeconds(System.nanoTime() - answeredNanos));
+    return silence.compareTo(MAX_SILENCE) < 0
+        ? "the JVM's last events did not arrive in time, so some seconds are missing"
+        : ("the JVM has not answered for %s, so those seconds are missing; if it still hangs, run"
+                + " jcmd PID Thread.print, and repeat the run without --jvm to rule out the probe")
+            .formatted(Formats.duration(silence));
   }
 
   private void abandon() {

@@ -148,7 +148,7 @@ class JvmProbeTest {
     }
 
     assertThat(totals.dumps).isEmpty();
-    assertThat(totals.warnings).anyMatch(warning -> warning.contains("did not arrive"));
+    assertThat(totals.warnings).anyMatch(warning -> warning.contains("has not answered for"));
     assertThat(chunkFolders()).isSubsetOf(before);
   }
 
