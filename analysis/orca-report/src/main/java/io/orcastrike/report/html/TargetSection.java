@@ -79,7 +79,7 @@ final class TargetSection {
     html.element(
         "h3", "Where the request threads of %s spent their time".formatted(profile.source()));
     String cost =
-        "%s paused the JVM for %s of the time. The longest pause was %s ms; the highest percentiles may include it."
+        "From %s. Sampling paused the JVM for %s of the time. The longest pause was %s ms; the highest percentiles may include it."
             .formatted(
                 Formats.plural((long) profile.slowDumps() + profile.fastDumps(), "thread dump"),
                 Formats.percent(profile.pausedShare()),

@@ -37,7 +37,8 @@ class ProfileReportTest {
         .containsSubsequence(
             "id=\"findings\"",
             "id=\"lanes\"",
-            "210 thread dumps paused the JVM for 0.3% of the time. The longest pause was 12.0 ms",
+            "From 210 thread dumps. Sampling paused the JVM for 0.3% of the time. The longest pause"
+                + " was 12.0 ms",
             "profile-slow.collapsed",
             "profile-fast.collapsed",
             "id=\"thresholds\"");
@@ -89,7 +90,8 @@ class ProfileReportTest {
             "  target  while p95 was above 2 s, 23 threads were waiting for a connection",
             "          from HikariPool-1 (size 10); its connections were held in",
             "          Billing.reserve (line 88), waiting for PostgreSQL",
-            "  profile 210 dumps paused shop:9010 for 0.3% of the time, max 12.0 ms");
+            "  profile from 210 dumps; sampling paused shop:9010 for 0.3% of the time, max 12.0"
+                + " ms");
   }
 
   @Test

@@ -113,7 +113,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   }
 
   private static String cost(Profile profile) {
-    return "profile %s paused %s for %s of the time, max %s ms"
+    return "profile from %s; sampling paused %s for %s of the time, max %s ms"
         .formatted(
             Formats.plural((long) profile.slowDumps() + profile.fastDumps(), "dump"),
             profile.source(),
