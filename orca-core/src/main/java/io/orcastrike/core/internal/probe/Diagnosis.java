@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -8,6 +9,7 @@ import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  * What the probes say about a run.
  *
  * @param findings at most three, the most important first
- * @param warnings of leaks, and of a slow run in which nothing stands out
+ * @param warnings of leaks, and of a slow run with too few dumps or in which nothing stands out
  */
 public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Notice> warnings) {
   private static final int MAX_FINDINGS = 3;
@@ -52,8 +54,17 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
             .map(suspect -> suspect.finding(contrasted.when() + ", "));
     List<Finding> findings = Stream.concat(deadlocks, others).limit(MAX_FINDINGS).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
-    if (findings.isEmpty() && !contrasted.slow().isEmpty()) {
-      warnings.add(rules.nothingStandsOut());
+    if (!contrasted.slow().isEmpty()) {
+      List<String> silent = rules.silentSources();
+      List<String> tooFew =
+          dumps.stream()
+              .filter(history -> !silent.contains(history.source()))
+              .flatMap(history -> tooFewDumps(history, contrasted, findings).stream())
+              .toList();
+      warnings.addAll(tooFew);
+      if (findings.isEmpty() && tooFew.isEmpty()) {
+        warnings.add(rules.nothingStandsOut());
+      }
     }
     return new Diagnosis(
         findings,
@@ -61,11 +72,26 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
         warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList());
   }
 
+  /** It takes more dumps to rule out the application's methods than to name one. */
+  private static Optional<String> tooFewDumps(
+      DumpHistory history, SlowSeconds seconds, List<Finding> findings) {
+    boolean namesMethod = findings.stream().anyMatch(finding -> finding.method().isPresent());
+    int dumps = history.of(RequestTime.slowSeconds(history, seconds)).size();
+    if (dumps >= (namesMethod ? RequestTime.MIN_SAMPLES : Trails.DUMPS_TO_RANK)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("%s: the slow seconds have %s, too few to be sure of the cause; run longer, and on a"
+                + " machine with idle processors, where Orca can take dumps more often")
+            .formatted(history.source(), Formats.plural(dumps, "thread dump")));
+  }
+
   private static Profile profile(DumpHistory history, SlowSeconds seconds, List<LoadSlot> load) {
     int from = load.getFirst().fromSecond();
     int to = load.getLast().toSecond();
     return history.profile(
         RequestTime.slowSeconds(history, seconds),
-        seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast());
+        seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast(),
+        to);
   }
 }

@@ -101,8 +101,10 @@ final class Findings {
 
   /** Says what was measured, for a run without findings. */
   String nothingStandsOut() {
-    if (evidence.isEmpty() && requests.coverage().isEmpty()) {
-      return seconds.when() + ", the probes had no data";
+    List<String> silent = silentSources();
+    if (!silent.isEmpty()) {
+      return "%s, no data came from %s, so the cause is unknown"
+          .formatted(seconds.when(), String.join(" or ", silent));
     }
     Stream<String> capacities =
         ofKind(Kind.SHARE).stream().limit(MAX_CAPACITIES).map(Evidence::text);
@@ -112,6 +114,16 @@ final class Findings {
             capacities)
         .flatMap(part -> part)
         .collect(joining("; "));
+  }
+
+  /** Returns the sources that have no data in the slow seconds. */
+  List<String> silentSources() {
+    List<String> sources =
+        new ArrayList<>(series.stream().map(one -> one.metric().source()).distinct().toList());
+    series.stream()
+        .filter(one -> Evidence.of(one, seconds).isPresent())
+        .forEach(one -> sources.remove(one.metric().source()));
+    return List.copyOf(sources);
   }
 
   /** Pauses that take much of the time, or that are new and about as long as the latency. */

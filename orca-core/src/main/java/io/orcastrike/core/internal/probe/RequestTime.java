@@ -36,13 +36,14 @@ import java.util.function.Predicate;
  * thread's method instead, and if it waits for a pool, to the pool.
  */
 final class RequestTime {
-  /** Fewer samples of a method may be chance. */
+  /** What fewer dumps show may be chance, however many threads it involves. */
   static final int MIN_SAMPLES = 3;
 
   private final List<DumpHistory> histories;
   private final SlowSeconds seconds;
   private final Threads slow = new Threads();
   private final Threads fast = new Threads();
+  private final List<ThreadDump> allSlowDumps = new ArrayList<>();
   private final Trails trails;
   private int slowDumps;
 
@@ -64,6 +65,7 @@ final class RequestTime {
     for (DumpHistory history : histories) {
       List<ThreadDump> dumps = history.of(slowSeconds(history, seconds));
       slow.add(dumps);
+      allSlowDumps.addAll(dumps);
       List<ThreadDump> calm = history.of(seconds.isFast());
       fast.add(calm);
       trails.add(history.source(), dumps, calm.isEmpty() ? history.beforeLoad() : calm);
@@ -220,7 +222,7 @@ final class RequestTime {
   }
 
   private boolean isNew(Group group, Set<String> named) {
-    return group.threads().count() * slowDumps > MIN_SAMPLES - 0.5
+    return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= MIN_SAMPLES
         && group.threads().only(RequestTime::isStuck).count() == 0
         && named.add(group.cause());
   }

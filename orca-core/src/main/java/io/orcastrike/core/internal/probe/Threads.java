@@ -34,6 +34,11 @@ final class Threads {
     return count;
   }
 
+  /** Tells whether a dump has any of them. */
+  boolean appearIn(ThreadDump dump) {
+    return dump.threads().keySet().stream().anyMatch(counts::containsKey);
+  }
+
   /** Returns one of them; there must be one. */
   SampledThread any() {
     return counts.keySet().iterator().next();

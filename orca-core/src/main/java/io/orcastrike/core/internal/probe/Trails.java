@@ -18,7 +18,7 @@ import java.util.Set;
 /** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
 final class Trails {
   /** In fewer dumps, it is chance which of several methods is seen most often. */
-  private static final int DUMPS_TO_RANK = 10;
+  static final int DUMPS_TO_RANK = 10;
 
   private final Threads slow;
   private final double connectionsInUse;

@@ -143,8 +143,12 @@ public final class DumpHistory {
     return dumps.stream().filter(each -> seconds.test(each.second())).map(Timed::dump).toList();
   }
 
-  /** Returns the profile of the slow and the fast seconds. */
-  public Profile profile(IntPredicate slowSeconds, IntPredicate fastSeconds) {
+  /**
+   * Returns the profile of the slow and the fast seconds.
+   *
+   * @param end the second at which the load ended
+   */
+  public Profile profile(IntPredicate slowSeconds, IntPredicate fastSeconds, int end) {
     List<ThreadDump> slow = of(slowSeconds);
     List<ThreadDump> fast = of(fastSeconds);
     Map<List<?>, Stack> merged = new LinkedHashMap<>();
@@ -162,7 +166,7 @@ public final class DumpHistory {
       rest.clear();
       stacks.add(other);
     }
-    double share = Math.min(1, paused.toNanos() / 1e9 / (lastSecond + 1));
+    double share = Math.min(1, paused.toNanos() / 1e9 / Math.max(end, lastSecond + 1));
     return new ProfileData(source, slow.size(), fast.size(), share, longestPause, stacks);
   }
 

@@ -318,6 +318,56 @@ class RequestTimeTest {
   }
 
   @Test
+  void ignoresQueueThatOnlyOneDumpShows() {
+    Map<SampledThread, Integer> passing = Map.of(thread("Vouchers.issue", THREAD, null), 250);
+    target
+        .dumps(s -> s % 3 == 0 ? TargetModel.dump(s == 21 ? passing : Map.of(), 0, false) : null)
+        .waiting("metrics", "waiting for a connection", 1, 200);
+
+    assertThat(texts()).singleElement().asString().endsWith("waiting for a connection");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .startsWith("jvm: the slow seconds have 5 thread dumps, too few")
+        .contains("run longer");
+  }
+
+  @Test
+  void warnsRatherThanNameMethodFromTwoDumps() {
+    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250), 0, false);
+    target.dumps(s -> s == 20 || s == 25 ? dump : null);
+
+    assertThat(texts()).isEmpty();
+    assertThat(warnings()).singleElement().asString().contains("2 thread dumps, too few");
+  }
+
+  @Test
+  void acceptsThreeDumpsThatNameMethod() {
+    ThreadDump dump = TargetModel.dump(Map.of(RESERVE, 250), 0, false);
+    target.dumps(s -> s >= 20 && s % 4 == 0 ? dump : null);
+
+    assertThat(texts()).singleElement().asString().contains("Billing.reserve");
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void namesSourcesThatFellSilentRatherThanSayThatNothingStandsOut() {
+    target
+        .series("pid 7", SHARE, "CPU of the process", s -> s < 3 ? 0.1 : Double.NaN)
+        .series("shop:8080", SHARE, "CPU of the process", s -> s < 1 ? 0.1 : Double.NaN)
+        .sessions(s -> Map.of());
+
+    assertThat(warnings())
+        .containsExactly(
+            "while p95 was above 2 s, no data came from pid 7 or shop:8080, so the cause is"
+                + " unknown");
+  }
+
+  private List<String> warnings() {
+    return target.diagnosis(true).warnings().stream().map(Notice::text).toList();
+  }
+
+  @Test
   void saysIfNoRequestThreadWasRecognised() {
     target.dumps(second -> Map.of(), 0);
 

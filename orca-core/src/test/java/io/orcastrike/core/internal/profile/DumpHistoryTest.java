@@ -33,7 +33,8 @@ class DumpHistoryTest {
       history.add(second, dump("m" + second, 30));
     }
 
-    Profile profile = history.profile(second -> second >= 20_000, second -> second < 20_000);
+    Profile profile =
+        history.profile(second -> second >= 20_000, second -> second < 20_000, 40_000);
 
     assertThat(profile.slowDumps()).isEqualTo(profile.fastDumps()).isBetween(2_000, 5_000);
     assertThat(profile.stacks()).hasSize(200);
@@ -51,12 +52,12 @@ class DumpHistoryTest {
   }
 
   @Test
-  void givesShareOfPausesAndTheLongest() {
-    history.add(9, dump("a", 1));
+  void givesShareOfPausesInTheWholeLoadAndTheLongest() {
+    history.add(0, dump("a", 1));
     history.addPause(Duration.ofMillis(40));
     history.addPause(Duration.ofMillis(10));
 
-    Profile profile = history.profile(second -> false, second -> true);
+    Profile profile = history.profile(second -> false, second -> true, 10);
 
     assertThat(profile.pausedShare()).isEqualTo(0.005);
     assertThat(profile.longestPause()).hasMillis(40);
