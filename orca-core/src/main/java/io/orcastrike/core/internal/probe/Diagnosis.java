@@ -49,8 +49,9 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
         dumps.stream()
             .flatMap(history -> RequestTime.deadlock(history).stream())
             .map(stuck -> stuck.finding(""));
+    suspects = DatabaseFindings.addTo(suspects, contrasted, databases);
     Stream<Finding> others =
-        DatabaseFindings.addTo(suspects, contrasted, databases).stream()
+        (suspects.isEmpty() ? rules.starvation().stream() : suspects.stream())
             .map(suspect -> suspect.finding(contrasted.when() + ", "));
     List<Finding> findings = Stream.concat(deadlocks, others).limit(MAX_FINDINGS).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.core.internal.probe.Evidence.isHttpCalls;
+import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
@@ -12,8 +13,10 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -99,6 +102,18 @@ final class Findings {
     return ranked;
   }
 
+  /**
+   * Returns other processes if they kept threads from running, however few of the requests those
+   * were. That is for a run without other findings: a JVM that lacks processors also accepts
+   * requests late, which no dump shows.
+   */
+  Optional<Suspect> starvation() {
+    double running = requests.running().count();
+    return contention()
+        .filter(others -> running > 1 && gotNoMore(others, running))
+        .map(Findings::otherProcesses);
+  }
+
   /** Says what was measured, for a run without findings. */
   String nothingStandsOut() {
     List<String> silent = silentSources();
@@ -106,12 +121,19 @@ final class Findings {
       return "%s, no data came from %s, so the cause is unknown"
           .formatted(seconds.when(), String.join(" or ", silent));
     }
+    Set<String> described = new HashSet<>();
     Stream<String> capacities =
-        ofKind(Kind.SHARE).stream().limit(MAX_CAPACITIES).map(Evidence::text);
+        ofKind(Kind.SHARE).stream()
+            .sorted(comparingDouble(use -> -use.slow()))
+            .filter(use -> described.add(use.metric().description()))
+            .limit(MAX_CAPACITIES)
+            .map(Evidence::text);
+    String conclusion =
+        contention().isPresent()
+            ? "no cause was found in the target, but its machine was busy with other processes"
+            : "nothing stood out in the target";
     return Stream.of(
-            Stream.of(seconds.when() + ", nothing stood out in the target"),
-            requests.coverage().stream(),
-            capacities)
+            Stream.of(seconds.when() + ", " + conclusion), requests.coverage().stream(), capacities)
         .flatMap(part -> part)
         .collect(joining("; "));
   }
@@ -136,7 +158,7 @@ final class Findings {
         share = Math.max(share, pause.excess() / latency);
       }
       if (share >= NOTABLE) {
-        suspects.add(pause.suspect(share));
+        suspects.add(requests.withPinningCode(pause.suspect(share)));
       }
     }
     return suspects;
@@ -182,11 +204,18 @@ final class Findings {
             && threads.excess() <= 1.5 * seconds.waiting());
   }
 
-  /** Returns the CPU of other processes, if it is mostly they who used up a machine's. */
+  /**
+   * Returns the CPU of other processes, if it is mostly they who used up a machine's. Prefers a
+   * source that also tells how many processors the target got.
+   */
   private Optional<Evidence> contention() {
-    return highest(evidence, Kind.SHARE, Finding.Kind.CPU_CONTENTION)
+    return ofKind(Kind.SHARE).stream()
+        .filter(others -> others.metric().cause() == Finding.Kind.CPU_CONTENTION)
         .filter(others -> isMachineFull(others.metric()))
-        .filter(others -> others.slow() >= MOSTLY || grew(others));
+        .filter(others -> others.slow() >= MOSTLY || grew(others))
+        .max(
+            comparing((Evidence others) -> cpu(others.metric(), Kind.NUMBER).isPresent())
+                .thenComparingDouble(Evidence::slow));
   }
 
   private boolean grew(Evidence others) {
@@ -197,36 +226,39 @@ final class Findings {
 
   /**
    * Other processes come first if the requests needed a processor. Unless they grew, they may
-   * always be that busy. Then they count only if the threads got at most half the time they wanted,
-   * and no more than in the fast seconds.
+   * always be that busy, and count only if the threads got no more.
    */
   private void addContention(Evidence others, List<Suspect> ranked) {
+    double running = requests.mostlyRunning();
+    if (gotNoMore(others, running) || grew(others)) {
+      ranked.add(running > 0 ? 0 : ranked.size(), otherProcesses(others));
+    }
+  }
+
+  /**
+   * Tells whether so many running threads got at most half the time they wanted, and no more than
+   * in the fast seconds.
+   */
+  private boolean gotNoMore(Evidence others, double running) {
+    return cpu(others.metric(), Kind.NUMBER)
+        .filter(used -> running > 2 * used.slow())
+        .filter(used -> seconds.fast().isEmpty() || used.excess() < NOTABLE * used.fast())
+        .isPresent();
+  }
+
+  private static Suspect otherProcesses(Evidence others) {
     String text =
         "other processes used "
             + Formats.percent(others.slow())
             + " of the CPU of the target's machine (including Orca, if it runs there)";
-    double running = requests.mostlyRunning();
-    boolean gotNoMore =
-        cpu(others.metric(), Kind.NUMBER)
-            .filter(used -> running > 2 * used.slow())
-            .filter(used -> seconds.fast().isEmpty() || used.excess() < NOTABLE * used.fast())
-            .isPresent();
-    if (gotNoMore || grew(others)) {
-      Suspect suspect = new Suspect(others.metric(), text, others.slow(), others.slow());
-      ranked.add(running > 0 ? 0 : ranked.size(), suspect);
-    }
+    return new Suspect(others.metric(), text, others.slow(), others.slow());
   }
 
   /** Returns the share or the number of processors in use, from the same source. */
   private Optional<Evidence> cpu(TargetMetric beside, Kind kind) {
-    List<Evidence> ofSource =
-        evidence.stream().filter(one -> one.metric().source().equals(beside.source())).toList();
-    return highest(ofSource, kind, Finding.Kind.CPU);
-  }
-
-  private static Optional<Evidence> highest(List<Evidence> among, Kind kind, Finding.Kind cause) {
-    return among.stream()
-        .filter(one -> one.metric().kind() == kind && one.metric().cause() == cause)
+    return ofKind(kind).stream()
+        .filter(one -> one.metric().source().equals(beside.source()))
+        .filter(one -> one.metric().cause() == Finding.Kind.CPU)
         .max(comparingDouble(Evidence::slow));
   }
 

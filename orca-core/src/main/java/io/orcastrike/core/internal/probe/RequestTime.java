@@ -5,7 +5,6 @@ import static io.orcastrike.core.internal.probe.Suspect.threadsWere;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.probe.Suspect.Blame;
@@ -148,14 +147,38 @@ final class RequestTime {
         "%s, while %s requests waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
   }
 
-  /**
-   * Returns how many request threads were running, or waiting for one that was; 0 unless that is
-   * what held up the requests.
-   */
+  /** Returns the request threads that were running, or waiting for one that was. */
+  Threads running() {
+    return slow.only(thread -> thread.root().activity() == Activity.RUNNING);
+  }
+
+  /** Returns how many those were; 0 unless that is what held up the requests. */
   double mostlyRunning() {
-    Threads running = slow.only(thread -> thread.root().activity() == Activity.RUNNING);
+    Threads running = running();
     boolean isNotable = !bottleneck.isEmpty() || running.count() >= NOTABLE * seconds.moreWaiting();
     return isNotable && running.isMostOf(slow) ? running.count() : 0;
+  }
+
+  /**
+   * Adds the code to a pause by pinned threads. Its metric has only the label of their site, so the
+   * rest comes from the threads that held a carrier there while others waited for one.
+   */
+  Suspect withPinningCode(Suspect pause) {
+    Threads pinned =
+        slow.only(thread -> thread.activity() == Activity.CARRIER)
+            .blockers()
+            .only(thread -> pause.metric().description().endsWith(" " + thread.site().label()));
+    if (pause.blame().kind() != Kind.CARRIER_THREAD || pinned.count() == 0) {
+      return pause;
+    }
+    Site site = pinned.site();
+    String place = String.join(", called from ", siteAndCaller(pinned));
+    return new Suspect(
+        pause.metric(),
+        pause.text().replace(site.label(), place.equals(site.label()) ? place : place + ","),
+        pause.level(),
+        pause.share(),
+        new Blame(Kind.CARRIER_THREAD, "", Optional.of(site), pinned.handler()));
   }
 
   /**
@@ -236,14 +259,7 @@ final class RequestTime {
     if (waiting == 0 || waiting > (1 - NOTABLE) * seconds.waiting() || !bottleneck.isEmpty()) {
       return List.of();
     }
-    // The requests that dumps do not show may belong to all handlers, or to none of them.
-    double scale = Math.min(2, seconds.waiting() / slow.count());
-    Set<String> entries =
-        slow.ranked(RequestTime::entry).stream()
-            .filter(handler -> seconds.fitsFailed(handler.count()))
-            .filter(handler -> seconds.fitsFailed(scale * handler.count()))
-            .map(handler -> entry(handler.any()))
-            .collect(toSet());
+    Set<String> entries = new Handlers(histories, seconds).ofFailedParts();
     return groups(thread -> entries.contains(entry(thread))).stream()
         .filter(group -> group.excess() >= NOTABLE * waiting)
         .filter(group -> !isRunning(group) || !isRunning(all.getFirst()))
@@ -372,17 +388,16 @@ final class RequestTime {
         new Blame(trail.kind(), resource, trail.site(), handler));
   }
 
-  /**
-   * Returns the threads' own site, and its caller if that is the same for most of them. Returns
-   * nothing if they are victims of another method.
-   */
+  /** Returns where the threads are; nothing if they are victims of another method. */
   private static List<String> place(Threads lead, Trail trail) {
     if (lead.any().activity() == Activity.LOGGING) {
       return trail.site().stream().map(Site::label).toList();
     }
-    if (trail.movesOn()) {
-      return List.of();
-    }
+    return trail.movesOn() ? List.of() : siteAndCaller(lead);
+  }
+
+  /** Returns the threads' own site, and its caller if that is the same for most of them. */
+  private static List<String> siteAndCaller(Threads lead) {
     Threads usual = lead.inUsualMethod();
     Threads sameCaller = usual.usual(thread -> thread.site().caller());
     String caller = sameCaller.isMostOf(lead) ? sameCaller.any().site().caller() : "";

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.Selector;
@@ -12,21 +13,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
  * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
  *
+ * @param load all slots after the warm-up
  * @param slow empty in a healthy run
  * @param fast empty if the run was slow throughout
  * @param failed the parts in which a threshold on time or throughput failed; their latency decides
  *     which seconds are slow
  */
-record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
+record SlowSeconds(
+    List<LoadSlot> load, List<Second> slow, List<Second> fast, Set<Selector> failed) {
   /** A p95 below this is never slow. */
   private static final double FLOOR = 0.05;
 
@@ -63,9 +66,9 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
   static SlowSeconds of(List<LoadSlot> load, Set<Selector> failed) {
     List<Second> all = underWay(load.stream().map(slot -> measure(slot, failed)).toList());
     if (all.isEmpty()) {
-      return new SlowSeconds(List.of(), List.of(), failed);
+      return new SlowSeconds(load, List.of(), List.of(), failed);
     }
-    double floor = failed.isEmpty() ? FLOOR_IF_PASSED : FLOOR;
+    double floor = failed.isEmpty() ? Math.max(FLOOR_IF_PASSED, 2 * byDesign(load)) : FLOOR;
     double best = all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
     double limit = Math.max(floor, CONTRAST * best);
     List<Second> warm = withoutColdStart(all, limit);
@@ -78,13 +81,24 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
             ? hasPeaks || 1 - shareOfWaiting(warm, all) > MUCH
             : hasPeaks && shareOfWaiting(peaks, warm) >= MUCH;
     if (best >= floor && !isExplained) {
-      // A step that is this slow, and passed a threshold of its own, is slow by design.
-      boolean isByDesign = failed.isEmpty() && mean(warm, s -> s.slot.slowestPart()) >= best / 2;
-      return new SlowSeconds(isByDesign ? List.of() : atLeast(warm, best), List.of(), failed);
+      return new SlowSeconds(load, atLeast(warm, best), List.of(), failed);
     }
     List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
     return new SlowSeconds(
-        hasPeaks ? worst(peaks) : List.of(), keptUp(fast, load) ? fast : List.of(), failed);
+        load, hasPeaks ? worst(peaks) : List.of(), keptUp(fast, load) ? fast : List.of(), failed);
+  }
+
+  /** Returns the usual latency of the slowest part with a threshold of its own; 0 without any. */
+  private static double byDesign(List<LoadSlot> load) {
+    return load.stream()
+        .flatMap(slot -> slot.parts().entrySet().stream())
+        .filter(part -> part.getValue().latency() > 0)
+        .collect(groupingBy(Map.Entry::getKey))
+        .values()
+        .stream()
+        .mapToDouble(slots -> Evidence.median(slots, part -> part.getValue().latency()))
+        .max()
+        .orElse(0);
   }
 
   private static double shareOfWaiting(List<Second> part, List<Second> all) {
@@ -92,7 +106,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
   }
 
   SlowSeconds withoutFast() {
-    return new SlowSeconds(slow, List.of(), failed);
+    return new SlowSeconds(load, slow, List.of(), failed);
   }
 
   /**
@@ -133,26 +147,12 @@ record SlowSeconds(List<Second> slow, List<Second> fast, Set<Selector> failed) {
     return failedParts().mapToDouble(this::waiting).sum();
   }
 
-  /**
-   * Tells whether so many threads more likely serve a part that failed than other requests. By
-   * Little's law, a handler has about as many threads as its step has requests under way.
-   */
-  boolean fitsFailed(double threads) {
-    DoubleStream passed =
-        slow.getFirst().slot.parts().keySet().stream()
-            .filter(part -> !failed.contains(part))
-            .mapToDouble(this::waiting);
-    DoubleStream rest = DoubleStream.of(Math.max(0, waiting() - waitingInFailed()));
-    return distance(threads, failedParts().mapToDouble(this::waiting))
-        <= distance(threads, DoubleStream.concat(passed, rest));
-  }
-
-  private Stream<Selector> failedParts() {
+  Stream<Selector> failedParts() {
     return failed.stream().filter(part -> !part.equals(Selector.ALL));
   }
 
-  private static double distance(double from, DoubleStream to) {
-    return to.map(each -> Math.abs(Math.log(each / from))).min().orElse(Double.POSITIVE_INFINITY);
+  Stream<Selector> passedParts() {
+    return load.getFirst().parts().keySet().stream().filter(part -> !failed.contains(part));
   }
 
   /** Returns how many requests waited in the slow seconds. */

@@ -182,7 +182,8 @@ class DatabaseFindingsTest {
     IntStream.range(0, 10).forEach(s -> database.add(s, s + 1, Map.of(SCAN.statement(), scan)));
     LoadSlot slot = LoadSlotBuilder.builder().toSecond(10).requests(1_000).build();
     SlowSeconds seconds =
-        new SlowSeconds(List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
+        new SlowSeconds(
+            List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
     return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
         .map(each -> each.finding(""))
         .toList();

@@ -1,0 +1,194 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.result.Finding.Kind.CARRIER_THREAD;
+import static io.orcastrike.result.Finding.Kind.CPU;
+import static io.orcastrike.result.Finding.Kind.CPU_CONTENTION;
+import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
+import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.TargetMetric.Kind.SHARE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.probe.LoadSlot.Part;
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Figures from runs of 1,000 users who think for 10 to 30 s, and so reach the steps in waves. The
+ * step "brochure" takes 1.5 s by design, and has a threshold that it passes.
+ */
+class RecordedRunsTest {
+  private static final int FIRST_SECOND = 25;
+  private static final Selector BROCHURE = new Selector(Optional.empty(), Optional.of("brochure"));
+  private static final Selector CANCEL = new Selector(Optional.empty(), Optional.of("cancel"));
+
+  private static final SampledThread PRINTING =
+      thread("Partner.call", "Pages.brochure", "Pages.brochure", Activity.HTTP, null);
+  private static final SampledThread REFUNDING =
+      thread("Bookings.refund", "Pages.cancel", "Pages.cancel", Activity.SLEEP, null);
+  private static final SampledThread QUOTING =
+      thread("Partner.call", "Rates.session", "Pages.quote", Activity.HTTP, null);
+  private static final SampledThread RUNNING =
+      thread("org.eclipse.jetty", "", "", Activity.RUNNING, null);
+
+  private final DumpHistory dumps = new DumpHistory("jvm", text -> text);
+
+  private static SampledThread thread(
+      String method, String caller, String handler, Activity activity, SampledThread blocker) {
+    Site site = new Site(method, 12, method + " (line 12)", caller, handler, handler);
+    return new SampledThread(List.of(), site, activity, activity.description(), "", blocker);
+  }
+
+  private void dump(int second, int brochure, int cancel, int quote) {
+    var threads = new HashMap<>(Map.of(PRINTING, brochure, REFUNDING, cancel, QUOTING, quote));
+    threads.values().removeIf(count -> count == 0);
+    dumps.add(second, TargetModel.dump(threads, 0, false));
+  }
+
+  /** Takes how many requests of each step ended in each second. 55 others take 15 ms each. */
+  private static List<LoadSlot> load(String brochures, String cancels) {
+    String[] printed = brochures.split(" ", -1);
+    String[] cancelled = cancels.split(" ", -1);
+    List<LoadSlot> load = new ArrayList<>();
+    for (int i = 0; i < printed.length; i++) {
+      int slow = Integer.parseInt(printed[i]);
+      int slower = i < cancelled.length ? Integer.parseInt(cancelled[i]) : 0;
+      Part brochure = new Part(slow > 0 ? 1.51 : 0, 1.51 * slow);
+      Part cancel = new Part(slower > 0 ? 1.8 : 0, 1.8 * slower);
+      load.add(
+          LoadSlotBuilder.builder()
+              .fromSecond(FIRST_SECOND + i)
+              .toSecond(FIRST_SECOND + i + 1)
+              .requests(55L + slow + slower)
+              .latency(slow + slower > 2 ? 1.51 : 0.04)
+              .waited(55 * 0.015 + brochure.waited() + cancel.waited())
+              .parts(Map.of(BROCHURE, brochure, CANCEL, cancel))
+              .build());
+    }
+    return load;
+  }
+
+  private List<Finding> findings(List<LoadSlot> load, Set<Selector> failed) {
+    var any = new TargetSeries(new TargetMetric("jvm", "threads", NUMBER, "threads"), List.of());
+    return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed).findings();
+  }
+
+  /** Both handlers have 23 threads in these dumps, but not at the same times. */
+  @Test
+  void tellsFailedStepFromSlowPageWithAsManyThreads() {
+    List<LoadSlot> load =
+        load(
+            "10 9 11 7 14 8 14 11 13 12 13 19 15 18 12 8 11 12 7 7 5 3 7 7 4 6 5 3 2 3 1 0 0 0 0 0"
+                + " 0 0 0 0 0 0 0 1 0 0 0 0 0 0 0 0 1 1 1 0 0 2 2 0 1 2 2 3 0 2 6 3 2 3",
+            "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 1 0 1 0 1 1 0 0 0 0 0 2 0 1 0 0 2 1 1 2 1"
+                + " 0 1 0 1 3 3 3 1 3 3 0 2 2 0 2 1 4 2 1 3 1 0 1 1 1 1 3");
+    dump(48, 9, 1, 0);
+    dump(52, 5, 0, 1);
+    dump(58, 0, 2, 1);
+    dump(62, 0, 3, 0);
+    dump(68, 0, 1, 0);
+    dump(74, 0, 4, 0);
+    dump(78, 1, 3, 0);
+    dump(81, 2, 2, 0);
+    dump(85, 2, 3, 1);
+    dump(88, 1, 1, 0);
+    dump(92, 3, 3, 1);
+
+    assertThat(findings(load, Set.of(CANCEL)).getFirst().method()).contains("Bookings.refund");
+  }
+
+  @Test
+  void namesNothingIfSlowPageThatPassedSetsTheLatencyOfSomeSeconds() {
+    List<LoadSlot> load =
+        load(
+            "7 12 11 15 13 13 13 17 16 13 11 13 13 14 5 17 14 10 11 6 6 8 8 4 6 4 3 1 0 3 0 0 0 0 0"
+                + " 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 1 0 0 1 0 1 3 2 0 0 1 2 6 2 1 4 2 0 2",
+            "0");
+    Map.of(29, 17, 32, 25, 35, 21, 41, 17, 46, 9, 62, 0, 70, 0, 79, 1)
+        .forEach((second, threads) -> dump(second, threads, 0, 0));
+
+    assertThat(findings(load, Set.of())).isEmpty();
+    assertThat(findings(load, Set.of(BROCHURE))).isNotEmpty();
+  }
+
+  @Test
+  void namesStallInRunThatPassedBesideSlowPage() {
+    var target =
+        new TargetModel(
+                start -> start >= 20 && start < 26 ? 26.01 - start : start % 1 < 0.2 ? 1.5 : 0.01)
+            .failingIn("brochure", start -> start % 1 < 0.2)
+            .series("jvm", PAUSED, "paused", s -> s >= 20 && s < 26 ? 1 : 0);
+
+    assertThat(target.findings(false).getFirst().text()).contains("paused");
+  }
+
+  @Test
+  void givesPinningCodeAsFieldsAndNamesItsCaller() {
+    var waiting = thread("Rates.price", "", "Pages.book", Activity.CARRIER, QUOTING);
+    Finding finding =
+        new TargetModel(start -> 2.5)
+            .dumps(s -> Map.of(waiting, 200, QUOTING, 2, PRINTING, 9), 0)
+            .series(
+                new TargetMetric("jvm", "", PAUSED, "").withCause(CARRIER_THREAD),
+                "blocked by pinned virtual threads in Partner.call (line 12)",
+                s -> 1)
+            .findings(true)
+            .getFirst();
+
+    assertThat(finding.text())
+        .endsWith("in Partner.call (line 12), called from Rates.session, for 100% of the time");
+    assertThat(finding.method()).contains("Partner.call");
+    assertThat(finding.line()).hasValue(12);
+    assertThat(finding.handler()).contains("Pages.quote");
+  }
+
+  /** Other processes are busy throughout, and most of the waiting requests have no thread. */
+  private static Diagnosis onFullMachine(int running) {
+    var target = new TargetModel(start -> start < 15 ? 0.01 : 0.6);
+    target.dumps(s -> s < 15 ? Map.of(PRINTING, 20) : Map.of(PRINTING, 7, RUNNING, running), 0);
+    for (String source : List.of("metrics", "jvm")) {
+      var share = new TargetMetric(source, "", SHARE, "");
+      target
+          .series(share.withCause(CPU), "CPU of the process", s -> 0.08)
+          .series(share.withCause(CPU), "CPU of the machine", s -> s < 15 ? 0.94 : 1)
+          .series(share.withCause(CPU_CONTENTION), "CPU of others", s -> s < 15 ? 0.83 : 0.91);
+    }
+    var processors = new TargetMetric("jvm", "", NUMBER, "").withCause(CPU);
+    return target.series(processors, "used", s -> s < 15 ? 0.2 : 0.17).diagnosis(true);
+  }
+
+  @Test
+  void namesOtherProcessesIfTheyStarvedSomeThreadsAndNothingElseStandsOut() {
+    Diagnosis diagnosis = onFullMachine(3);
+
+    assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
+    assertThat(diagnosis.warnings()).isEmpty();
+  }
+
+  @Test
+  void onlyWarnsOfOtherProcessesIfHardlyAnyThreadWantedProcessor() {
+    Diagnosis diagnosis = onFullMachine(1);
+
+    assertThat(diagnosis.findings()).isEmpty();
+    assertThat(diagnosis.warnings())
+        .extracting(Notice::text)
+        .singleElement()
+        .asString()
+        .contains("its machine was busy with other processes")
+        .containsOnlyOnce("CPU of the process")
+        .doesNotContain("nothing stood out");
+  }
+}
