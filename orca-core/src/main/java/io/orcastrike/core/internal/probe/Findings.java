@@ -229,7 +229,7 @@ final class Findings {
    * always be that busy, and count only if the threads got no more.
    */
   private void addContention(Evidence others, List<Suspect> ranked) {
-    double running = requests.mostlyRunning();
+    double running = requests.notablyRunning();
     if (gotNoMore(others, running) || grew(others)) {
       ranked.add(running > 0 ? 0 : ranked.size(), otherProcesses(others));
     }

@@ -152,11 +152,13 @@ final class RequestTime {
     return slow.only(thread -> thread.root().activity() == Activity.RUNNING);
   }
 
-  /** Returns how many those were; 0 unless that is what held up the requests. */
-  double mostlyRunning() {
+  /** Returns how many those were; 0 unless many ran, or that is what held up the requests. */
+  double notablyRunning() {
     Threads running = running();
     boolean isNotable = !bottleneck.isEmpty() || running.count() >= NOTABLE * seconds.moreWaiting();
-    return isNotable && running.isMostOf(slow) ? running.count() : 0;
+    boolean areMany =
+        slow.only(thread -> thread.activity() == Activity.RUNNING).count() >= Findings.MANY_THREADS;
+    return areMany || (isNotable && running.isMostOf(slow)) ? running.count() : 0;
   }
 
   /**

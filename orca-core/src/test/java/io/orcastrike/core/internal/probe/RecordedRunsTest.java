@@ -155,10 +155,11 @@ class RecordedRunsTest {
     assertThat(finding.handler()).contains("Pages.quote");
   }
 
-  /** Other processes are busy throughout, and most of the waiting requests have no thread. */
-  private static Diagnosis onFullMachine(int running) {
+  /** Other processes are busy throughout. In the slow seconds, about 60 requests wait. */
+  private static Diagnosis onFullMachine(int printing, int running) {
     var target = new TargetModel(start -> start < 15 ? 0.01 : 0.6);
-    target.dumps(s -> s < 15 ? Map.of(PRINTING, 20) : Map.of(PRINTING, 7, RUNNING, running), 0);
+    var slow = Map.of(PRINTING, printing, RUNNING, running);
+    target.dumps(s -> s < 15 ? Map.of(PRINTING, 20) : slow, 0);
     for (String source : List.of("metrics", "jvm")) {
       var share = new TargetMetric(source, "", SHARE, "");
       target
@@ -172,15 +173,22 @@ class RecordedRunsTest {
 
   @Test
   void namesOtherProcessesIfTheyStarvedSomeThreadsAndNothingElseStandsOut() {
-    Diagnosis diagnosis = onFullMachine(3);
+    Diagnosis diagnosis = onFullMachine(7, 3);
 
     assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
     assertThat(diagnosis.warnings()).isEmpty();
   }
 
   @Test
+  void namesOtherProcessesBeforeTheWaitsOfJvmWithManyStarvedThreads() {
+    assertThat(onFullMachine(68, 11).findings())
+        .extracting(Finding::kind)
+        .containsExactly(CPU_CONTENTION, Finding.Kind.HTTP_CALL);
+  }
+
+  @Test
   void onlyWarnsOfOtherProcessesIfHardlyAnyThreadWantedProcessor() {
-    Diagnosis diagnosis = onFullMachine(1);
+    Diagnosis diagnosis = onFullMachine(7, 1);
 
     assertThat(diagnosis.findings()).isEmpty();
     assertThat(diagnosis.warnings())
