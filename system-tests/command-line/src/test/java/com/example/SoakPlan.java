@@ -14,7 +14,8 @@ import io.orcastrike.api.Plan;
 import java.time.Duration;
 
 /**
- * The plan of a simulated run. Its scenario never runs; {@link SimulatedSwarm} stands in for it.
+ * The plan of a simulated run. Its scenario never runs; {@code SimulatedSwarm} stands in for it. It
+ * is loaded from a jar, so it cannot be in one of Orca's packages.
  */
 public final class SoakPlan implements LoadTest {
   public static final int DRONES = 3;
