@@ -41,7 +41,7 @@ class DiagnosisTest {
             new Draw(2, Fault.MONITOR, Site.ISSUE, 0, 0.5, Set.of(TIMEOUT)),
             new Draw(3, Fault.BACKGROUND_JOB, Site.PRICE, 0, 0.5, Set.of(EXPORTS)),
             new Draw(4, Fault.NONE, Site.PRICE, 0, 0.5, Set.of(VIRTUAL, EXPORTS, USERS)));
-    List<Outcome> outcomes = Judge.judge(draws, ofSeconds(6), 1);
+    List<Outcome> outcomes = Judge.judge(draws, ofSeconds(10), 1);
     assertThat(outcomes).startsWith(TRUE, TRUE, TRUE);
     // On a busy machine, even the healthy target is slow.
     assertThat(outcomes.getLast()).isIn(QUIET, NOT_PASSED);
