@@ -4,7 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
-
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.spi.Transport;

@@ -48,7 +48,8 @@ public final class HostLibrary {
     COPIED_WITHOUT_JACKSON
   }
 
-  public static final HostLibrary API = api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest");
+  public static final HostLibrary API =
+      api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest");
 
   /** The first that has a package owns it, so orca-websocket precedes orca-http. */
   private static final List<HostLibrary> ALL =
