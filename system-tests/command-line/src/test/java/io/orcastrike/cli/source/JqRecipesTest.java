@@ -14,7 +14,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesKey.Kind;
@@ -115,20 +114,22 @@ class JqRecipesTest {
   }
 
   private static RunReport withLedger(int lost, int duplicated, String failure) {
-    LedgerResult orders =
+    LedgerResultDataBuilder orders =
         LedgerResultDataBuilder.builder()
             .name("orders")
             .prefix("run-")
             .attempted(110)
             .acknowledged(100)
-            .lost(Optional.of(new AffectedWrites(lost, List.of(), List.of())))
-            .duplicated(Optional.of(new AffectedWrites(duplicated, List.of(), List.of())))
-            .unexpected(Optional.of(AffectedWrites.NONE))
-            .recovered(Optional.of(AffectedWrites.NONE))
             .failure(failure)
-            .gap("")
-            .build();
-    return report().ledgers(List.of(orders)).build();
+            .gap("");
+    if (failure.isEmpty()) {
+      orders
+          .lost(Optional.of(new AffectedWrites(lost, List.of(), List.of())))
+          .duplicated(Optional.of(new AffectedWrites(duplicated, List.of(), List.of())))
+          .unexpected(Optional.of(AffectedWrites.NONE))
+          .recovered(Optional.of(AffectedWrites.NONE));
+    }
+    return report().ledgers(List.of(orders.build())).build();
   }
 
   private JsonNode jq(int recipe, RunReport report, int exitCode) throws Exception {
