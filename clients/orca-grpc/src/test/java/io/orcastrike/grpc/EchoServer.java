@@ -30,9 +30,10 @@ import java.util.concurrent.LinkedBlockingQueue;
  * leaves it open, and any other word is sent back. It reads nothing of a call with the header
  * "deaf".
  */
-final class EchoServer implements AutoCloseable {
-  static final MethodDescriptor<String, String> UNARY = method("t.Echo/One", MethodType.UNARY);
-  static final MethodDescriptor<String, String> DOWN =
+public final class EchoServer implements AutoCloseable {
+  public static final MethodDescriptor<String, String> UNARY =
+      method("t.Echo/One", MethodType.UNARY);
+  public static final MethodDescriptor<String, String> DOWN =
       method("t.Echo/Down", MethodType.SERVER_STREAMING);
   static final MethodDescriptor<String, String> UP =
       method("t.Echo/Up", MethodType.CLIENT_STREAMING);

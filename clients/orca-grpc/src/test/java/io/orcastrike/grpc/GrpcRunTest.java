@@ -3,6 +3,7 @@ package io.orcastrike.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import example.EchoLoad;
 import io.grpc.CallOptions;
 import io.grpc.ServerCall;
 import io.grpc.stub.ClientCalls;

@@ -2,6 +2,7 @@ package io.orcastrike.nativetls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import example.Visit;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;

@@ -1,4 +1,4 @@
-package io.orcastrike.nativetls;
+package example;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;

@@ -1,4 +1,4 @@
-package io.orcastrike.grpc;
+package example;
 
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -9,12 +9,15 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.grpc.EchoServer;
+import io.orcastrike.grpc.GrpcChannel;
+import io.orcastrike.grpc.GrpcClient;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A load test in which each of 100 users sends the given words once. */
 public final class EchoLoad implements LoadTest {
-  static final int USERS = 100;
+  public static final int USERS = 100;
 
   private @Nullable GrpcClient grpc;
 
