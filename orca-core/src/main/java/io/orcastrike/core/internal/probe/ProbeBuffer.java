@@ -224,6 +224,15 @@ final class ProbeBuffer {
     }
 
     @Override
+    public void pinned(String source, Instant time, Site site, Duration duration) {
+      synchronized (ProbeBuffer.this) {
+        if (start != null && seconds(start, time) >= measuredFrom) {
+          history(source).addPinned(site, duration);
+        }
+      }
+    }
+
+    @Override
     public void executed(String source, Instant from, Instant to, Map<String, Usage> statements) {
       Usage all = statements.values().stream().reduce(Usage.NONE, Usage::plus);
       count(source, Cost.DATABASE_STATEMENTS.id(), from, to, (double) all.calls());

@@ -38,6 +38,8 @@ final class RequestTime {
   /** What fewer dumps show may be chance, however many threads it involves. */
   static final int MIN_SAMPLES = 3;
 
+  private static final String CALLED_FROM = ", called from ";
+
   private final List<DumpHistory> histories;
   private final SlowSeconds seconds;
   private final Threads slow = new Threads();
@@ -161,26 +163,22 @@ final class RequestTime {
     return areMany || (isNotable && running.isMostOf(slow)) ? running.count() : 0;
   }
 
-  /**
-   * Adds the code to a pause by pinned threads. Its metric has only the label of their site, so the
-   * rest comes from the threads that held a carrier there while others waited for one.
-   */
+  /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
   Suspect withPinningCode(Suspect pause) {
-    Threads pinned =
-        slow.only(thread -> thread.activity() == Activity.CARRIER)
-            .blockers()
-            .only(thread -> pause.metric().description().endsWith(" " + thread.site().label()));
+    Threads pinned = new Threads();
+    histories.stream()
+        .filter(history -> history.source().equals(pause.metric().source()))
+        .forEach(history -> pinned.addPinned(history.pinned()));
     if (pause.blame().kind() != Kind.CARRIER_THREAD || pinned.count() == 0) {
       return pause;
     }
-    Site site = pinned.site();
-    String place = String.join(", called from ", siteAndCaller(pinned));
+    Threads usual = pinned.inUsualMethod();
     return new Suspect(
         pause.metric(),
-        pause.text().replace(site.label(), place.equals(site.label()) ? place : place + ","),
+        pause.text() + "; they were pinned in " + String.join(CALLED_FROM, siteAndCaller(usual)),
         pause.level(),
         pause.share(),
-        new Blame(Kind.CARRIER_THREAD, "", Optional.of(site), pinned.handler()));
+        new Blame(Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
   }
 
   /**
@@ -370,7 +368,7 @@ final class RequestTime {
     String activity = same.map(wait -> wait.metric().description()).orElse(lead.description());
     List<String> place = place(lead, trail);
     String text =
-        (place.isEmpty() ? "" : "in " + String.join(", called from ", place) + ", ")
+        (place.isEmpty() ? "" : "in " + String.join(CALLED_FROM, place) + ", ")
             + describe(group, activity, trail)
             + remark;
     // A leak, or a lack of carriers, holds up every handler alike.

@@ -1,8 +1,10 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,15 @@ final class Threads {
   /** Adds the threads of one of so many dumps. */
   void add(Map<SampledThread, Integer> threads, int dumps) {
     threads.forEach((thread, number) -> add(thread, 1.0 * number / dumps));
+  }
+
+  /** Adds pinned threads, each of which counts by the seconds that it was pinned. */
+  void addPinned(Map<Site, Duration> times) {
+    times.forEach(
+        (site, time) ->
+            add(
+                new SampledThread(List.of(), site, Activity.CARRIER, "", "", null),
+                time.toMillis() / 1e3));
   }
 
   private void add(SampledThread thread, double number) {

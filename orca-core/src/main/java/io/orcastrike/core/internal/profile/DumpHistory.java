@@ -7,6 +7,7 @@ import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.internal.ProfileData;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,11 +28,13 @@ public final class DumpHistory {
 
   private static final int MAX_STACKS = 200;
   private static final int MAX_BEFORE_LOAD = 3;
+  private static final int MAX_PINNED_SITES = 1_000;
 
   private final String source;
   private final UnaryOperator<String> mask;
   private List<Timed> dumps = new ArrayList<>();
   private final List<ThreadDump> beforeLoad = new ArrayList<>();
+  private final Map<Site, Duration> pinned = new LinkedHashMap<>();
 
   /** Lets equal threads share their memory. */
   private final Map<SampledThread, SampledThread> shared = new HashMap<>();
@@ -136,6 +139,19 @@ public final class DumpHistory {
   public void addPause(Duration pause) {
     paused = paused.plus(pause);
     longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
+  }
+
+  /** Adds the time for which a virtual thread was pinned. Only the first 1,000 sites are kept. */
+  public void addPinned(Site site, Duration duration) {
+    Site masked = site.masked(mask);
+    if (pinned.size() < MAX_PINNED_SITES || pinned.containsKey(masked)) {
+      pinned.merge(masked, duration, Duration::plus);
+    }
+  }
+
+  /** Returns for how long virtual threads were pinned at each site. */
+  public Map<Site, Duration> pinned() {
+    return Collections.unmodifiableMap(pinned);
   }
 
   /** Returns the dumps of the selected seconds, in order. */

@@ -18,6 +18,9 @@ public interface DumpRecorder {
   /** Records for how long a dump paused a JVM. */
   void paused(String source, Instant time, Duration pause);
 
+  /** Records where a virtual thread kept its carrier while it waited, and for how long. */
+  void pinned(String source, Instant time, Site site, Duration duration);
+
   /**
    * Records a sample of a cost. Those of the warm-up are dropped.
    *

@@ -137,19 +137,20 @@ class RecordedRunsTest {
 
   @Test
   void givesPinningCodeAsFieldsAndNamesItsCaller() {
-    var waiting = thread("Rates.price", "", "Pages.book", Activity.CARRIER, QUOTING);
     Finding finding =
         new TargetModel(start -> 2.5)
-            .dumps(s -> Map.of(waiting, 200, QUOTING, 2, PRINTING, 9), 0)
+            .dumps(s -> Map.of(PRINTING, 9), 0)
+            .pinned(REFUNDING.site(), 3)
+            .pinned(QUOTING.site(), 57)
             .series(
                 new TargetMetric("jvm", "", PAUSED, "").withCause(CARRIER_THREAD),
-                "blocked by pinned virtual threads in Partner.call (line 12)",
+                "blocked by pinned virtual threads",
                 s -> 1)
             .findings(true)
             .getFirst();
 
     assertThat(finding.text())
-        .endsWith("in Partner.call (line 12), called from Rates.session, for 100% of the time");
+        .endsWith("time; they were pinned in Partner.call (line 12), called from Rates.session");
     assertThat(finding.method()).contains("Partner.call");
     assertThat(finding.line()).hasValue(12);
     assertThat(finding.handler()).contains("Pages.quote");

@@ -4,6 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -14,6 +15,7 @@ import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +136,12 @@ final class TargetModel {
         .forEach(s -> history.add(s, dump.apply(s)));
     dumps.add(history);
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
+  }
+
+  /** Adds the time for which the threads of the last JVM were pinned at a site. */
+  TargetModel pinned(Site site, int seconds) {
+    dumps.getLast().addPinned(site, Duration.ofSeconds(seconds));
+    return this;
   }
 
   /** Adds a sample of a database's sessions for each second, and a series that it always has. */

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.jfr;
 
+import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.result.Finding;
@@ -9,7 +10,6 @@ import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import jdk.jfr.consumer.EventStream;
 import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordedStackTrace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,15 +39,12 @@ final class Events {
   /** Periodic events also come at each start of a chunk. */
   private static final Duration MIN_ROUND = Duration.ofMillis(600);
 
-  private static final int MAX_SITES = 100;
-
   private final String source;
   private final Recorder recorder;
   private final Sampler sampler;
 
   private final RecordedStacks stacks;
   private final CostSamples costs;
-  private final Map<String, Double> pinnedAt = new HashMap<>();
 
   // Seconds that are not recorded yet.
   private double gcPause;
@@ -207,15 +205,10 @@ final class Events {
             Finding.Kind.CPU_THROTTLING,
             "throttled by its container's CPU limit",
             throttled);
-    String site =
-        pinnedAt.isEmpty()
-            ? ""
-            : " in " + Collections.max(pinnedAt.entrySet(), Map.Entry.comparingByValue()).getKey();
     // Virtual threads stand still only while every carrier is pinned, one for each processor.
     double carriers = Math.min(1, pinned / ended.length);
     ended.set(
-        new TargetMetric(
-                source, "jfr_pinned", Kind.PAUSED, "blocked by pinned virtual threads" + site)
+        new TargetMetric(source, "jfr_pinned", Kind.PAUSED, "blocked by pinned virtual threads")
             .withCause(Finding.Kind.CARRIER_THREAD),
         Math.pow(carriers, processors));
     pinned -= carriers * ended.length;
@@ -255,11 +248,9 @@ final class Events {
 
   private void pinned(RecordedEvent event) {
     pinned += seconds(event.getDuration()) / processors;
-    if (event.getStackTrace() != null) {
-      String site = stacks.label(event.getStackTrace());
-      if (pinnedAt.size() < MAX_SITES || pinnedAt.containsKey(site)) {
-        pinnedAt.merge(site, seconds(event.getDuration()), Double::sum);
-      }
+    RecordedStackTrace trace = event.getStackTrace();
+    if (trace != null && recorder instanceof DumpRecorder profile) {
+      profile.pinned(source, time(event), stacks.site(trace), event.getDuration());
     }
   }
 

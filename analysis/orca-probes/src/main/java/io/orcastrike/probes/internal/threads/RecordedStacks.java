@@ -34,8 +34,8 @@ public final class RecordedStacks {
   }
 
   /** Returns the application's method and line, or else the library. */
-  public String label(RecordedStackTrace trace) {
-    return stack(trace).site().label();
+  public Site site(RecordedStackTrace trace) {
+    return stack(trace).site();
   }
 
   /**

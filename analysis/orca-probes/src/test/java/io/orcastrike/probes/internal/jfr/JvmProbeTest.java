@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
@@ -186,6 +188,23 @@ class JvmProbeTest {
         .singleElement()
         .asString()
         .contains("-XX:FlightRecorderOptions:stackdepth=");
+  }
+
+  @Test
+  @Tag("machine")
+  void recordsWhereVirtualThreadWasPinned() throws Exception {
+    Process jvm = shop(List.of(), "src/test/resources/Pinner.java");
+    jvm.inputReader(UTF_8).readLine();
+
+    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+      jvm.getOutputStream().write(1);
+      jvm.getOutputStream().flush();
+      await(() -> !totals.pinned.isEmpty());
+    }
+
+    assertThat(totals.pinned)
+        .extracting(Site::label, Site::caller)
+        .contains(tuple("Rates.fetch (line 19)", "Pinner.quote (line 11)"));
   }
 
   @Test

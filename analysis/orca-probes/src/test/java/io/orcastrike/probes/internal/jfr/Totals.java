@@ -21,6 +21,7 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   final Map<String, String> descriptions = new ConcurrentHashMap<>();
   public final List<ThreadDump> dumps = new CopyOnWriteArrayList<>();
   final List<Duration> pauses = new CopyOnWriteArrayList<>();
+  final List<Site> pinned = new CopyOnWriteArrayList<>();
   public final List<String> warnings = new CopyOnWriteArrayList<>();
   final Map<String, Double> counts = new ConcurrentHashMap<>();
   final Map<String, Double> sampled = new ConcurrentHashMap<>();
@@ -53,6 +54,11 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   @Override
   public void paused(String source, Instant time, Duration pause) {
     pauses.add(pause);
+  }
+
+  @Override
+  public void pinned(String source, Instant time, Site site, Duration duration) {
+    pinned.add(site);
   }
 
   @Override
