@@ -52,15 +52,20 @@ final class Findings {
   private final List<TargetSeries> series;
   private final RequestTime requests;
   private final List<Evidence> evidence;
+  private final List<String> silent;
 
   Findings(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
     this.seconds = seconds;
     this.series = series;
     this.requests = new RequestTime(dumps, seconds, mostConnectionsInUse(series, seconds));
-    this.evidence =
+    List<Evidence> all =
+        series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
+    this.evidence = all.stream().filter(one -> !requests.covers(one.metric())).toList();
+    this.silent =
         series.stream()
-            .filter(one -> !requests.covers(one.metric()))
-            .flatMap(one -> Evidence.of(one, seconds).stream())
+            .map(one -> one.metric().source())
+            .distinct()
+            .filter(source -> all.stream().noneMatch(one -> one.metric().source().equals(source)))
             .toList();
   }
 
@@ -116,7 +121,6 @@ final class Findings {
 
   /** Says what was measured, for a run without findings. */
   String nothingStandsOut() {
-    List<String> silent = silentSources();
     if (!silent.isEmpty()) {
       return "%s, no data came from %s, so the cause is unknown"
           .formatted(seconds.when(), String.join(" or ", silent));
@@ -140,12 +144,7 @@ final class Findings {
 
   /** Returns the sources that have no data in the slow seconds. */
   List<String> silentSources() {
-    List<String> sources =
-        new ArrayList<>(series.stream().map(one -> one.metric().source()).distinct().toList());
-    series.stream()
-        .filter(one -> Evidence.of(one, seconds).isPresent())
-        .forEach(one -> sources.remove(one.metric().source()));
-    return List.copyOf(sources);
+    return silent;
   }
 
   /** Pauses that take much of the time, or that are new and about as long as the latency. */
