@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,31 @@ class SwarmUsageTest {
   void rejectsRunCountBelowOne() {
     refused("--runs: ", "drone", "--accept-inline", "--runs=-1");
     assertThat(console.err()).contains("was -1", "try: orca drone --help");
+  }
+
+  @Test
+  void warnsThatMaxDurationOfRunsDoesNotLimitADrone() throws Exception {
+    Files.writeString(folder.resolve("orca.yaml"), "max-duration: 1m\n");
+    Map<String, String> ofRuns = Map.of("ORCA_MAX_DURATION", "1m");
+
+    assertThat(droneOutput(ofRuns))
+        .contains("max-duration (from ORCA_MAX_DURATION) does not limit a drone")
+        .contains("set ORCA_DRONE_MAX_DURATION");
+    assertThat(droneOutput(Map.of(), "--config=orca.yaml")).contains("(from orca.yaml)");
+    assertThat(droneOutput(ofRuns, "--max-duration=5m")).doesNotContain("does not limit");
+    assertThat(droneOutput(Map.of())).doesNotContain("does not limit");
+  }
+
+  /** Returns what a drone prints that exits at once. */
+  private String droneOutput(Map<String, String> environment, String... options) {
+    TestConsole drone = new TestConsole().in(folder);
+    environment.forEach(drone::with);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("drone", "--on=redis://" + redis.hostAndPort(), "--run-within=1ms"));
+    arguments.addAll(List.of(options));
+    assertThat(drone.run(arguments.toArray(String[]::new))).as(drone.err()).isZero();
+    return drone.err();
   }
 
   /** Writes the result of a run of that test. */

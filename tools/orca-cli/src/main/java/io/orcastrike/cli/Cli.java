@@ -125,7 +125,7 @@ final class Cli {
     commands.put("run", () -> new RunCommand(console, configuration));
     commands.put("lead", () -> new LeadCommand(console, configuration));
     commands.put("find", () -> new FindCommand(console, configuration));
-    commands.put("drone", () -> new DroneCommand(console));
+    commands.put("drone", () -> new DroneCommand(console, configuration));
     commands.put(
         "kubernetes",
         () ->

@@ -2,6 +2,7 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
+import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.LimitOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -64,6 +65,7 @@ public final class DroneCommand implements Callable<Integer> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
   private final Console console;
+  private final Configuration configuration;
 
   @Option(
       names = "--name",
@@ -135,8 +137,9 @@ public final class DroneCommand implements Callable<Integer> {
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  public DroneCommand(Console console) {
+  public DroneCommand(Console console, Configuration configuration) {
     this.console = console;
+    this.configuration = configuration;
   }
 
   @Override
@@ -144,6 +147,9 @@ public final class DroneCommand implements Callable<Integer> {
     LogbackSetup.ofService(common.verbose);
     SwarmConnector found = new SwarmConnector(console, swarms, plugins);
     DroneLimits limits = limiting.limits();
+    if (limits.maxDuration().isEmpty()) {
+      configuration.find("max-duration").ifPresent(this::warnOfNoLimit);
+    }
     AllowedSources places = AllowedSources.of(allowed, console.directory());
     LivenessMonitor heartbeat = new LivenessMonitor(Clock.system());
     Path file = alive == null ? null : console.directory().resolve(alive);
@@ -175,6 +181,14 @@ public final class DroneCommand implements Callable<Integer> {
       console.screen().line("may send load " + limits);
       return serve(builder, living);
     }
+  }
+
+  /** It is no error, since a leader may share the drone's environment or file. */
+  private void warnOfNoLimit(Configuration.Value ofRuns) {
+    String warning =
+        "warning: max-duration (from %s) does not limit a drone;"
+            + " set ORCA_DRONE_MAX_DURATION or the key drone-max-duration";
+    console.screen().line(warning.formatted(ofRuns.origin()));
   }
 
   private int serve(DroneBuilder builder, @Nullable HeartbeatFile living)

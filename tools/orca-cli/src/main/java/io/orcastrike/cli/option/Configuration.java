@@ -96,9 +96,11 @@ public final class Configuration {
   /** Returns the value of a non-map option. */
   Optional<Value> find(OptionSpec option) {
     String key = key(option);
-    if (!isKey(option) || MAPS.contains(key)) {
-      return Optional.empty();
-    }
+    return isKey(option) && !MAPS.contains(key) ? find(key) : Optional.empty();
+  }
+
+  /** Returns the value of a key. The environment overrides the file. */
+  public Optional<Value> find(String key) {
     String variable = variable(key);
     String text = environment.get(variable);
     if (text != null) {
