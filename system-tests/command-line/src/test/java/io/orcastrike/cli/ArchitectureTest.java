@@ -158,7 +158,7 @@ class ArchitectureTest {
           .allSatisfy(
               name ->
                   assertThatThrownBy(() -> test.classLoader().loadClass(name + ".Own"))
-                      .isInstanceOfAny(ClassNotFoundException.class, NoClassDefFoundError.class));
+                      .isInstanceOf(ClassNotFoundException.class));
     }
   }
 

@@ -109,8 +109,20 @@ public final class TestCodeRunner {
   public static String text(Throwable thrown, UnaryOperator<String> mask) {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
-    String text = mask.apply(thrown.getClass().getSimpleName() + message(thrown));
+    Throwable reason = reason(thrown);
+    String text = mask.apply(reason.getClass().getSimpleName() + message(reason));
     return TextClipper.clip(text, MAX_LENGTH) + place;
+  }
+
+  /**
+   * Returns the exception to show. For a missing class that is the class loader's, which says why,
+   * whereas the JVM's error has only the name.
+   */
+  public static Throwable reason(Throwable thrown) {
+    return thrown instanceof NoClassDefFoundError
+            && thrown.getCause() instanceof ClassNotFoundException cause
+        ? cause
+        : thrown;
   }
 
   /** A test's exception may throw from {@code getMessage}. */

@@ -89,8 +89,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       return host.loadClass(name);
     } catch (ClassNotFoundException e) {
-      requireModuleOf(name);
-      throw e;
+      throw notFound(name);
     }
   }
 
@@ -114,9 +113,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       if (content != null && !HostLibrary.isOfOrca(name)) {
         return define(name, content);
       }
-      if (content != null && HostLibrary.of(name) == null) {
-        throw MissingModuleError.notForTests(name);
-      }
       try (InputStream ofHost = isCopied(name) ? host.getResourceAsStream(file) : null) {
         if (ofHost != null) {
           byte[] copy = ofHost.readAllBytes();
@@ -127,16 +123,25 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       throw new ClassNotFoundException(
           "cannot read class %s: %s".formatted(name, e.getMessage()), e);
     }
-    requireModuleOf(name);
-    throw new ClassNotFoundException(name + " not found on the test class path");
+    throw notFound(name);
   }
 
-  /** Throws an error if a class belongs to a module of Orca that the host lacks. */
-  private void requireModuleOf(String name) {
-    HostLibrary owner = HostLibrary.of(name);
-    if (owner != null && owner.isMissingModule(file -> host.getResource(file) != null)) {
-      throw MissingModuleError.notInHost(owner);
+  /** Returns no subclass, since the JVM recreates the exception when a link fails again. */
+  private ClassNotFoundException notFound(String name) {
+    MissingModule module = missingModuleOf(name);
+    return new ClassNotFoundException(
+        module == null ? name + " not found on the test class path" : module.message());
+  }
+
+  /** Returns the module of Orca that a class belongs to, if the test does not get it, or null. */
+  @Nullable MissingModule missingModuleOf(String className) {
+    HostLibrary owner = HostLibrary.of(className);
+    if (owner == null) {
+      return HostLibrary.isOfOrca(className) ? MissingModule.notForTests(className) : null;
     }
+    return owner.isMissingModule(file -> host.getResource(file) != null)
+        ? MissingModule.notInHost(owner)
+        : null;
   }
 
   private boolean isCopied(String name) throws IOException {

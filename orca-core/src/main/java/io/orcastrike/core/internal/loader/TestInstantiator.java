@@ -47,7 +47,7 @@ final class TestInstantiator {
           e);
     } catch (InvocationTargetException e) {
       Throwable thrown = e.getCause() == null ? e : e.getCause();
-      throw thrown instanceof MissingModuleError
+      throw missingModule(thrown) != null
           ? unlinked(found.getName(), thrown)
           : constructorThrew(found, thrown);
     } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
@@ -61,6 +61,10 @@ final class TestInstantiator {
     } catch (ClassNotFoundException e) {
       if (e.getCause() instanceof IOException unreadable) {
         throw unreadable;
+      }
+      MissingModule missing = loader.missingModuleOf(name);
+      if (missing != null) {
+        throw needs(name, missing, e);
       }
       checkUnpacked();
       List<String> tests = candidates.tests();
@@ -164,13 +168,25 @@ final class TestInstantiator {
         thrown);
   }
 
+  /** The JVM's message for a class that it cannot find is the name of that class. */
+  private @Nullable MissingModule missingModule(Throwable thrown) {
+    return thrown instanceof NoClassDefFoundError
+        ? loader.missingModuleOf(String.valueOf(thrown.getMessage()).replace('/', '.'))
+        : null;
+  }
+
+  private TestNotFoundException needs(String name, MissingModule missing, Throwable thrown) {
+    return notFound(
+        "class %s needs %s".formatted(name, missing.needed()),
+        "a test gets Orca's modules only from the application that loads it",
+        missing.remedy(),
+        thrown);
+  }
+
   private TestNotFoundException unlinked(String name, Throwable thrown) {
-    if (thrown instanceof MissingModuleError missing) {
-      return notFound(
-          "class %s needs %s".formatted(name, missing.needed()),
-          "a test gets Orca's modules only from the application that loads it",
-          missing.remedy(),
-          thrown);
+    MissingModule missing = missingModule(thrown);
+    if (missing != null) {
+      return needs(name, missing, thrown);
     }
     if (thrown instanceof UnsupportedClassVersionError) {
       return notFound(

@@ -2,9 +2,11 @@ package io.orcastrike.core.internal.loader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
@@ -16,8 +18,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** This module's tests have none of Orca's protocols, like an application with orca-core alone. */
 class MissingModuleTest {
@@ -58,6 +63,36 @@ class MissingModuleTest {
           .hasMessageContaining("needs io.orcastrike:orca-grpc;");
       for (String name : List.of("io.orcastrike.api.Gone", "com.fasterxml.jackson.core.Gone")) {
         assertThatThrownBy(() -> loader.loadClass(name)).isInstanceOf(ClassNotFoundException.class);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "io.orcastrike.http.Http",
+        "io.orcastrike.grpc.GrpcClient",
+        "io.orcastrike.core.Orca"
+      })
+  void letsLibrariesProbeForOptionalClasses(String name) throws Exception {
+    Path shop = Path.of(compile(""));
+    Path own = new Jar().with(name.replace('.', '/') + ".class", "").write(folder.resolve("a.jar"));
+
+    try (LoadedBundle loaded = TestFiles.of(List.of(shop, own), Optional.empty()).open()) {
+      assertThatThrownBy(() -> Class.forName(name, false, loaded.classLoader()))
+          .isInstanceOf(ClassNotFoundException.class);
+    }
+  }
+
+  @Test
+  void namesTheModuleWhenALinkFailsAgain() throws Exception {
+    String test = compile("public void prepare(DroneContext drone) { new Http(); }");
+
+    try (LoadedBundle loaded = new JarLoader().load(test)) {
+      for (int attempt = 0; attempt < 2; attempt++) {
+        Throwable thrown = catchThrowable(() -> loaded.test().prepare(null));
+        assertThat(TestCodeRunner.text(thrown, text -> text))
+            .contains("the test needs io.orcastrike:orca-http");
       }
     }
   }

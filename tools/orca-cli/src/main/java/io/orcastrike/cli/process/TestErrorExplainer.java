@@ -3,6 +3,7 @@ package io.orcastrike.cli.process;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
@@ -78,7 +79,7 @@ public final class TestErrorExplainer {
 
   private static CliException explainException(Throwable thrown) {
     return problem(
-        "the test threw an exception before the run started: " + thrown,
+        "the test threw an exception before the run started: " + TestCodeRunner.reason(thrown),
         place(thrown).map(TestErrorExplainer::text).orElse(""),
         "an error in the test",
         "-v for the full stack trace",
