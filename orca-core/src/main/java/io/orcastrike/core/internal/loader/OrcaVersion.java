@@ -44,18 +44,36 @@ public final class OrcaVersion {
     }
   }
 
-  /** Returns each version that a test's files declare. */
-  static List<String> declaredIn(TestClassPath classPath) throws IOException {
+  /**
+   * Returns each version that a test's files declare.
+   *
+   * @throws TestNotFoundException if the manifest declares something else than a version
+   */
+  static List<String> declaredIn(TestClassPath classPath, Path test)
+      throws IOException, TestNotFoundException {
     List<String> versions = new ArrayList<>();
     for (ClassPathResource file : classPath.findAll(FILE)) {
       read(file.open()).ifPresent(versions::add);
     }
     Manifest manifest = classPath.all().isEmpty() ? null : classPath.all().getFirst().manifest();
-    if (manifest != null) {
-      Optional.ofNullable(manifest.getMainAttributes().getValue(ATTRIBUTE))
-          .ifPresent(versions::add);
+    String declared = manifest == null ? null : manifest.getMainAttributes().getValue(ATTRIBUTE);
+    if (declared != null) {
+      versions.add(requireVersion(declared, test));
     }
     return versions;
+  }
+
+  private static String requireVersion(String text, Path test) throws TestNotFoundException {
+    try {
+      return Version.parse(text).toString();
+    } catch (IllegalArgumentException e) {
+      throw TestNotFoundException.of(
+          "invalid %s in the manifest: \"%s\"".formatted(ATTRIBUTE, text),
+          test,
+          "a typo, a range, or a property that the build did not replace",
+          "set it to the version of orca-api that the test is compiled with",
+          e);
+    }
   }
 
   /** Refuses a test that was built for a later version than the host's. */
@@ -75,7 +93,7 @@ public final class OrcaVersion {
     try {
       return Version.parse(version).compareTo(Version.parse(than)) > 0;
     } catch (IllegalArgumentException e) {
-      return false; // not one version, but a range, for example
+      return false; // not one version, but a range in a POM, for example
     }
   }
 

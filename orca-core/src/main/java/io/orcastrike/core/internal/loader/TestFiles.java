@@ -108,7 +108,7 @@ public record TestFiles(
       TestClassPath entries = openClassPath();
       TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
       try {
-        for (String version : OrcaVersion.declaredIn(entries)) {
+        for (String version : OrcaVersion.declaredIn(entries, main)) {
           OrcaVersion.requireSupported(version, main);
         }
         loader.registerDrivers();

@@ -48,13 +48,24 @@ class OrcaVersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.10.0", "1.8.12", "1.9.0-SNAPSHOT", "1.9.0", "1.9", "[1,)"})
-  void loadsJarForSameOlderOrUnknownOrca(String version) throws Exception {
+  @ValueSource(strings = {"0.10.0", "1.8.12", "1.9.0-SNAPSHOT", "1.9.0", "1.9"})
+  void loadsJarForSameOrOlderOrca(String version) throws Exception {
     String jar = write(shop().manifest("Orca-Version", version));
 
     try (LoadedBundle loaded = new JarLoader().load(jar)) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v2.0.0", "${orca.version}", "[1,)", ""})
+  void refusesJarWithInvalidVersion(String version) throws Exception {
+    String jar = write(shop().manifest("Orca-Version", version));
+
+    assertThatThrownBy(() -> new JarLoader().load(jar))
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageStartingWith("invalid Orca-Version in the manifest: \"%s\"", version)
+        .hasMessageContaining(jar);
   }
 
   @Test
