@@ -28,7 +28,6 @@ import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.VersionRequest;
 import org.eclipse.aether.resolution.VersionResolutionException;
 import org.eclipse.aether.resolution.VersionResult;
-import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.graph.selector.AndDependencySelector;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 
@@ -59,8 +58,9 @@ final class ArtifactResolver {
     this.system = repositories.system();
     this.session = new DefaultRepositorySystemSession(repositories.session());
     session.setWorkspaceReader(bom);
+    // Ours is first, to see the dependencies that Maven's leaves out, such as provided ones.
     session.setDependencySelector(
-        new AndDependencySelector(session.getDependencySelector(), ofHost));
+        new AndDependencySelector(ofHost, session.getDependencySelector()));
   }
 
   static boolean isProvidedByHost(Coordinates library) {
@@ -76,9 +76,7 @@ final class ArtifactResolver {
     VersionResult version = version(coordinates);
     Artifact test = artifact(coordinates, version.getVersion());
     ArtifactDescriptorResult description = describe(test, version);
-    description.getDependencies().stream()
-        .filter(each -> each.getScope().equals(JavaScopes.PROVIDED))
-        .forEach(each -> ofHost.add(each.getArtifact()));
+    description.getDependencies().forEach(ofHost::add);
     List<Dependency> needed =
         description.getDependencies().stream()
             .filter(each -> !each.isOptional() && ClassPath.atRunTime(each))

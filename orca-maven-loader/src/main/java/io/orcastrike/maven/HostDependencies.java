@@ -9,6 +9,7 @@ import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.collection.DependencyCollectionContext;
 import org.eclipse.aether.collection.DependencySelector;
 import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.util.artifact.JavaScopes;
 
 /**
  * Leaves out the dependencies that the host provides, and remembers the versions that were asked
@@ -29,7 +30,7 @@ final class HostDependencies implements DependencySelector {
 
   @Override
   public boolean selectDependency(Dependency dependency) {
-    return !add(dependency.getArtifact());
+    return !add(dependency);
   }
 
   @Override
@@ -37,10 +38,16 @@ final class HostDependencies implements DependencySelector {
     return this;
   }
 
-  /** Remembers an artifact if the host provides it, and tells whether it does. */
-  boolean add(Artifact artifact) {
+  /**
+   * Tells whether the host provides a dependency. If so, remembers its version, unless only unit
+   * tests use it.
+   */
+  boolean add(Dependency dependency) {
+    Artifact artifact = dependency.getArtifact();
     Optional<HostLibrary> library = find(artifact.getGroupId(), artifact.getArtifactId());
-    library.ifPresent(each -> requests.add(new Request(each, artifact.getBaseVersion())));
+    if (!dependency.getScope().equals(JavaScopes.TEST)) {
+      library.ifPresent(each -> requests.add(new Request(each, artifact.getBaseVersion())));
+    }
     return library.isPresent();
   }
 

@@ -138,7 +138,8 @@ class MavenLoaderTest {
         shop().needing("io.orcastrike:orca-api:1.10.0"),
         shop().needing("io.orcastrike:orca-api:1.10.0", "<scope>provided</scope>"),
         shop().importing("io.orcastrike:orca-bom:1.10.0").needing("io.orcastrike:orca-http"),
-        shop().needing("com.acme:journeys:1"));
+        shop().needing("com.acme:journeys:1"),
+        shop().needing("com.acme:steps:1"));
   }
 
   @ParameterizedTest
@@ -146,12 +147,27 @@ class MavenLoaderTest {
   void refusesTestThatDependsOnNewerOrca(Artifact test) throws Exception {
     repository
         .deploy(test)
-        .deploy(Artifact.of("com.acme:journeys:1").needing("io.orcastrike:orca-grpc:1.10.0"));
+        .deploy(Artifact.of("com.acme:journeys:1").needing("io.orcastrike:orca-grpc:1.10.0"))
+        .deploy(
+            Artifact.of("com.acme:steps:1")
+                .needing("io.orcastrike:orca-api:1.10.0", "<scope>provided</scope>"));
 
     assertThatThrownBy(() -> loader().build().find("com.acme:shop:1.2"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageStartingWith("the test was built for Orca 1.10.0, but this is Orca 1.9.0")
         .hasMessageContaining("where: com.acme:shop:1.2");
+  }
+
+  @Test
+  void acceptsNewerOrcaThatOnlyUnitTestsUse() throws Exception {
+    String newer = "io.orcastrike:orca-api:1.10.0";
+    repository
+        .deploy(shop().needing("org.lib:a:1").needing(newer, "<scope>test</scope>"))
+        .deploy(Artifact.of("org.lib:a:1").needing(newer, "<scope>test</scope>"));
+
+    assertThat(loader().build().find("com.acme:shop:1.2").lock())
+        .extracting(LockedFile::name)
+        .containsExactly("com.acme:shop:1.2", "org.lib:a:1");
   }
 
   @Test
