@@ -102,7 +102,8 @@ class TestClassScannerTest {
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining(
             "Shop was compiled for Java %s, but this is Java %s".formatted(newer, newer - 1))
-        .hasMessageContaining("compile with --release 21");
+        .hasMessageContaining("compile with --release 21")
+        .hasMessageContaining("lead a .java file with JDK 21");
   }
 
   @Test
