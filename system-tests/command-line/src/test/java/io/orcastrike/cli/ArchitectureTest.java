@@ -31,6 +31,7 @@ import io.orcastrike.spi.LoadedBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.EnumSet;
 import java.util.List;
@@ -142,15 +143,18 @@ class ArchitectureTest {
 
   /**
    * A test's copy of a module would call the internals of a drone that may have another version.
+   * Add a new package to {@code HostLibrary.ORCA_PACKAGES}.
    */
   @Test
   void testsCannotBringAnyModule(@TempDir Path folder) throws Exception {
     String shop = Compiled.test("public class Shop implements LoadTest", "");
     Jar jar = new Jar().with("", Compiled.folder(folder, Map.of("Shop.java", shop)));
-    List<String> packages =
-        graph.packages().stream()
-            .filter(name -> Stream.of(Module.values()).anyMatch(module -> module.contains(name)))
-            .toList();
+    List<String> packages = new ArrayList<>(List.of(ORCA + "shaded")); // has no sources
+    for (Path module : moduleFolders()) {
+      try (Stream<Path> roots = Files.list(module.resolve("src/main/java/io/orcastrike"))) {
+        roots.forEach(root -> packages.add(ORCA + root.getFileName()));
+      }
+    }
     packages.forEach(name -> jar.with(name.replace('.', '/') + "/Own.class", "invalid"));
 
     try (LoadedBundle test = new JarLoader().load(jar.write(folder.resolve("a.jar")).toString())) {

@@ -39,7 +39,7 @@ public final class Configuration {
    * A key means the same for every command. So where an option's name means something else in other
    * commands, its key starts with the name of its command.
    */
-  private static final Set<String> QUALIFIED =
+  static final Set<String> QUALIFIED =
       Set.of(
           "check-from",
           "compare-out",

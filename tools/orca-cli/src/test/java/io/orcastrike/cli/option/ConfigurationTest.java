@@ -103,6 +103,16 @@ class ConfigurationTest {
   }
 
   @Test
+  void qualifiesOnlyOptionsThatExist() throws Exception {
+    Files.write(
+        folder.resolve("all.yaml"),
+        Configuration.QUALIFIED.stream().map(key -> key + ": x").toList());
+    assertThat(console.run("run", "x.jar", "--show-config", "--config=all.yaml"))
+        .as(console.err())
+        .isZero();
+  }
+
+  @Test
   void reportsYamlErrorLocation() throws Exception {
     Files.writeString(folder.resolve("bad.yaml"), "drones: 3\nnote: [3\n");
     assertThat(console.run("run", "x.jar", "--config", "bad.yaml")).isEqualTo(2);
