@@ -85,6 +85,11 @@ public final class Formats {
     return value.isPresent() ? (double) value.getAsLong() : Double.NaN;
   }
 
+  /** Converts microseconds to milliseconds; NaN if they are unknown. */
+  public static double toMillis(OptionalLong micros) {
+    return orNaN(micros) / 1e3;
+  }
+
   /** Returns microseconds as milliseconds, without the unit. */
   public static String millis(double micros) {
     return threeDigits(micros / 1e3);

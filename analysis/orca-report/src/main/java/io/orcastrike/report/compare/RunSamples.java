@@ -178,7 +178,7 @@ final class RunSamples {
 
   /** Returns a percentile of the successes; NaN if there are none. */
   double millis(SeriesKey key, double percent) {
-    return Formats.orNaN(series(key).judged().percentile(percent)) / 1e3;
+    return Formats.toMillis(series(key).judged().percentile(percent));
   }
 
   /** Returns p50 of the last third of the run, divided by that of the first. */

@@ -59,11 +59,11 @@ final class CapacitySection {
   private static HtmlWriter curve(List<Capacity.Trial> trials) {
     double[] rates = trials.stream().mapToDouble(Capacity.Trial::rate).toArray();
     double[] p50 =
-        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p50Micros()) / 1e3).toArray();
+        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p50Micros())).toArray();
     double[] p95 =
-        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p95Micros()) / 1e3).toArray();
+        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p95Micros())).toArray();
     double[] p99 =
-        trials.stream().mapToDouble(trial -> Formats.orNaN(trial.p99Micros()) / 1e3).toArray();
+        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p99Micros())).toArray();
     double min = Arrays.stream(p50).filter(Double::isFinite).min().orElse(1);
     double max = Arrays.stream(p99).filter(Double::isFinite).max().orElse(1);
     SvgChart plot =

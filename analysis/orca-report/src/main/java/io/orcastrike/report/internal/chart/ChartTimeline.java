@@ -147,7 +147,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   /** Returns a percentile of each interval's requests in milliseconds; NaN where nothing ended. */
   double[] millis(double percent) {
-    return each(interval -> Formats.orNaN(interval.requests().percentile(percent)) / 1e3);
+    return each(interval -> Formats.toMillis(interval.requests().percentile(percent)));
   }
 
   double[] each(ToDoubleFunction<Interval> figure) {

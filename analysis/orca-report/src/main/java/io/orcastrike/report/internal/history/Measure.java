@@ -73,12 +73,14 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
     }
     String name = StepSummary.nameOf(key);
     String subject = report.workloads().size() > 1 ? key.workload() + ": " + name : name;
+    double p50 = Formats.toMillis(times.percentile(50));
+    double p95 = Formats.toMillis(times.percentile(95));
     double errors = (double) failed / (failed + times.count());
     double rate = report.rates().perSecond(key.workload(), duringLoad).orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
     return Stream.of(
-        new Measure(Kind.P50, subject, millis(times, 50), level(its, Change.Kind.LATENCY, "p50")),
-        new Measure(Kind.P95, subject, millis(times, 95), level(its, Change.Kind.LATENCY, "p95")),
+        new Measure(Kind.P50, subject, p50, level(its, Change.Kind.LATENCY, "p50")),
+        new Measure(Kind.P95, subject, p95, level(its, Change.Kind.LATENCY, "p95")),
         new Measure(Kind.ERRORS, subject, errors, level(its, Change.Kind.ERRORS, "")),
         new Measure(Kind.THROUGHPUT, subject, rate, level(its, Change.Kind.THROUGHPUT, "")));
   }
@@ -102,9 +104,5 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
 
   private static SeriesKey succeeded(SeriesKey key) {
     return key.with(IterationOutcome.SUCCEEDED, false);
-  }
-
-  private static double millis(Distribution micros, double percent) {
-    return Formats.orNaN(micros.percentile(percent)) / 1e3;
   }
 }

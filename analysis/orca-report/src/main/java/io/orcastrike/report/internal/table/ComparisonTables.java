@@ -103,8 +103,8 @@ public final class ComparisonTables {
   }
 
   private static double millis(RunReport run, SeriesKey key, double percent) {
-    return Table.millisAt(
-        percent, run.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY));
+    return Formats.toMillis(
+        run.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY).percentile(percent));
   }
 
   private static Cell figure(double value, Change.Kind kind) {

@@ -123,7 +123,7 @@ public final class Table<R> {
 
   /** Adds microseconds that may be unknown as milliseconds. */
   Table<R> millisIfKnown(String title, Function<R, OptionalLong> micros) {
-    return number(title, row -> Formats.orNaN(micros.apply(row)) / 1e3, Formats::threeDigits);
+    return number(title, row -> Formats.toMillis(micros.apply(row)), Formats::threeDigits);
   }
 
   /** Adds a time since the start of the run. */
@@ -153,16 +153,9 @@ public final class Table<R> {
    */
   Table<R> latencies(List<Double> percents, String suffix, Function<R, Distribution> micros) {
     for (double percent : percents) {
-      number(
-          title(percent) + suffix,
-          row -> millisAt(percent, micros.apply(row)),
-          Formats::threeDigits);
+      millisIfKnown(title(percent) + suffix, row -> micros.apply(row).percentile(percent));
     }
     return this;
-  }
-
-  static double millisAt(double percent, Distribution micros) {
-    return Formats.orNaN(micros.percentile(percent)) / 1e3;
   }
 
   static String title(double percent) {
