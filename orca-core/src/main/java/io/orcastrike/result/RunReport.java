@@ -147,6 +147,9 @@ public interface RunReport {
    * is the higher of the rates of iterations and of all requests, even those with a limit of their
    * own. With {@code eachRequest()} it is the highest.
    *
+   * <p>A threshold may observe another value. It leaves out the journeys that a steady load cuts
+   * off, which count here as not failed, and it judges a loop without an end by its requests.
+   *
    * @return empty if nothing was measured
    */
   OptionalDouble measured(Metric.ErrorRate metric);
