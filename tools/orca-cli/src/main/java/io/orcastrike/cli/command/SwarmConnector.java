@@ -50,7 +50,7 @@ final class SwarmConnector {
    * as for its drones. The caller closes the transport.
    */
   Transport connectToLead(TeamOptions team) throws CliException, InterruptedException {
-    Duration max = team.quorumWithin(options.timing());
+    Duration max = team.quorumWithin(options);
     Path key = team.key;
     if (key == null) {
       warnUnsigned("--sign-with");

@@ -4,7 +4,6 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.plugin.Endpoint;
-import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
@@ -62,10 +61,6 @@ public final class SwarmOptions {
   /** Returns the swarm on a transport. */
   public Swarm swarm(Transport transport) {
     return Swarm.on(transport).namespace(namespace).timeScale(timeScale);
-  }
-
-  public ProtocolTiming timing() {
-    return ProtocolTiming.SWARM.scaled(timeScale);
   }
 
   /** Returns these options as flags, without credentials. */

@@ -79,8 +79,10 @@ public final class TeamOptions {
   }
 
   /** Returns how long to wait for the quorum. */
-  public Duration quorumWithin(ProtocolTiming defaults) {
-    return quorumWithin == null ? defaults.quorumWithin() : quorumWithin;
+  public Duration quorumWithin(SwarmOptions swarms) {
+    return quorumWithin == null
+        ? ProtocolTiming.SWARM.scaled(swarms.timeScale).quorumWithin()
+        : quorumWithin;
   }
 
   /** Prints how many drones are awaited. */
