@@ -14,7 +14,6 @@ import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 
 /**
  * Calls a plan's ledger readers and final checks after the load.
@@ -97,7 +95,7 @@ public final class Verifier {
       LedgerResult after = read(each.ledger, lost(each.before), clock, skipped);
       ledgers.put(after.name(), settled(each.before, after));
     }
-    return new Verified(withoutUncertainZeros(ledgers.values()), checks(stopped));
+    return new Verified(List.copyOf(ledgers.values()), checks(stopped));
   }
 
   /** Reads the ledgers without letting them settle, and runs the final checks. */
@@ -106,23 +104,7 @@ public final class Verifier {
     for (Plan.Verification each : plan.verifications()) {
       ledgers.add(read(each, 0, clock, () -> false));
     }
-    return new Verified(withoutUncertainZeros(ledgers), checks(() -> false));
-  }
-
-  /** With a gap, a fault that was not found may still be among the writes that were left out. */
-  private static List<LedgerResult> withoutUncertainZeros(Collection<LedgerResult> ledgers) {
-    Predicate<AffectedWrites> any = writes -> writes.count() > 0;
-    return ledgers.stream()
-        .map(
-            ledger ->
-                ledger.gap().isEmpty()
-                    ? ledger
-                    : LedgerResultData.toBuilder(ledger)
-                        .lost(ledger.lost().filter(any))
-                        .duplicated(ledger.duplicated().filter(any))
-                        .unexpected(ledger.unexpected().filter(any))
-                        .build())
-        .toList();
+    return new Verified(ledgers, checks(() -> false));
   }
 
   private static void await(

@@ -1,10 +1,13 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.LedgerResultData;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What the ledgers' readers and the final checks found after the load.
@@ -15,6 +18,11 @@ import java.util.List;
 public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks) {
   /** What is known until the load has ended. */
   public static final Verified NOTHING = new Verified(List.of(), List.of());
+
+  /** Turns the zeros of a ledger with a gap into unknown counts. */
+  public Verified {
+    ledgers = ledgers.stream().map(Verified::withoutUncertainZeros).toList();
+  }
 
   /**
    * The outcome of a final check.
@@ -27,5 +35,15 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
   static boolean decides(ThresholdResult threshold) {
     return threshold.kind() == Threshold.Kind.LEDGER
         || threshold.kind() == Threshold.Kind.FINAL_CHECK;
+  }
+
+  /** With a gap, a fault that was not found may still be among the writes that were left out. */
+  private static LedgerResult withoutUncertainZeros(LedgerResult ledger) {
+    Predicate<AffectedWrites> isCertain = writes -> writes.count() > 0 || ledger.gap().isEmpty();
+    return LedgerResultData.toBuilder(ledger)
+        .lost(ledger.lost().filter(isCertain))
+        .duplicated(ledger.duplicated().filter(isCertain))
+        .unexpected(ledger.unexpected().filter(isCertain))
+        .build();
   }
 }
