@@ -14,7 +14,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -272,7 +273,15 @@ final class SimulatedTeam {
         .elapsed(Duration.ofSeconds(60))
         .complete(true)
         .workloads(Map.of("all", Totals.ZERO))
-        .rates(new RatesData(60, Map.of("all", 60.0), Map.of(), 5, 5, 5, 5))
+        .rates(
+            RatesDataBuilder.builder()
+                .seconds(60)
+                .workloadSeconds(Map.of("all", 60.0))
+                .planned(OptionalDouble.of(5))
+                .started(OptionalDouble.of(5))
+                .throughput(OptionalDouble.of(5))
+                .requests(OptionalDouble.of(5))
+                .build())
         .series(series)
         .probes(List.of(new ProbeResult("JvmProbe", true)))
         .costs(

@@ -34,6 +34,7 @@ import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -145,14 +146,14 @@ public final class SampleReports {
     private Rates rates() {
       Totals totals = totals(1);
       double time = seconds;
-      return new RatesData(
-          time,
-          Map.of(name, time),
-          Map.of(),
-          totals.planned() / time,
-          totals.started() / time,
-          totals.succeeded() / time,
-          totals.succeeded() / time);
+      return RatesDataBuilder.builder()
+          .seconds(time)
+          .workloadSeconds(Map.of(name, time))
+          .planned(OptionalDouble.of(totals.planned() / time))
+          .started(OptionalDouble.of(totals.started() / time))
+          .throughput(OptionalDouble.of(totals.succeeded() / time))
+          .requests(OptionalDouble.of(totals.succeeded() / time))
+          .build();
     }
 
     RunReport failed(String reason) {

@@ -28,24 +28,4 @@ public record RatesData(
     workloadStarts = Collections.unmodifiableMap(new TreeMap<>(workloadStarts));
     scenarioThroughput = Collections.unmodifiableMap(new TreeMap<>(scenarioThroughput));
   }
-
-  /** Creates the rates of a run with measured load, without those of its scenarios. */
-  public RatesData(
-      double seconds,
-      Map<String, Double> workloadSeconds,
-      Map<String, Double> workloadStarts,
-      double planned,
-      double started,
-      double throughput,
-      double requests) {
-    this(
-        seconds,
-        workloadSeconds,
-        workloadStarts,
-        OptionalDouble.of(planned),
-        OptionalDouble.of(started),
-        OptionalDouble.of(throughput),
-        Map.of(),
-        OptionalDouble.of(requests));
-  }
 }

@@ -29,7 +29,7 @@ import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -168,7 +168,14 @@ public final class Examples {
           .build();
 
   private static final Rates RATES =
-      new RatesData(72, Map.of("shoppers", 72.0), Map.of(), 144_300 / 72.0, 2_000, 1_996, 1_996);
+      RatesDataBuilder.builder()
+          .seconds(72)
+          .workloadSeconds(Map.of("shoppers", 72.0))
+          .planned(OptionalDouble.of(144_300 / 72.0))
+          .started(OptionalDouble.of(2_000))
+          .throughput(OptionalDouble.of(1_996))
+          .requests(OptionalDouble.of(1_996))
+          .build();
 
   public static Progress progress() {
     List<Interval> recent = new ArrayList<>();

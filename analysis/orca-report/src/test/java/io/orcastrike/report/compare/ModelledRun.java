@@ -14,7 +14,7 @@ import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IntervalDataBuilder;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -191,7 +192,14 @@ final class ModelledRun {
     Map<String, Double> each = new HashMap<>();
     workloads.keySet().forEach(workload -> each.put(workload, seconds));
     double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
-    return new RatesData(seconds, each, Map.of(), rate, rate, rate, rate);
+    return RatesDataBuilder.builder()
+        .seconds(seconds)
+        .workloadSeconds(each)
+        .planned(OptionalDouble.of(rate))
+        .started(OptionalDouble.of(rate))
+        .throughput(OptionalDouble.of(rate))
+        .requests(OptionalDouble.of(rate))
+        .build();
   }
 
   RunReport report() {

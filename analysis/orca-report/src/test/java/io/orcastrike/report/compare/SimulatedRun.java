@@ -20,7 +20,7 @@ import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -327,8 +327,14 @@ public final class SimulatedRun {
             each.key().outcome() == IterationOutcome.SUCCEEDED ? each.count() / measured : 0;
       }
     }
-    return new RatesData(
-        measured, Map.of("shoppers", measured), Map.of(), started, started, succeeded, succeeded);
+    return RatesDataBuilder.builder()
+        .seconds(measured)
+        .workloadSeconds(Map.of("shoppers", measured))
+        .planned(OptionalDouble.of(started))
+        .started(OptionalDouble.of(started))
+        .throughput(OptionalDouble.of(succeeded))
+        .requests(OptionalDouble.of(succeeded))
+        .build();
   }
 
   private ThresholdResult threshold() {

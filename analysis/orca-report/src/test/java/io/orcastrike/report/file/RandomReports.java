@@ -32,7 +32,7 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
@@ -89,8 +89,14 @@ final class RandomReports {
         .totals(totals())
         .workloads(map(this::totals))
         .rates(
-            new RatesData(
-                amount(), map(this::amount), Map.of(), amount(), amount(), amount(), amount()))
+            RatesDataBuilder.builder()
+                .seconds(amount())
+                .workloadSeconds(map(this::amount))
+                .planned(OptionalDouble.of(amount()))
+                .started(OptionalDouble.of(amount()))
+                .throughput(OptionalDouble.of(amount()))
+                .requests(OptionalDouble.of(amount()))
+                .build())
         .series(list(full ? max : random.nextInt(max + 1), this::series))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))

@@ -13,7 +13,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultData;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,7 +193,7 @@ class ResultJsonTest {
     RunReport missing = Reports.unmeasured();
     RunReport report =
         RunReportData.toBuilder(missing)
-            .rates(new RatesData(10, Map.of(), Map.of(), 0, 0, 0, 0))
+            .rates(RatesDataBuilder.builder().seconds(10).throughput(OptionalDouble.of(0)).build())
             .ledgers(
                 List.of(
                     LedgerResultData.toBuilder(missing.ledgers().get(0))

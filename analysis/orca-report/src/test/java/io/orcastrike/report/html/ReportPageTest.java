@@ -15,6 +15,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
@@ -50,7 +51,7 @@ class ReportPageTest {
 
   @Test
   void marksTheStartOfALateWorkload() throws Exception {
-    RatesData rates = new RatesData(60, Map.of(), Map.of("rush", 20.1), 1, 1, 1, 1);
+    RatesData rates = RatesDataBuilder.builder().workloadStarts(Map.of("rush", 20.1)).build();
 
     assertThat(
             body(RunReportData.toBuilder(REPORT).rates(rates).build())
@@ -221,7 +222,13 @@ class ReportPageTest {
         RunReportData.toBuilder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
             .steering(List.of(new SteeringEvent(5, "rate 1.2", "terminal", true, "")))
-            .rates(new RatesData(20, Map.of("shop", 20.0), Map.of(), 120, 110, 100, 100));
+            .rates(
+                RatesDataBuilder.builder()
+                    .seconds(20)
+                    .planned(OptionalDouble.of(120))
+                    .started(OptionalDouble.of(110))
+                    .throughput(OptionalDouble.of(100))
+                    .build());
 
     assertThat(LoadSection.rates(steered.build()))
         .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");

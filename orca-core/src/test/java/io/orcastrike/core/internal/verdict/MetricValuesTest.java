@@ -15,7 +15,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -221,8 +220,13 @@ class MetricValuesTest {
     assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
     assertThat(run.report().rates())
         .isEqualTo(
-            RatesDataBuilder.builder(
-                    new RatesData(10, Map.of("load", 10.0), Map.of(), 10, 10, 9.8, 0))
+            RatesDataBuilder.builder()
+                .seconds(10)
+                .workloadSeconds(Map.of("load", 10.0))
+                .planned(OptionalDouble.of(10))
+                .started(OptionalDouble.of(10))
+                .throughput(OptionalDouble.of(9.8))
+                .requests(OptionalDouble.of(0))
                 .scenarioThroughput(Map.of("a", 9.8))
                 .build());
   }

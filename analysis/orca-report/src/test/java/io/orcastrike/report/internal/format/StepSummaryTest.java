@@ -15,16 +15,17 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class StepSummaryTest {
   private static final Rates TEN_SECONDS =
-      new RatesData(10, Map.of("load", 10.0), Map.of(), 0, 0, 0, 0);
+      RatesDataBuilder.builder().seconds(10).workloadSeconds(Map.of("load", 10.0)).build();
 
   private final List<SeriesStats> series = new ArrayList<>();
 
@@ -145,7 +146,12 @@ class StepSummaryTest {
     add("buy", ALL_REQUESTS, "", "", 100);
     add(new SeriesKey("late", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
     Rates rates =
-        new RatesData(40, Map.of("load", 10.0, "late", 30.0), Map.of("late", 15.0), 0, 0, 0, 25);
+        RatesDataBuilder.builder()
+            .seconds(40)
+            .workloadSeconds(Map.of("load", 10.0, "late", 30.0))
+            .workloadStarts(Map.of("late", 15.0))
+            .requests(OptionalDouble.of(25))
+            .build();
 
     assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
     assertThat(StepSummary.perSecond(series.subList(1, 2), rates)).isEqualTo(30);
@@ -155,7 +161,12 @@ class StepSummaryTest {
   void doesNotAddTheRateOfAWorkloadThatEndedEarly() {
     add("buy", ALL_REQUESTS, "", "", 100);
     add(new SeriesKey("long", "pay", ALL_REQUESTS, "", "", SUCCEEDED, false), 900, 900);
-    Rates rates = new RatesData(40, Map.of("load", 0.5, "long", 40.0), Map.of(), 0, 0, 0, 25);
+    Rates rates =
+        RatesDataBuilder.builder()
+            .seconds(40)
+            .workloadSeconds(Map.of("load", 0.5, "long", 40.0))
+            .requests(OptionalDouble.of(25))
+            .build();
 
     assertThat(StepSummary.perSecond(series, rates)).isEqualTo(25);
   }
