@@ -147,8 +147,8 @@ public interface RunReport {
    * is the higher of the rates of iterations and of all requests, even those with a limit of their
    * own. With {@code eachRequest()} it is the highest.
    *
-   * <p>A threshold may observe another value. It leaves out the journeys that a steady load cuts
-   * off, which count here as not failed, and it judges a loop without an end by its requests.
+   * <p>A threshold may observe a lower rate: it also counts interrupted iterations that began in
+   * the warm-up, and it judges a loop without an end by its requests alone.
    *
    * @return empty if nothing was measured
    */

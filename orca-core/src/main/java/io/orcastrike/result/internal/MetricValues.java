@@ -1,7 +1,6 @@
 package io.orcastrike.result.internal;
 
 import static io.orcastrike.result.IterationOutcome.FAILED;
-import static io.orcastrike.result.IterationOutcome.INTERRUPTED;
 import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
 import io.orcastrike.api.Metric;
@@ -46,9 +45,7 @@ record MetricValues(List<SeriesStats> series, Rates rates) {
   }
 
   OptionalDouble errorRate(Selector of) {
-    // An iteration that lasted until it was interrupted counts, even if it began in the warm-up.
-    Predicate<SeriesKey> counts =
-        key -> of.covers(key.scenario()) && (!key.warmUp() || key.outcome() == INTERRUPTED);
+    Predicate<SeriesKey> counts = key -> of.covers(key.scenario()) && !key.warmUp();
     OptionalDouble ofRequests = failed(counts.and(key -> key.kind() == SeriesKey.Kind.REQUEST));
     return switch (of.scope()) {
       case ITERATIONS ->

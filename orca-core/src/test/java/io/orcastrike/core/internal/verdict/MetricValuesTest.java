@@ -137,6 +137,16 @@ class MetricValuesTest {
     }
   }
 
+  /** A steady load puts the journeys that it cuts off in this series. */
+  @Test
+  void reportDoesNotDiluteErrorRateWithUnmeasuredIterations() {
+    SeriesKey cutOff = new SeriesKey("load", "a", "", IterationOutcome.INTERRUPTED, true);
+    content = s -> s.iterations(80, 20, 30).series(cutOff, 100, 900);
+
+    assertThat(ScriptedRun.of().second(content).report().measured(Metric.errorRate()))
+        .hasValue(0.2);
+  }
+
   @Test
   void reportCountsAllCallsOfAGroupThatFailedByItself() {
     SeriesKey pay =
