@@ -27,6 +27,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
    *
    * @param load the slots after warm-up, in order
    * @param series with points as long as the slots; they may include warm-up
+   * @param dumps of each JVM; one that was not sampled may still show where threads were pinned
    * @param failed the parts of the load in which a threshold on time or throughput failed
    */
   public static Diagnosis of(
@@ -54,11 +55,12 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
         (suspects.isEmpty() ? rules.starvation().stream() : suspects.stream())
             .map(suspect -> suspect.finding(contrasted.when() + ", "));
     List<Finding> findings = Stream.concat(deadlocks, others).limit(MAX_FINDINGS).toList();
+    List<DumpHistory> sampled = dumps.stream().filter(DumpHistory::sawLoad).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
     if (!contrasted.slow().isEmpty()) {
       List<String> silent = rules.silentSources();
       List<String> tooFew =
-          dumps.stream()
+          sampled.stream()
               .filter(history -> !silent.contains(history.source()))
               .flatMap(history -> tooFewDumps(history, contrasted, findings).stream())
               .toList();
@@ -69,7 +71,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     }
     return new Diagnosis(
         findings,
-        dumps.stream().map(history -> profile(history, contrasted, load)).toList(),
+        sampled.stream().map(history -> profile(history, contrasted, load)).toList(),
         warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList());
   }
 

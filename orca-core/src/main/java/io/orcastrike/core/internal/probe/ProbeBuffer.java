@@ -117,7 +117,7 @@ final class ProbeBuffer {
     ProbeTotals taken =
         new ProbeTotals(
             probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
-            dumps.values().stream().filter(DumpHistory::sawLoad).toList(),
+            List.copyOf(dumps.values()),
             List.copyOf(databases.values()),
             largest);
     dumps.clear();

@@ -136,19 +136,20 @@ class RecordedRunsTest {
   }
 
   @Test
-  void givesPinningCodeAsFieldsAndNamesItsCaller() {
-    Finding finding =
+  void namesPinningCodeOfTheBlockedJvmWithoutDumps() {
+    Diagnosis diagnosis =
         new TargetModel(start -> 2.5)
-            .dumps(s -> Map.of(PRINTING, 9), 0)
-            .pinned(REFUNDING.site(), 3)
-            .pinned(QUOTING.site(), 57)
+            .pinned("other", Map.of(REFUNDING.site(), 100))
+            .pinned("jvm", Map.of(REFUNDING.site(), 3, QUOTING.site(), 57))
             .series(
                 new TargetMetric("jvm", "", PAUSED, "").withCause(CARRIER_THREAD),
                 "blocked by pinned virtual threads",
                 s -> 1)
-            .findings(true)
-            .getFirst();
+            .diagnosis(true);
 
+    assertThat(diagnosis.profiles()).isEmpty();
+    assertThat(diagnosis.warnings()).isEmpty();
+    Finding finding = diagnosis.findings().getFirst();
     assertThat(finding.text())
         .endsWith("time; they were pinned in Partner.call (line 12), called from Rates.session");
     assertThat(finding.method()).contains("Partner.call");

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.probe;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.profile.DatabaseRecorder.Session;
 import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
@@ -15,7 +16,9 @@ import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,9 +141,14 @@ final class TargetModel {
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
   }
 
-  /** Adds the time for which the threads of the last JVM were pinned at a site. */
-  TargetModel pinned(Site site, int seconds) {
-    dumps.getLast().addPinned(site, Duration.ofSeconds(seconds));
+  /** Adds a JVM without dumps, whose threads were pinned for so many seconds at each site. */
+  TargetModel pinned(String source, Map<Site, Integer> seconds) {
+    ProbeBuffer buffer = new ProbeBuffer(Clock.system(), Set.of(), 0, text -> text);
+    DumpRecorder recorder = (DumpRecorder) buffer.recorder(source, "JvmProbe");
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    seconds.forEach(
+        (site, time) -> recorder.pinned(source, Instant.EPOCH, site, Duration.ofSeconds(time)));
+    dumps.addAll(buffer.takeTotals().dumps());
     return this;
   }
 
