@@ -191,8 +191,9 @@ final class TestInstantiator {
     if (thrown instanceof UnsupportedClassVersionError) {
       return notFound(
           "cannot load class %s: %s".formatted(name, thrown.getMessage()),
-          "it was compiled for a newer Java version; a .java file is compiled for the leader's",
-          "use that version here, compile with --release 21, or lead a .java file with JDK 21",
+          "the test was built with a newer JDK; for a .java file, that is the leader's JDK",
+          "upgrade Java here, or compile with --release 21; for a .java file, run the leader on"
+              + " Java 21",
           thrown);
     }
     boolean untrusted = thrown instanceof SecurityException;

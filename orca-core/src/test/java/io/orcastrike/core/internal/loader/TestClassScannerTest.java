@@ -103,7 +103,7 @@ class TestClassScannerTest {
         .hasMessageContaining(
             "Shop was compiled for Java %s, but this is Java %s".formatted(newer, newer - 1))
         .hasMessageContaining("compile with --release 21")
-        .hasMessageContaining("lead a .java file with JDK 21");
+        .hasMessageContaining("run the leader on Java 21");
   }
 
   @Test
