@@ -62,9 +62,12 @@ final class TestInstantiator {
       if (e.getCause() instanceof IOException unreadable) {
         throw unreadable;
       }
-      MissingModule missing = loader.missingModuleOf(name);
-      if (missing != null) {
-        throw needs(name, missing, e);
+      if (HostLibrary.isOfOrca(name)) {
+        throw notFound(
+            "class %s is in one of Orca's packages".formatted(name),
+            "a test cannot add classes to Orca's modules",
+            "move it to a package of your own",
+            e);
       }
       checkUnpacked();
       List<String> tests = candidates.tests();
@@ -175,18 +178,14 @@ final class TestInstantiator {
         : null;
   }
 
-  private TestNotFoundException needs(String name, MissingModule missing, Throwable thrown) {
-    return notFound(
-        "class %s needs %s".formatted(name, missing.needed()),
-        "a test gets Orca's modules only from the application that loads it",
-        missing.remedy(),
-        thrown);
-  }
-
   private TestNotFoundException unlinked(String name, Throwable thrown) {
     MissingModule missing = missingModule(thrown);
     if (missing != null) {
-      return needs(name, missing, thrown);
+      return notFound(
+          "class %s needs %s".formatted(name, missing.needed()),
+          "a test gets Orca's modules only from the application that loads it",
+          missing.remedy(),
+          thrown);
     }
     if (thrown instanceof UnsupportedClassVersionError) {
       return notFound(

@@ -84,6 +84,20 @@ class MissingModuleTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"io.orcastrike.api", "io.orcastrike.core", "io.orcastrike.grpc"})
+  void refusesTestInOneOfOrcasPackages(String name) throws Exception {
+    String source =
+        "package %s; %s"
+            .formatted(name, Compiled.test("public class Shop implements LoadTest", ""));
+    Path classes = Compiled.folder(folder, Map.of("Shop.java", source));
+    Path jar = new Jar().with("", classes).write(folder.resolve("shop.jar"));
+
+    assertThatThrownBy(() -> new JarLoader().load("%s#%s.Shop".formatted(jar, name)))
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageStartingWith("class %s.Shop is in one of Orca's packages", name);
+  }
+
   @Test
   void namesTheModuleWhenALinkFailsAgain() throws Exception {
     String test = compile("public void prepare(DroneContext drone) { new Http(); }");
