@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.loader;
 /**
  * A module of Orca that a test uses, and that the host does not provide.
  *
- * @param needed the module's Maven group and artifact, or names the class
+ * @param needed the module's Maven group and artifact, or a phrase that names the class
  */
 record MissingModule(String needed, String remedy) {
   static MissingModule notInHost(HostLibrary module) {

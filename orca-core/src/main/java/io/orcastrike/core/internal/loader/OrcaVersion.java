@@ -47,7 +47,7 @@ public final class OrcaVersion {
   /**
    * Returns each version that a test's files declare.
    *
-   * @throws TestNotFoundException if the manifest declares something else than a version
+   * @throws TestNotFoundException if the manifest declares something other than a version
    */
   static List<String> declaredIn(TestClassPath classPath, Path test)
       throws IOException, TestNotFoundException {

@@ -126,7 +126,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     throw notFound(name);
   }
 
-  /** Returns no subclass, since the JVM recreates the exception when a link fails again. */
+  /** A subclass would lose its fields, since the JVM recreates it when a link fails again. */
   private ClassNotFoundException notFound(String name) {
     MissingModule module = missingModuleOf(name);
     return new ClassNotFoundException(
