@@ -226,7 +226,8 @@ final class ReportMapper {
         throws IOException {
       JsonNode histogram = context.readTree(json).path("histogram");
       try {
-        return Distribution.decode(histogram.binaryValue());
+        // The timeline of a long run would otherwise take several times the memory.
+        return Distribution.decode(histogram.binaryValue()).packed();
       } catch (IOException | RuntimeException e) {
         throw context.weirdStringException(
             histogram.asText(), Distribution.class, "missing histogram");

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
@@ -60,6 +61,14 @@ class ResultJsonTest {
       assertThat(read(text).equals(report)).as("%s", report.info()).isTrue();
       assertThat(ResultJson.text(read(text)).equals(text)).isTrue();
     }
+  }
+
+  @Test
+  void keepsDistributionsPacked() throws IOException {
+    assertThat(read(ResultJson.text(Reports.full())).timeline())
+        .extracting(Interval::requests)
+        .anyMatch(times -> times.count() > 64)
+        .allSatisfy(times -> assertThat(times.packed()).isSameAs(times));
   }
 
   @Test
