@@ -185,10 +185,9 @@ public final class DroneCommand implements Callable<Integer> {
 
   /** It is no error, since a leader may share the drone's environment or file. */
   private void warnOfNoLimit(Configuration.Value ofRuns) {
-    String warning =
-        "warning: max-duration (from %s) does not limit a drone;"
-            + " set ORCA_DRONE_MAX_DURATION or the key drone-max-duration";
-    console.screen().line(warning.formatted(ofRuns.origin()));
+    String problem = "max-duration (from %s) does not limit a drone".formatted(ofRuns.origin());
+    String remedy = "set ORCA_DRONE_MAX_DURATION or the key drone-max-duration";
+    console.screen().line("warning: " + problem + "; " + remedy);
   }
 
   private int serve(DroneBuilder builder, @Nullable HeartbeatFile living)
