@@ -126,12 +126,14 @@ record SlowSeconds(
     }
     double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
     BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
-    String parts =
+    List<String> names =
         failed.stream()
             .filter(part -> !failed.contains(Selector.ALL) && waiting(part) < waiting())
             .map(part -> part.step().or(part::scenario).orElseThrow())
-            .limit(MAX_NAMED)
-            .collect(joining(" or "));
+            .toList();
+    String parts =
+        names.stream().limit(MAX_NAMED).collect(joining(" or "))
+            + (names.size() > MAX_NAMED ? " or others" : "");
     return "while p95%s was above %s"
         .formatted(
             parts.isEmpty() ? "" : " in " + parts,
