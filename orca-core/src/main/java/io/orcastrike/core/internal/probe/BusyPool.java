@@ -78,6 +78,11 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
     return threads.count() >= (fullSize > 0 ? fullSize : requests) / 2;
   }
 
+  /** Tells whether they run a lambda of the given method. */
+  boolean worksFor(String method) {
+    return !method.isEmpty() && threads.count() > 0 && threads.handler().equals(method);
+  }
+
   /** Tells whether they only wait for other threads in turn. */
   boolean passesOn() {
     return threads.usual(thread -> thread.activity()).any().activity() == Activity.THREAD;

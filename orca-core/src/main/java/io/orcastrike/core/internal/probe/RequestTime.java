@@ -69,7 +69,7 @@ final class RequestTime {
       allSlowDumps.addAll(dumps);
       List<ThreadDump> calm = history.of(seconds.isFast());
       fast.add(calm);
-      trails.add(history.source(), dumps, calm.isEmpty() ? history.beforeLoad() : calm);
+      trails.add(history, dumps, calm);
       slowDumps = Math.max(slowDumps, dumps.size());
       bottleneck = bottleneck.isEmpty() ? bottleneck(dumps) : bottleneck;
     }
@@ -323,12 +323,13 @@ final class RequestTime {
             : cause(thread);
   }
 
+  /** Those who wait for a thread are kept apart from the other callers of that thread's method. */
   private static String cause(SampledThread thread) {
     SampledThread blocker = thread.blocker();
     if (thread.activity() == Activity.POOL || thread.activity() == Activity.LOGGING) {
       return thread.resource();
     }
-    return blocker == null ? thread.site().method() : cause(blocker);
+    return blocker == null ? thread.site().method() : "behind " + cause(blocker);
   }
 
   /** Returns the threads that a finding counts: those with the group's usual activity. */

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.probe;
 import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
 
 import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
 final class Trails {
@@ -23,6 +25,10 @@ final class Trails {
   private final Threads slow;
   private final double connectionsInUse;
   private final List<BusyPool> pools = new ArrayList<>();
+
+  /** The pools that the load keeps busy, also in the fast seconds. */
+  private final List<BusyPool> loadedPools = new ArrayList<>();
+
   private int slowDumps;
 
   /** How many threads held a connection while others waited for one, in the JVM with the most. */
@@ -52,9 +58,11 @@ final class Trails {
     this.connectionsInUse = connectionsInUse;
   }
 
-  /** Adds a JVM's dumps of the slow seconds, and those to compare them with. */
-  void add(String source, List<ThreadDump> dumps, List<ThreadDump> usual) {
-    pools.addAll(BusyPool.of(source, dumps, usual));
+  /** Adds a JVM's dumps of the slow seconds, and those of the fast ones. */
+  void add(DumpHistory history, List<ThreadDump> dumps, List<ThreadDump> fast) {
+    List<BusyPool> loaded = BusyPool.of(history.source(), dumps, history.beforeLoad());
+    loadedPools.addAll(loaded);
+    pools.addAll(fast.isEmpty() ? loaded : BusyPool.of(history.source(), dumps, fast));
     slowDumps = Math.max(slowDumps, dumps.size());
     List<ThreadDump> starved = dumps.stream().filter(Trails::lacksConnections).toList();
     borrowers =
@@ -77,13 +85,15 @@ final class Trails {
     return threads.keySet().stream().anyMatch(thread -> thread.activity() == Activity.POOL);
   }
 
-  /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
+  /**
+   * Prefers the pool that runs a lambda of the waiting method, even if it was as busy in the fast
+   * seconds, and then one that does the work.
+   */
   Optional<BusyPool> poolFor(double requests, String method) {
-    return pools.stream()
+    return Stream.concat(pools.stream(), loadedPools.stream().filter(pool -> pool.worksFor(method)))
         .filter(pool -> pool.couldHoldUp(requests))
         .max(
-            Comparator.comparing(
-                    (BusyPool pool) -> !method.isEmpty() && pool.threads().handler().equals(method))
+            Comparator.comparing((BusyPool pool) -> pool.worksFor(method))
                 .thenComparing(pool -> !pool.passesOn())
                 .thenComparingDouble(pool -> pool.threads().count()));
   }

@@ -127,6 +127,18 @@ class RequestTimeTest {
   }
 
   @Test
+  void doesNotBlameOtherCallersOfTheMethodThatOwnsALock() {
+    SampledThread calling = thread("Http.call", SOCKET, null);
+    SampledThread waiting = thread("Cache.get", LOCK, calling);
+    target.dumps(s -> s < 15 ? Map.of(calling, 200) : Map.of(calling, 200, waiting, 150), 0);
+
+    assertThat(texts())
+        .singleElement()
+        .asString()
+        .startsWith("150 threads were waiting for a lock; its owner was in Http.call");
+  }
+
+  @Test
   void saysWhichJobCalledTheOwnersMethod() {
     Site site = new Site("Http.call", 2, "Http.call (line 2)", "", "Job.run", "Job.run (line 7)");
     var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
@@ -469,6 +481,22 @@ class RequestTimeTest {
             "250 threads were waiting for another thread; all 2 threads of mailer were busy in"
                 + " Job.run (line 88), sleeping; the requests came through Orders.buy (line 88)");
     assertThat(target.findings(true).getFirst().resource()).contains("mailer");
+  }
+
+  /** The pool's threads came through {@code Job.run}, as they do if they run its lambda. */
+  @Test
+  void followsFutureToPoolThatWasAlwaysFullOnlyIfItRunsTheWaitingMethodsTask() {
+    assertThat(kindWithAlwaysFullPool("Job.run")).isEqualTo(Finding.Kind.THREAD_POOL);
+    assertThat(kindWithAlwaysFullPool("Orders.buy")).isEqualTo(Finding.Kind.FUTURE);
+  }
+
+  private static Finding.Kind kindWithAlwaysFullPool(String waitingIn) {
+    var joining = whenSlow(Map.of(thread(waitingIn, THREAD, null), 250));
+    return new TargetModel(start -> start < 15 ? 0.01 : 2.5)
+        .dumpsFromBeforeLoad(s -> withPool(joining.apply(s), s < 0 ? 0 : 2, 2))
+        .findings(true)
+        .getFirst()
+        .kind();
   }
 
   @Test
