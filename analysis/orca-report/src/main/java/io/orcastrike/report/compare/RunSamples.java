@@ -172,8 +172,9 @@ final class RunSamples {
 
   /** Returns the latencies for evaluating a percentile. */
   LatencySample times(SeriesKey key, double percent) {
-    return new LatencySample(
-        series(key).judged(), pieces(key), failed(key), delay(key, percent), 1);
+    // A stored distribution is packed, and a comparison reads it hundreds of times.
+    Distribution unpacked = new DistributionBuilder().add(series(key).judged()).build();
+    return new LatencySample(unpacked, pieces(key), failed(key), delay(key, percent), 1);
   }
 
   /** Returns a percentile of the successes; NaN if there are none. */
