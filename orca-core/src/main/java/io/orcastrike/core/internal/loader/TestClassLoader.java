@@ -126,7 +126,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     throw notFound(name);
   }
 
-  /** A subclass would lose its fields, since the JVM recreates it when a link fails again. */
+  /** Returns a plain exception: a subclass would lose its fields when the JVM recreates it. */
   private ClassNotFoundException notFound(String name) {
     MissingModule module = missingModuleOf(name);
     return new ClassNotFoundException(
