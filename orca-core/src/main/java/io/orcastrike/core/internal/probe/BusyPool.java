@@ -80,7 +80,7 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
 
   /** Tells whether they run a lambda of the given method. */
   boolean worksFor(String method) {
-    return !method.isEmpty() && threads.count() > 0 && threads.handler().equals(method);
+    return !method.isEmpty() && threads.handler().equals(method);
   }
 
   /** Tells whether they only wait for other threads in turn. */

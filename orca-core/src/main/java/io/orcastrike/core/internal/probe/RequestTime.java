@@ -51,7 +51,16 @@ final class RequestTime {
   /** Says why requests queued for the threads in most slow dumps; empty if they did not. */
   private String bottleneck = "";
 
-  private record Group(String cause, Threads threads, double excess) {}
+  /**
+   * What holds up threads.
+   *
+   * @param name a method or a resource
+   * @param isBehindLock whether it holds up the owner of a lock for which they wait. That keeps
+   *     them apart from unrelated callers of the same method
+   */
+  private record Cause(String name, boolean isBehindLock) {}
+
+  private record Group(Cause cause, Threads threads, double excess) {}
 
   /**
    * Compares the dumps.
@@ -247,7 +256,7 @@ final class RequestTime {
   private boolean isNew(Group group, Set<String> named) {
     return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= MIN_SAMPLES
         && group.threads().only(RequestTime::isStuck).count() == 0
-        && named.add(group.cause());
+        && named.add(group.cause().name());
   }
 
   /**
@@ -293,8 +302,8 @@ final class RequestTime {
 
   /** A full pool cannot have more threads than before, so all that occupies it counts. */
   private List<Group> groups(Predicate<SampledThread> selected) {
-    Function<SampledThread, String> causes = causes();
-    Map<String, Threads> before = bottleneck.isEmpty() ? fast.only(selected).by(causes) : Map.of();
+    Function<SampledThread, Cause> causes = causes();
+    Map<Cause, Threads> before = bottleneck.isEmpty() ? fast.only(selected).by(causes) : Map.of();
     List<Group> groups = new ArrayList<>();
     slow.only(selected)
         .by(causes)
@@ -310,8 +319,8 @@ final class RequestTime {
   }
 
   /** Not every dump shows a lock's owner, so those who wait at the same line share its cause. */
-  private Function<SampledThread, String> causes() {
-    Map<String, String> owners = new HashMap<>();
+  private Function<SampledThread, Cause> causes() {
+    Map<String, Cause> owners = new HashMap<>();
     slow.only(thread -> thread.activity() == Activity.LOCK && thread.blocker() != null)
         .only(thread -> !isStuck(thread))
         .by(thread -> thread.site().label())
@@ -323,13 +332,14 @@ final class RequestTime {
             : cause(thread);
   }
 
-  /** Those who wait for a thread are kept apart from the other callers of that thread's method. */
-  private static String cause(SampledThread thread) {
+  private static Cause cause(SampledThread thread) {
     SampledThread blocker = thread.blocker();
     if (thread.activity() == Activity.POOL || thread.activity() == Activity.LOGGING) {
-      return thread.resource();
+      return new Cause(thread.resource(), false);
     }
-    return blocker == null ? thread.site().method() : "behind " + cause(blocker);
+    return blocker == null
+        ? new Cause(thread.site().method(), false)
+        : new Cause(cause(blocker).name(), thread.activity() == Activity.LOCK);
   }
 
   /** Returns the threads that a finding counts: those with the group's usual activity. */

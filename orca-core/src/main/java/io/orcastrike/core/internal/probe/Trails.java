@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
 final class Trails {
@@ -86,11 +85,18 @@ final class Trails {
   }
 
   /**
-   * Prefers the pool that runs a lambda of the waiting method, even if it was as busy in the fast
-   * seconds, and then one that does the work.
+   * Returns the pool that holds up so many requests. If none became busier, it may be one that runs
+   * a lambda of the waiting method.
    */
   Optional<BusyPool> poolFor(double requests, String method) {
-    return Stream.concat(pools.stream(), loadedPools.stream().filter(pool -> pool.worksFor(method)))
+    return likeliest(pools, requests, method)
+        .or(() -> likeliest(loadedPools, requests, method).filter(pool -> pool.worksFor(method)));
+  }
+
+  /** Prefers the pool that runs a lambda of the waiting method, then one that does the work. */
+  private static Optional<BusyPool> likeliest(
+      List<BusyPool> pools, double requests, String method) {
+    return pools.stream()
         .filter(pool -> pool.couldHoldUp(requests))
         .max(
             Comparator.comparing((BusyPool pool) -> pool.worksFor(method))

@@ -20,6 +20,7 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +33,8 @@ import org.junit.jupiter.api.Test;
  */
 class RecordedRunsTest {
   private static final int FIRST_SECOND = 25;
-  private static final Selector BROCHURE = new Selector(Optional.empty(), Optional.of("brochure"));
-  private static final Selector CANCEL = new Selector(Optional.empty(), Optional.of("cancel"));
+  private static final Selector BROCHURE = step("brochure");
+  private static final Selector CANCEL = step("cancel");
 
   private static final SampledThread PRINTING =
       thread("Partner.call", "Pages.brochure", "Pages.brochure", Activity.HTTP, null);
@@ -45,6 +46,10 @@ class RecordedRunsTest {
       thread("org.eclipse.jetty", "", "", Activity.RUNNING, null);
 
   private final DumpHistory dumps = new DumpHistory("jvm", text -> text);
+
+  private static Selector step(String name) {
+    return new Selector(Optional.empty(), Optional.of(name));
+  }
 
   private static SampledThread thread(
       String method, String caller, String handler, Activity activity, SampledThread blocker) {
@@ -122,6 +127,16 @@ class RecordedRunsTest {
 
     assertThat(findings(load, Set.of())).isEmpty();
     assertThat(findings(load, Set.of(BROCHURE))).isNotEmpty();
+  }
+
+  @Test
+  void saysThatMoreStepsFailedThanItNames() {
+    List<LoadSlot> load = load("9 9 9 9 9 9", "9 9 9 9 9 9");
+    Set<Selector> failed = new LinkedHashSet<>(List.of(CANCEL, BROCHURE, step("pay")));
+    assertThat(SlowSeconds.of(load, failed).when()).contains("in cancel or brochure or pay was");
+
+    failed.add(step("buy"));
+    assertThat(SlowSeconds.of(load, failed).when()).contains("or pay or others was");
   }
 
   @Test

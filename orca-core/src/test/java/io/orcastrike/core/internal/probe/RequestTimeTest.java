@@ -139,6 +139,15 @@ class RequestTimeTest {
   }
 
   @Test
+  void namesMethodOnceIfItHoldsUpItsCallersAndAChainOfLocks() {
+    SampledThread first = thread("Cache.get", LOCK, RESERVE);
+    SampledThread second = thread("Cart.add", LOCK, first);
+    target.dumps(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)), 0);
+
+    assertThat(methods(target)).containsExactly("Billing.reserve");
+  }
+
+  @Test
   void saysWhichJobCalledTheOwnersMethod() {
     Site site = new Site("Http.call", 2, "Http.call (line 2)", "", "Job.run", "Job.run (line 7)");
     var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
@@ -488,6 +497,18 @@ class RequestTimeTest {
   void followsFutureToPoolThatWasAlwaysFullOnlyIfItRunsTheWaitingMethodsTask() {
     assertThat(kindWithAlwaysFullPool("Job.run")).isEqualTo(Finding.Kind.THREAD_POOL);
     assertThat(kindWithAlwaysFullPool("Orders.buy")).isEqualTo(Finding.Kind.FUTURE);
+  }
+
+  @Test
+  void prefersPoolThatFilledUpToOneThatWasAlwaysFull() {
+    var joining = whenSlow(Map.of(thread("Job.run", THREAD, null), 250));
+    var audit = new ThreadDump.Pool("audit", 2, Map.of(JOB, 2));
+    var billing = new ThreadDump.Pool("billing", 2, Map.of(RESERVE, 2));
+    IntFunction<List<ThreadDump.Pool>> pools =
+        s -> s < 0 ? List.of() : s < 15 ? List.of(audit) : List.of(audit, billing);
+    target.dumpsFromBeforeLoad(s -> new ThreadDump(joining.apply(s), 0, false, 0, pools.apply(s)));
+
+    assertThat(target.findings(true).getFirst().resource()).contains("billing");
   }
 
   private static Finding.Kind kindWithAlwaysFullPool(String waitingIn) {
