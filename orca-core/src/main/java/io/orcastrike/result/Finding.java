@@ -31,7 +31,8 @@ public interface Finding {
 
   /**
    * Returns the application's outermost method in most of the requests that were held up, such as
-   * {@code com.acme.Orders.buy}. If virtual threads were pinned, it is the one in those threads.
+   * {@code com.acme.Orders.buy}. If virtual threads were pinned, it is the application's outermost
+   * method in those threads.
    */
   Optional<String> handler();
 

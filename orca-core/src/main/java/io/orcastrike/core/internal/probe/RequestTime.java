@@ -199,13 +199,14 @@ final class RequestTime {
    */
   List<Suspect> suspects(List<Evidence> reported) {
     List<Suspect> suspects = new ArrayList<>();
+    Set<Cause> listed = new HashSet<>();
     Set<String> named = new HashSet<>();
     List<Group> groups = groups(thread -> true);
     List<Group> first = inFailedSteps(groups);
     double failed = Math.max(seconds.waitingInFailed(), excess(first));
     double left = 1;
     for (Group group : first) {
-      if (isNew(group, named)) {
+      if (isNew(group, listed, named)) {
         double share = group.excess() / failed;
         suspects.add(suspect(group, share, "", reported, named));
         left = Math.max(0, left - share);
@@ -218,7 +219,7 @@ final class RequestTime {
         if (group.excess() >= NOTABLE * excess
             && !isBystander(group)
             && !isOverhead(group)
-            && isNew(group, named)) {
+            && isNew(group, listed, named)) {
           double share = left * explained * group.excess() / excess;
           suspects.add(
               suspect(group, share, suspects.isEmpty() ? bottleneck : "", reported, named));
@@ -253,10 +254,12 @@ final class RequestTime {
     return groups.stream().mapToDouble(Group::excess).sum();
   }
 
-  private boolean isNew(Group group, Set<String> named) {
+  /** A cause is not new if it is listed, or if the trail of another has named it. */
+  private boolean isNew(Group group, Set<Cause> listed, Set<String> named) {
     return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= MIN_SAMPLES
         && group.threads().only(RequestTime::isStuck).count() == 0
-        && named.add(group.cause().name());
+        && !named.contains(group.cause().name())
+        && listed.add(group.cause());
   }
 
   /**

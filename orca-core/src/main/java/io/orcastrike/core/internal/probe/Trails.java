@@ -85,8 +85,8 @@ final class Trails {
   }
 
   /**
-   * Returns the pool that holds up so many requests. If none became busier, it may be one that runs
-   * a lambda of the waiting method.
+   * Returns a pool that became busier and could hold up that many requests, or else one that the
+   * load keeps busy with a lambda of the waiting method.
    */
   Optional<BusyPool> poolFor(double requests, String method) {
     return likeliest(pools, requests, method)

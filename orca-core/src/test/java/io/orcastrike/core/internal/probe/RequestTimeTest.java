@@ -139,12 +139,14 @@ class RequestTimeTest {
   }
 
   @Test
-  void namesMethodOnceIfItHoldsUpItsCallersAndAChainOfLocks() {
+  void namesChainOfLocksOnceAfterMoreCallersOfItsOwnersMethod() {
     SampledThread first = thread("Cache.get", LOCK, RESERVE);
     SampledThread second = thread("Cart.add", LOCK, first);
     target.dumps(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)), 0);
 
-    assertThat(methods(target)).containsExactly("Billing.reserve");
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(SOCKET.cause(), Finding.Kind.LOCK);
   }
 
   @Test
