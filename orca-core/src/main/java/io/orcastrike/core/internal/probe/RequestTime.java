@@ -254,7 +254,7 @@ final class RequestTime {
     return groups.stream().mapToDouble(Group::excess).sum();
   }
 
-  /** A cause is not new if it is listed, or if the trail of another has named it. */
+  /** A cause is not new if it is listed, or if the trail of another has named its method. */
   private boolean isNew(Group group, Set<Cause> listed, Set<String> named) {
     return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= MIN_SAMPLES
         && group.threads().only(RequestTime::isStuck).count() == 0
