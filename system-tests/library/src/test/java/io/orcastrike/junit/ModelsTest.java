@@ -59,14 +59,17 @@ class ModelsTest {
     assertThat(report).succeeded().isEqualTo(iterations.get()).isBetween(7L + 1, 7L * 75);
   }
 
+  /** A user that starts late fits in fewer iterations. UserLoadTest checks the exact times. */
   @Test
-  void pacedUsersStartWhenDue() throws Exception {
+  void pacingLimitsIterationsOfEachUser() throws Exception {
+    Map<Long, Integer> iterations = new ConcurrentHashMap<>();
     LoadProfile load = users(6).hold(Duration.ofMillis(1_950)).pacing(Duration.ofMillis(100));
 
-    RunReport report = run(load, it -> {});
+    RunReport report = run(load, it -> iterations.merge(it.user(), 1, Integer::sum));
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(report).planned().isBetween(6L * 19, 6L * 20);
+    assertThat(iterations).containsOnlyKeys(firstNumbers(6));
+    assertThat(iterations.values()).allSatisfy(count -> assertThat(count).isBetween(2, 20));
   }
 
   @Test
