@@ -393,8 +393,8 @@ public sealed interface Metric {
 
     /**
      * Narrows this metric to all requests together. An iteration's first request includes the time
-     * by which the iteration started late, and arrivals that were dropped at the in-flight limit
-     * count as slower than any bound.
+     * by which the iteration started late, and iterations that were dropped by the in-flight limit
+     * or pacing count as slower than any bound.
      */
     @CheckReturnValue
     public Latency allRequests() {

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param start users at the start
  * @param stages the stages of the curve, in order
- * @param pacing the minimum time between a user's iteration starts; zero means no pacing
+ * @param pacing the time between the due times of a user's iterations; zero means no pacing
  * @param bounds the workload's time limits
  */
 public record Users(
@@ -40,7 +40,10 @@ public record Users(
     return then(new Stage(Stage.reached(start, stages), duration));
   }
 
-  /** Starts a user's iterations at least this far apart, each due at its own time. */
+  /**
+   * Makes a user's iterations due at this interval, counted from the user's start. An iteration
+   * waits for the previous one to end, and is dropped if that makes it more than 1 s late.
+   */
   @CheckReturnValue
   public Users pacing(Duration pacing) {
     return new Users(start, stages, pacing, bounds);

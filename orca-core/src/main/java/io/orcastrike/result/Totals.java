@@ -37,7 +37,7 @@ public record Totals(
   /**
    * Iterations that were due and not begun, by cause.
    *
-   * @param limit too many were in flight: the target is slow
+   * @param limit the target is slow: too many were in flight, or a paced user was still busy
    * @param generator the drone was more than 1 s late for reasons of its own
    * @param late the drone learned of its orders too late
    */

@@ -38,7 +38,7 @@ final class Sample {
   /** Iterations that were due. */
   long planned;
 
-  /** Iterations that were dropped at the in-flight limit. */
+  /** Iterations that were dropped by the in-flight limit or pacing. */
   long overflow;
 
   /** The part of the overflow that the drones may have caused. */

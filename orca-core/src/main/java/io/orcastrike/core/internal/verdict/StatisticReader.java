@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 
 /**
  * Reads a percentile, mean or maximum of times or of a custom distribution. Arrivals that were
- * dropped at the in-flight limit count as slower than any bound.
+ * dropped by the in-flight limit or pacing count as slower than any bound.
  */
 final class StatisticReader implements MetricReader {
   private final Threshold threshold;
