@@ -174,11 +174,14 @@ final class RequestTime {
 
   /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
   Suspect withPinningCode(Suspect pause) {
+    if (pause.blame().kind() != Kind.CARRIER_THREAD) {
+      return pause;
+    }
     Threads pinned = new Threads();
     histories.stream()
         .filter(history -> history.source().equals(pause.metric().source()))
         .forEach(history -> pinned.addPinned(history.pinned()));
-    if (pause.blame().kind() != Kind.CARRIER_THREAD || pinned.count() == 0) {
+    if (pinned.count() == 0) {
       return pause;
     }
     Threads usual = pinned.inUsualMethod();

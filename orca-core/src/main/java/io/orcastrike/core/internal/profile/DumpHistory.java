@@ -7,7 +7,6 @@ import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.internal.ProfileData;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -143,15 +142,16 @@ public final class DumpHistory {
 
   /** Adds the time for which a virtual thread was pinned. Only the first 1,000 sites are kept. */
   public void addPinned(Site site, Duration duration) {
-    Site masked = site.masked(mask);
-    if (pinned.size() < MAX_PINNED_SITES || pinned.containsKey(masked)) {
-      pinned.merge(masked, duration, Duration::plus);
+    if (pinned.size() < MAX_PINNED_SITES || pinned.containsKey(site)) {
+      pinned.merge(site, duration, Duration::plus);
     }
   }
 
   /** Returns for how long virtual threads were pinned at each site. */
   public Map<Site, Duration> pinned() {
-    return Collections.unmodifiableMap(pinned);
+    Map<Site, Duration> masked = new LinkedHashMap<>();
+    pinned.forEach((site, time) -> masked.merge(site.masked(mask), time, Duration::plus));
+    return masked;
   }
 
   /** Returns the dumps of the selected seconds, in order. */

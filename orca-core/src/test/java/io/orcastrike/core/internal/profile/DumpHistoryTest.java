@@ -47,8 +47,10 @@ class DumpHistoryTest {
   void masksSecrets() {
     history.add(0, dump("hunter2", 1));
     history.add(1, dump("hunter2", 1));
+    history.addPinned(new Site("hunter2", "hunter2"), Duration.ofSeconds(1));
 
     assertThat(history.of(second -> true).toString()).contains("***").doesNotContain("hunter2");
+    assertThat(history.pinned()).containsOnlyKeys(new Site("***", "***"));
   }
 
   @Test
