@@ -38,8 +38,6 @@ final class RequestTime {
   /** What fewer dumps show may be chance, however many threads it involves. */
   static final int MIN_SAMPLES = 3;
 
-  private static final String CALLED_FROM = ", called from ";
-
   private final List<DumpHistory> histories;
   private final SlowSeconds seconds;
   private final Threads slow = new Threads();
@@ -187,7 +185,7 @@ final class RequestTime {
     Threads usual = pinned.inUsualMethod();
     return new Suspect(
         pause.metric(),
-        pause.text() + "; they were pinned in " + String.join(CALLED_FROM, siteAndCaller(usual)),
+        pause.text() + "; they were pinned in " + Site.chain(usual.siteAndCaller()),
         pause.level(),
         pause.share(),
         new Blame(Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
@@ -385,7 +383,7 @@ final class RequestTime {
     String activity = same.map(wait -> wait.metric().description()).orElse(lead.description());
     List<String> place = place(lead, trail);
     String text =
-        (place.isEmpty() ? "" : "in " + String.join(CALLED_FROM, place) + ", ")
+        (place.isEmpty() ? "" : "in " + Site.chain(place) + ", ")
             + describe(group, activity, trail)
             + remark;
     // A leak, or a lack of carriers, holds up every handler alike.
@@ -393,7 +391,7 @@ final class RequestTime {
         trail.kind() == Kind.CONNECTION_LEAK || lead.any().activity() == Activity.CARRIER;
     String handler = holdsUpAll ? "" : lead.handler();
     if (!handler.isEmpty()) {
-      String entry = lead.usual(thread -> thread.site().handler()).site().entry();
+      String entry = lead.entry();
       text += place.contains(entry) ? "" : "; the requests came through " + entry;
     }
     String resource = same.map(wait -> wait.metric().resource()).orElse(trail.resource());
@@ -410,15 +408,7 @@ final class RequestTime {
     if (lead.any().activity() == Activity.LOGGING) {
       return trail.site().stream().map(Site::label).toList();
     }
-    return trail.movesOn() ? List.of() : siteAndCaller(lead);
-  }
-
-  /** Returns the threads' own site, and its caller if that is the same for most of them. */
-  private static List<String> siteAndCaller(Threads lead) {
-    Threads usual = lead.inUsualMethod();
-    Threads sameCaller = usual.usual(thread -> thread.site().caller());
-    String caller = sameCaller.isMostOf(lead) ? sameCaller.any().site().caller() : "";
-    return caller.isEmpty() ? List.of(usual.site().label()) : List.of(usual.site().label(), caller);
+    return trail.movesOn() ? List.of() : lead.siteAndCaller();
   }
 
   private static String describe(Group group, String activity, Trail trail) {

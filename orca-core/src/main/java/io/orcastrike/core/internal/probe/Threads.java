@@ -90,6 +90,14 @@ final class Threads {
     return usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
   }
 
+  /** Returns the labels of their usual site, and of its caller if most of them share that. */
+  List<String> siteAndCaller() {
+    Threads usual = inUsualMethod();
+    Threads sameCaller = usual.usual(thread -> thread.site().caller());
+    String caller = sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "";
+    return caller.isEmpty() ? List.of(usual.site().label()) : List.of(usual.site().label(), caller);
+  }
+
   /** Returns their most frequent description. */
   String description() {
     return usual(SampledThread::description).any().description();
@@ -99,6 +107,12 @@ final class Threads {
   String handler() {
     Threads usual = usual(thread -> thread.site().handler());
     return usual.isMostOf(this) ? usual.any().site().handler() : "";
+  }
+
+  /** Returns the label of their most frequent handler. */
+  String entry() {
+    Threads usual = usual(thread -> thread.site().handler());
+    return usual.usual(thread -> thread.site().entry()).any().site().entry();
   }
 
   /** Returns their blockers, each counted as often as it blocks. */

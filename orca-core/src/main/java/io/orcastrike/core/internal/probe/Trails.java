@@ -11,6 +11,7 @@ import io.orcastrike.result.Finding.Kind;
 import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,12 +164,11 @@ final class Trails {
     }
     named.add(usual.site().method());
     String place =
-        "; %s in %s%s%s, "
+        "; %s in %s%s, "
             .formatted(
                 subject,
                 inMethod.isMostOf(holders) ? "" : "several methods, most often in ",
-                usual.site().label(),
-                calledFrom(usual));
+                callChain(usual));
     if (ofConnections && usual.any().activity() == Activity.POOL) {
       String text = place + "waiting for a second connection";
       return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(usual.site()), true);
@@ -179,12 +179,17 @@ final class Trails {
     return new Trail(text, next.kind(), next.resource(), next.site(), true);
   }
 
-  /** The innermost method may be a helper that many share, so the outermost tells the job. */
-  private static String calledFrom(Threads holders) {
+  /**
+   * The innermost method may be a helper that many share. Its caller is then the likely holder, and
+   * the outermost method tells the job.
+   */
+  private static String callChain(Threads holders) {
+    Set<String> labels = new LinkedHashSet<>(holders.siteAndCaller());
     String handler = holders.handler();
-    return handler.isEmpty() || handler.equals(holders.site().method())
-        ? ""
-        : ", called from " + holders.usual(thread -> thread.site().handler()).site().entry();
+    if (!handler.isEmpty() && !handler.equals(holders.site().method())) {
+      labels.add(holders.entry());
+    }
+    return Site.chain(labels);
   }
 
   /** Where only workers ask for connections, they do so on behalf of requests. */

@@ -160,6 +160,16 @@ class RequestTimeTest {
   }
 
   @Test
+  void namesMethodBetweenSharedHelperAndJob() {
+    Site site = new Site("Http.call", 2, "Http.call", "Cache.refresh", "Job.run", "Job.run");
+    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+
+    assertThat(texts().getFirst())
+        .contains("was in Http.call, called from Cache.refresh, called from Job.run, sleeping");
+  }
+
+  @Test
   void namesLockOnceIfOnlySomeDumpsShowItsOwner() {
     target.dumps(
         s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
