@@ -47,7 +47,7 @@ final class TestInstantiator {
           e);
     } catch (InvocationTargetException e) {
       Throwable thrown = e.getCause() == null ? e : e.getCause();
-      throw missingModule(thrown) != null
+      throw thrown instanceof NoClassDefFoundError
           ? unlinked(found.getName(), thrown)
           : constructorThrew(found, thrown);
     } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
@@ -171,15 +171,12 @@ final class TestInstantiator {
         thrown);
   }
 
-  /** The JVM's message for a class that it cannot find is the name of that class. */
-  private @Nullable MissingModule missingModule(Throwable thrown) {
-    return thrown instanceof NoClassDefFoundError
-        ? loader.missingModuleOf(String.valueOf(thrown.getMessage()).replace('/', '.'))
-        : null;
-  }
-
   private TestNotFoundException unlinked(String name, Throwable thrown) {
-    MissingModule missing = missingModule(thrown);
+    // The JVM's message for a class that it cannot find is the name of that class.
+    MissingModule missing =
+        thrown instanceof NoClassDefFoundError
+            ? loader.missingModuleOf(String.valueOf(thrown.getMessage()).replace('/', '.'))
+            : null;
     if (missing != null) {
       return notFound(
           "class %s needs %s".formatted(name, missing.needed()),

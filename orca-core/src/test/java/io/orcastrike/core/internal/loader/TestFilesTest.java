@@ -127,6 +127,16 @@ class TestFilesTest {
   }
 
   @Test
+  void reportsLibraryThatConstructorLacks() throws Exception {
+    String shop = Compiled.test("public class Shop implements LoadTest", "Object lib = new Lib();");
+    TestFiles files =
+        files(Map.of("Shop.java", shop, "Lib.java", "class Lib {}"), Optional.empty());
+    Files.delete(files.main().resolve("Lib.class"));
+
+    assertThatThrownBy(files::open).hasMessageContainingAll("Lib", "a required library is");
+  }
+
+  @Test
   void reportsWhereConstructorThrew() throws Exception {
     String broken =
         Compiled.test(
