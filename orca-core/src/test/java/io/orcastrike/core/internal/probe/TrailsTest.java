@@ -1,0 +1,292 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.DumpExamples.HASH;
+import static io.orcastrike.core.internal.probe.DumpExamples.JOB;
+import static io.orcastrike.core.internal.probe.DumpExamples.LIST;
+import static io.orcastrike.core.internal.probe.DumpExamples.RESERVE;
+import static io.orcastrike.core.internal.probe.DumpExamples.methods;
+import static io.orcastrike.core.internal.probe.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.core.internal.probe.DumpExamples.texts;
+import static io.orcastrike.core.internal.probe.DumpExamples.thread;
+import static io.orcastrike.core.internal.probe.DumpExamples.whenSlow;
+import static io.orcastrike.core.internal.profile.Activity.LOCK;
+import static io.orcastrike.core.internal.profile.Activity.POOL;
+import static io.orcastrike.core.internal.profile.Activity.SLEEP;
+import static io.orcastrike.core.internal.profile.Activity.SOCKET;
+import static io.orcastrike.result.Finding.Kind.CPU;
+import static io.orcastrike.result.TargetMetric.Kind.NUMBER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** Findings that follow a wait to the holder of a lock, a connection or a carrier. */
+class TrailsTest {
+  private final TargetModel target = slowInSecondHalf();
+
+  @Test
+  void namesPoolOnceWithItsSizeAndItsHolders() {
+    String pool = POOL.description() + " (size 10)";
+    target
+        .dumps(
+            whenSlow(
+                Map.of(
+                    thread("Orders.list", POOL, RESERVE),
+                    90,
+                    thread("Cart.add", POOL, RESERVE),
+                    60,
+                    RESERVE,
+                    100)),
+            0)
+        .series(POOL.metric("metrics").withResource("main"), pool, second -> second < 15 ? 0 : 400);
+
+    assertThat(texts(target))
+        .containsExactly(
+            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network; the requests came through Orders.list (line 88)"
+                .formatted(pool));
+  }
+
+  @Test
+  void suggestsLeakIfNobodyHoldsConnections() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200)), 0);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .endsWith("may have leaked")
+        .doesNotContain("Orders");
+  }
+
+  @Test
+  void namesOwnerOfLockRatherThanItsVictims() {
+    SampledThread owner = thread("Cache.refresh", SLEEP, null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 199, owner, 1)), 0);
+
+    assertThat(texts(target))
+        .containsExactly(
+            "199 threads were waiting for a lock; its owner was in Cache.refresh (line 88),"
+                + " sleeping; the requests came through Cache.get (line 88)");
+  }
+
+  @Test
+  void doesNotBlameOtherCallersOfTheMethodThatOwnsALock() {
+    SampledThread calling = thread("Http.call", SOCKET, null);
+    SampledThread waiting = thread("Cache.get", LOCK, calling);
+    target.dumps(s -> s < 15 ? Map.of(calling, 200) : Map.of(calling, 200, waiting, 150), 0);
+
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .startsWith("150 threads were waiting for a lock; its owner was in Http.call");
+  }
+
+  @Test
+  void namesChainOfLocksOnceAfterMoreCallersOfItsOwnersMethod() {
+    SampledThread first = thread("Cache.get", LOCK, RESERVE);
+    SampledThread second = thread("Cart.add", LOCK, first);
+    target.dumps(whenSlow(Map.of(RESERVE, 130, first, 60, second, 60)), 0);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind)
+        .containsExactly(SOCKET.cause(), Finding.Kind.LOCK);
+  }
+
+  @Test
+  void saysWhichJobCalledTheOwnersMethod() {
+    Site site = new Site("Http.call", 2, "Http.call (line 2)", "", "Job.run", "Job.run (line 7)");
+    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("its owner was in Http.call (line 2), called from Job.run (line 7), sleeping");
+  }
+
+  @Test
+  void namesMethodBetweenSharedHelperAndJob() {
+    Site site = new Site("Http.call", 2, "Http.call", "Cache.refresh", "Job.run", "Job.run");
+    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
+    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("was in Http.call, called from Cache.refresh, called from Job.run, sleeping");
+  }
+
+  @Test
+  void namesLockOnceIfOnlySomeDumpsShowItsOwner() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(texts(target)).singleElement().asString().contains("its owner was in Job.run");
+  }
+
+  @Test
+  void mentionsOwnerThatWasRarelySeenWithoutBlamingIt() {
+    target.dumps(
+        s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s), 0);
+
+    assertThat(methods(target)).containsExactly("Cache.get");
+    assertThat(texts(target).getFirst())
+        .endsWith("when its owner was seen, it was in Job.run (line 88), sleeping");
+  }
+
+  @Test
+  void ranksSeveralHoldersOnlyWithEnoughDumps() {
+    Map<SampledThread, Integer> waiting =
+        Map.of(
+            thread("Cart.add", POOL, RESERVE), 80,
+            thread("Cart.add", POOL, LIST), 60,
+            thread("Cart.add", POOL, JOB), 60);
+    IntFunction<Finding> withDumpEvery =
+        seconds ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting, 0, false) : null)
+                .findings(true)
+                .getFirst();
+
+    assertThat(withDumpEvery.apply(1).method()).contains("Billing.reserve");
+    assertThat(withDumpEvery.apply(8).method()).isEmpty();
+    assertThat(withDumpEvery.apply(8).text()).contains("were held in several methods;");
+  }
+
+  @Test
+  void namesNoMethodThatWasNotSeenToHoldConnection() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200, RESERVE, 10)), 0);
+
+    assertThat(texts(target).getFirst()).contains("may be held by other requests, or have leaked");
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  @Test
+  void comparesPossibleHoldersWithThePoolWhileItWasEmpty() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    SampledThread waiter = thread("Orders.list", POOL, null);
+    IntFunction<Finding.Kind> besideOthers =
+        others ->
+            new TargetModel(start -> 2.5)
+                .dumps(s -> s < 20 ? Map.of(JOB, 6) : Map.of(waiter, 600, JOB, others), 0)
+                .series(inUse, "in use", s -> s < 20 ? 1 : 20)
+                .findings(true)
+                .getFirst()
+                .kind();
+
+    assertThat(besideOthers.apply(6)).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(besideOthers.apply(15)).isEqualTo(Finding.Kind.CONNECTION_POOL);
+  }
+
+  @Test
+  void blamesComputationOnTheCarriersRatherThanWhatRunsShort() {
+    SampledThread ready = thread("Billing.reserve", Activity.CARRIER, HASH);
+    SampledThread waiter = thread("Orders.list", POOL, ready);
+    SampledThread behindPinned = thread("Billing.reserve", Activity.CARRIER, JOB);
+
+    assertThat(first(Map.of(ready, 200, HASH, 2)).kind()).isEqualTo(CPU);
+    assertThat(first(Map.of(waiter, 200, ready, 20, HASH, 2)))
+        .returns(CPU, Finding::kind)
+        .returns(Optional.of("Passwords.hash"), Finding::method);
+    assertThat(first(Map.of(behindPinned, 200, JOB, 2)).kind())
+        .isEqualTo(Finding.Kind.CARRIER_THREAD);
+  }
+
+  @Test
+  void namesNoHandlerThatMerelyWaitsForACarrier() {
+    SampledThread ready = calledFrom("Shop.export", thread("Export.write", Activity.CARRIER, HASH));
+
+    Finding finding = first(Map.of(ready, 200, HASH, 2));
+
+    assertThat(finding.method()).contains("Passwords.hash");
+    assertThat(finding.handler()).isEmpty();
+    assertThat(finding.text()).doesNotContain("Shop.export");
+  }
+
+  @Test
+  void namesTheSameHandlerInTextAndField() {
+    SampledThread holder = thread("Catalog.price", SOCKET, null);
+    Finding finding =
+        first(
+            Map.of(
+                calledFrom("Shop.buy", thread("Catalog.price", POOL, holder)), 90,
+                calledFrom("Shop.browse", thread("Catalog.price", POOL, holder)), 40,
+                calledFrom("Shop.browse", thread("Catalog.describe", POOL, holder)), 70));
+
+    assertThat(finding.handler()).contains("Shop.browse");
+    assertThat(finding.text()).contains("Shop.browse").doesNotContain("Shop.buy");
+  }
+
+  private static SampledThread calledFrom(String handler, SampledThread thread) {
+    Site site =
+        new Site(thread.site().method(), 88, thread.site().label(), handler, handler, handler);
+    return new SampledThread(
+        thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
+  }
+
+  private static Finding first(Map<SampledThread, Integer> threads) {
+    return new TargetModel(start -> 2.5).dumps(second -> threads, 0).findings(true).getFirst();
+  }
+
+  @Test
+  void givesHolderAndHandlerAsFields() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 10)), 0);
+
+    Finding finding = target.findings(true).getFirst();
+
+    assertThat(finding.kind()).isEqualTo(Finding.Kind.CONNECTION_POOL);
+    assertThat(finding.method()).contains("Billing.reserve");
+    assertThat(finding.line()).hasValue(88);
+    assertThat(finding.handler()).contains("Orders.list");
+  }
+
+  @Test
+  void namesJobThatHoldsTheConnections() {
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("held in Job.run (line 88), sleeping, outside any request")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void namesRequestsThatWaitForSecondConnection() {
+    SampledThread second = thread("Desk.takeTwo", POOL, null);
+    target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("held in Desk.takeTwo (line 88), waiting for a second connection")
+        .doesNotContain("leak");
+  }
+
+  @Test
+  void suggestsLeakIfHoldersDoNotAccountForThePool() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    target
+        .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)), 0)
+        .series(inUse, "in use", second -> 10);
+
+    assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
+    assertThat(target.findings(true).getFirst().method()).isEmpty();
+  }
+
+  @Test
+  void suggestsNoLeakIfRequestsInSeveralMethodsCouldHoldThePool() {
+    TargetMetric inUse =
+        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+    target
+        .dumps(
+            whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
+        .series(inUse, "in use", second -> 10);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::kind, Finding::method)
+        .containsExactly(tuple(Finding.Kind.CONNECTION_POOL, Optional.empty()));
+  }
+}
