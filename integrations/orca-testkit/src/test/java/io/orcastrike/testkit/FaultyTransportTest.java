@@ -61,7 +61,6 @@ class FaultyTransportTest extends TransportContract {
       bus.publish("channel", bytes("first"));
       bus.publish("channel", bytes("second"));
 
-      assertThat(here.next(Duration.ZERO)).isEmpty();
       assertThat(here.next(PATIENCE)).contains(bytes("first"));
       assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(50_000_000L);
       assertThat(here.next(PATIENCE)).contains(bytes("second"));

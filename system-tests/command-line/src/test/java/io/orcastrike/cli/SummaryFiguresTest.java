@@ -62,8 +62,13 @@ class SummaryFiguresTest {
 
   @Test
   void ratesExcludeTheWarmUp() throws Exception {
+    // Steps count by the clock, so none is due shortly before the warm-up or the load ends.
     run(
-        "arrivalRate(perSecond(10)).hold(ofSeconds(4)).warmUp(ofSeconds(2))",
+        """
+        arrivalRate(perSecond(50)).hold(ofSeconds(1)).rampTo(perSecond(0), ZERO).hold(ofSeconds(1))
+            .rampTo(perSecond(20), ZERO).hold(ofSeconds(1)).rampTo(perSecond(0), ZERO).hold(ofSeconds(1))
+            .warmUp(ofSeconds(2))
+        """,
         "it.step(\"pay\", () -> {});");
 
     assertThat(console.out())

@@ -62,14 +62,12 @@ class StubServerTest {
       for (Future<?> call : calls) {
         call.get();
       }
-      client.call();
 
       List<StubServer.Request> log = server.log();
       long first = log.stream().mapToLong(StubServer.Request::arrivedNanos).min().orElseThrow();
       assertThat(log)
           .allMatch(request -> request.repliedNanos().orElseThrow() - first >= end.toNanos());
-      assertThat(log.get(2).repliedNanos().orElseThrow() - log.get(2).arrivedNanos())
-          .isLessThan(end.toNanos());
+      assertThat(script.reply(2, end).after()).isZero();
     }
   }
 

@@ -110,11 +110,10 @@ class TrustTest {
 
     RunReport report = LoadTestRunner.run(Truth.run(plan).clock(new LateClock()));
 
-    assertThat(report)
-        .hasVerdict(Verdict.INVALID)
-        .hasReason("threshold undecided: p95(nothing)")
-        .hasReason("generator lag could explain it");
-    assertThat(report).isBalanced().started().isEqualTo(400);
+    assertThat(report).hasVerdict(Verdict.INVALID).isBalanced().started().isEqualTo(400);
+    assertThat(report.thresholds().getFirst())
+        .extracting(ThresholdResult::state, ThresholdResult::explanation)
+        .containsExactly(ThresholdResult.State.UNDECIDED, "generator lag could explain it");
   }
 
   /** Wakes those who start arrivals 0.4 s late. */

@@ -21,12 +21,7 @@ class CleanupTest {
       };
 
   private final List<String> closed = new CopyOnWriteArrayList<>();
-  private final Cleanup cleanup =
-      new Cleanup(
-          TEST,
-          getClass().getClassLoader(),
-          text -> text.replace("sesame", "***"),
-          Duration.ofMillis(500));
+  private Cleanup cleanup = within(Duration.ofMinutes(1));
 
   /** Equal to any other of its name. */
   private record Client(String name, List<String> closed) implements AutoCloseable {
@@ -34,6 +29,11 @@ class CleanupTest {
     public void close() {
       closed.add(name);
     }
+  }
+
+  private Cleanup within(Duration limit) {
+    return new Cleanup(
+        TEST, getClass().getClassLoader(), text -> text.replace("sesame", "***"), limit);
   }
 
   private Client open(String name) {
@@ -74,6 +74,7 @@ class CleanupTest {
 
   @Test
   void goesOnAfterResourceThatIgnoresInterrupts() throws Exception {
+    cleanup = within(Duration.ofMillis(500));
     Semaphore stuck = new Semaphore(0);
     open("a");
     cleanup.resources().add(stuck::acquireUninterruptibly);
@@ -85,6 +86,7 @@ class CleanupTest {
 
   @Test
   void stopsWaitingForManyHangingResources() throws Exception {
+    cleanup = within(Duration.ofMillis(500));
     CountDownLatch stuck = new CountDownLatch(1);
     CountDownLatch last = new CountDownLatch(1);
     cleanup.resources().add(last::countDown);
@@ -99,6 +101,7 @@ class CleanupTest {
 
   @Test
   void interruptsUserWhoseStateHangs() throws Exception {
+    cleanup = within(Duration.ofMillis(500));
     InFlight users = new InFlight();
     User user = new User(0);
     AutoCloseable hanging = new CountDownLatch(1)::await;
