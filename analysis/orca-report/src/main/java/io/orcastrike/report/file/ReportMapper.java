@@ -226,7 +226,7 @@ final class ReportMapper {
         throws IOException {
       JsonNode histogram = context.readTree(json).path("histogram");
       try {
-        // The timeline of a long run would otherwise take several times the memory.
+        // Unpacked, a long timeline or the series of many baselines would take far more memory.
         return Distribution.decode(histogram.binaryValue()).packed();
       } catch (IOException | RuntimeException e) {
         throw context.weirdStringException(
