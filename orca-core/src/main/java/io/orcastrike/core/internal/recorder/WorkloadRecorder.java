@@ -17,7 +17,7 @@ public final class WorkloadRecorder {
 
   /** Why an iteration that was due was not begun. */
   public enum Cause {
-    /** Too many were in flight. */
+    /** Too many were in flight, or a paced user was still busy. */
     LIMIT,
     /** The drone was late for reasons of its own. */
     GENERATOR,

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Reads a percentile, mean or maximum of times or of a custom distribution. Arrivals that were
+ * Reads a percentile, mean or maximum of times or of a custom distribution. Iterations that were
  * dropped by the in-flight limit or pacing count as slower than any bound.
  */
 final class StatisticReader implements MetricReader {
