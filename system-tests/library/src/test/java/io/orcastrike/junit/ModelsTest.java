@@ -127,7 +127,7 @@ class ModelsTest {
       assertThat(report).passed().isBalanced().hasNoErrors();
       assertThat(report).started().isEqualTo(300).isEqualTo(server.log().size());
       assertThat(report).iterations().count().isEqualTo(200);
-      assertThat(report).iterations().p50().isLessThan(Duration.ofMillis(500));
+      assertThat(report).iterations().percentile(70).isLessThan(Duration.ofMillis(500));
       var shown = new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, true);
       assertThat(report.find(shown))
           .hasValueSatisfying(

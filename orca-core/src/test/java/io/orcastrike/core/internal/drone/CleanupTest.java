@@ -21,7 +21,7 @@ class CleanupTest {
       };
 
   private final List<String> closed = new CopyOnWriteArrayList<>();
-  private Cleanup cleanup = within(Duration.ofMinutes(1));
+  private Cleanup cleanup = within(Duration.ofSeconds(20));
 
   /** Equal to any other of its name. */
   private record Client(String name, List<String> closed) implements AutoCloseable {
