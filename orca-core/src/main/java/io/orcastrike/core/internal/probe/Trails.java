@@ -184,10 +184,13 @@ final class Trails {
    * the outermost method tells the job.
    */
   private static String callChain(Threads holders) {
+    if (holders.handler().equals(holders.site().method())) {
+      return holders.site().label();
+    }
     Set<String> labels = new LinkedHashSet<>(holders.siteAndCaller());
-    String handler = holders.handler();
-    if (!handler.isEmpty() && !handler.equals(holders.site().method())) {
-      labels.add(holders.entry());
+    Threads alike = holders.withSameCaller().orElse(holders);
+    if (!alike.handler().isEmpty()) {
+      labels.add(alike.entry());
     }
     return Site.chain(labels);
   }

@@ -112,12 +112,41 @@ class TrailsTest {
 
   @Test
   void namesMethodBetweenSharedHelperAndJob() {
-    Site site = new Site("Http.call", 2, "Http.call", "Cache.refresh", "Job.run", "Job.run");
-    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
-    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+    target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run"), 200)), 0);
 
     assertThat(texts(target).getFirst())
         .contains("was in Http.call, called from Cache.refresh, called from Job.run, sleeping");
+  }
+
+  @Test
+  void doesNotJoinCallerAndJobOfDifferentThreads() {
+    target.dumps(
+        whenSlow(
+            Map.of(
+                waitingForHelper("Cache.refresh", "Job.run"),
+                50,
+                waitingForHelper("Cache.refresh", "Shop.buy"),
+                40,
+                waitingForHelper("Cache.refresh", "Shop.list"),
+                30,
+                waitingForHelper("Cache.fill", "Job.run"),
+                80)),
+        0);
+
+    assertThat(texts(target).getFirst()).contains("called from Cache.refresh, sleeping");
+  }
+
+  @Test
+  void doesNotNameWrapperAroundTheOwnersOwnLambda() {
+    target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call"), 200)), 0);
+
+    assertThat(texts(target).getFirst()).contains("its owner was in Http.call, sleeping");
+  }
+
+  private static SampledThread waitingForHelper(String caller, String job) {
+    Site site = new Site("Http.call", 2, "Http.call", caller, job, job);
+    return thread(
+        "Cache.get", LOCK, new SampledThread(List.of(), site, SLEEP, "sleeping", "", null));
   }
 
   @Test
