@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -93,15 +92,10 @@ final class Threads {
 
   /** Returns the labels of their usual site, and of its caller if most of them share that. */
   List<String> siteAndCaller() {
-    String label = inUsualMethod().site().label();
-    String caller = withSameCaller().map(same -> same.any().site().caller()).orElse("");
-    return caller.isEmpty() ? List.of(label) : List.of(label, caller);
-  }
-
-  /** Returns those in their usual method that share a caller, if that is most of them. */
-  Optional<Threads> withSameCaller() {
-    Threads same = inUsualMethod().usual(thread -> thread.site().caller());
-    return same.isMostOf(this) ? Optional.of(same) : Optional.empty();
+    Threads usual = inUsualMethod();
+    Threads sameCaller = usual.usual(thread -> thread.site().caller());
+    String caller = sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "";
+    return caller.isEmpty() ? List.of(usual.site().label()) : List.of(usual.site().label(), caller);
   }
 
   /** Returns their most frequent description. */

@@ -184,13 +184,13 @@ final class Trails {
    * the outermost method tells the job.
    */
   private static String callChain(Threads holders) {
-    if (holders.handler().equals(holders.site().method())) {
-      return holders.site().label();
+    String handler = holders.handler();
+    if (handler.equals(holders.site().method())) {
+      return holders.site().label(); // any caller is only a wrapper around the method's own lambda
     }
     Set<String> labels = new LinkedHashSet<>(holders.siteAndCaller());
-    Threads alike = holders.withSameCaller().orElse(holders);
-    if (!alike.handler().isEmpty()) {
-      labels.add(alike.entry());
+    if (!handler.isEmpty()) {
+      labels.add(holders.entry());
     }
     return Site.chain(labels);
   }

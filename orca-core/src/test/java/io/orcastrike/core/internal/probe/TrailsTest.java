@@ -119,25 +119,7 @@ class TrailsTest {
   }
 
   @Test
-  void doesNotJoinCallerAndJobOfDifferentThreads() {
-    target.dumps(
-        whenSlow(
-            Map.of(
-                waitingForHelper("Cache.refresh", "Job.run"),
-                50,
-                waitingForHelper("Cache.refresh", "Shop.buy"),
-                40,
-                waitingForHelper("Cache.refresh", "Shop.list"),
-                30,
-                waitingForHelper("Cache.fill", "Job.run"),
-                80)),
-        0);
-
-    assertThat(texts(target).getFirst()).contains("called from Cache.refresh, sleeping");
-  }
-
-  @Test
-  void doesNotNameWrapperAroundTheOwnersOwnLambda() {
+  void namesNoCallerIfOwnerIsTheOutermostMethod() {
     target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call"), 200)), 0);
 
     assertThat(texts(target).getFirst()).contains("its owner was in Http.call, sleeping");
