@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import static io.orcastrike.core.internal.probe.DumpExamples.slowInSecondHalf;
 import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
 import static io.orcastrike.result.TargetMetric.Kind.PENDING;
 import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
@@ -19,10 +20,6 @@ class FindingsTest {
 
   private static TargetModel slowThroughout() {
     return new TargetModel(start -> 2.5);
-  }
-
-  private static TargetModel slowInSecondHalf() {
-    return new TargetModel(start -> start < 15 ? 0.01 : 2.5);
   }
 
   private static TargetModel overloaded() {

@@ -31,6 +31,9 @@ import org.junit.jupiter.api.Test;
 
 /** Findings that follow a wait to the holder of a lock, a connection or a carrier. */
 class TrailsTest {
+  private static final TargetMetric IN_USE =
+      new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
+
   private final TargetModel target = slowInSecondHalf();
 
   @Test
@@ -178,14 +181,12 @@ class TrailsTest {
 
   @Test
   void comparesPossibleHoldersWithThePoolWhileItWasEmpty() {
-    TargetMetric inUse =
-        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
     SampledThread waiter = thread("Orders.list", POOL, null);
     IntFunction<Finding.Kind> besideOthers =
         others ->
             new TargetModel(start -> 2.5)
                 .dumps(s -> s < 20 ? Map.of(JOB, 6) : Map.of(waiter, 600, JOB, others), 0)
-                .series(inUse, "in use", s -> s < 20 ? 1 : 20)
+                .series(IN_USE, "in use", s -> s < 20 ? 1 : 20)
                 .findings(true)
                 .getFirst()
                 .kind();
@@ -277,11 +278,9 @@ class TrailsTest {
 
   @Test
   void suggestsLeakIfHoldersDoNotAccountForThePool() {
-    TargetMetric inUse =
-        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
     target
         .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)), 0)
-        .series(inUse, "in use", second -> 10);
+        .series(IN_USE, "in use", second -> 10);
 
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
     assertThat(target.findings(true).getFirst().method()).isEmpty();
@@ -289,12 +288,10 @@ class TrailsTest {
 
   @Test
   void suggestsNoLeakIfRequestsInSeveralMethodsCouldHoldThePool() {
-    TargetMetric inUse =
-        new TargetMetric("metrics", "", NUMBER, "").withCause(Finding.Kind.CONNECTION_POOL);
     target
         .dumps(
             whenSlow(Map.of(thread("Cart.add", POOL, null), 200, RESERVE, 3, LIST, 3, JOB, 4)), 0)
-        .series(inUse, "in use", second -> 10);
+        .series(IN_USE, "in use", second -> 10);
 
     assertThat(target.findings(true))
         .extracting(Finding::kind, Finding::method)
