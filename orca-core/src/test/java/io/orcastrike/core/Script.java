@@ -9,6 +9,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,10 +69,10 @@ public final class Script {
     return this;
   }
 
-  /** Returns a run that no machine is too busy for. */
+  /** Returns a run that neither a busy machine nor a frozen JVM disturbs. */
   public Orca.Builder run() {
     Duration patient = Duration.ofHours(1);
-    return Orca.test(Scripted::new).seed(7).maxLag(patient);
+    return Orca.test(Scripted::new).seed(7).maxLag(patient).clock(new FreezeProofClock());
   }
 
   public List<String> calls() {

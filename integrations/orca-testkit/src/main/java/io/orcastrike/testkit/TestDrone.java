@@ -4,6 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import java.io.IOException;
 
@@ -24,9 +25,10 @@ public final class TestDrone {
     this.drone = drone;
   }
 
-  static TestDrone start(String name, FaultyTransport link, TestLoader loader) throws IOException {
+  static TestDrone start(String name, FaultyTransport link, TestLoader loader, Clock clock)
+      throws IOException {
     Swarm swarm = TestSwarm.swarm(link);
-    return new TestDrone(name, link, Orca.drone(loader, swarm).name(name).start());
+    return new TestDrone(name, link, Orca.drone(loader, swarm).name(name).clock(clock).start());
   }
 
   /** Returns its name, as it appears in reports. */

@@ -4,8 +4,10 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -30,6 +32,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
+ * <p>The swarm's clock stands still while the JVM is frozen, for example in a debugger, so that no
+ * drone is lost by accident. Its runs are therefore not suitable for measuring times.
+ *
  * <p>Used by one thread at a time.
  */
 @Experimental
@@ -40,6 +45,7 @@ public final class TestSwarm implements AutoCloseable {
   private final TestLoader loader;
   private final String test;
   private final FaultyTransport leader;
+  private final Clock clock = new FreezeProofClock();
   private final List<TestDrone> drones = new ArrayList<>();
 
   private TestSwarm(TestLoader loader, String test, FaultyTransport leader) {
@@ -76,7 +82,7 @@ public final class TestSwarm implements AutoCloseable {
     TestSwarm swarm = new TestSwarm(loader, test, new FaultyTransport(connection.connect(), 0));
     for (int number = 1; number <= drones; number++) {
       FaultyTransport link = new FaultyTransport(connection.connect(), number);
-      swarm.drones.add(TestDrone.start("drone-" + number, link, loader));
+      swarm.drones.add(TestDrone.start("drone-" + number, link, loader, swarm.clock));
     }
     return swarm;
   }
@@ -86,7 +92,11 @@ public final class TestSwarm implements AutoCloseable {
    * not invalidate the run.
    */
   public Orca.Builder test() {
-    return Orca.test(loader, test).on(swarm(leader)).drones(drones.size()).maxLag(WIDE);
+    return Orca.test(loader, test)
+        .on(swarm(leader))
+        .drones(drones.size())
+        .maxLag(WIDE)
+        .clock(clock);
   }
 
   /**
