@@ -54,6 +54,7 @@ class CliTest {
             real.screen(),
             real.environment(),
             folder,
+            real.clock(),
             TerminalCapabilities.PLAIN,
             TerminalCapabilities.PLAIN);
     assertThat(new Cli(narrow).run("--version")).isEqualTo(1);

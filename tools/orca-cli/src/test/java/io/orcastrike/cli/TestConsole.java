@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.Screen;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A console whose streams are texts. */
+/** A console whose streams are texts, and whose clock stands still while the JVM is frozen. */
 public final class TestConsole {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -40,6 +41,7 @@ public final class TestConsole {
         new Screen(new PrintStream(err, true, StandardCharsets.UTF_8)),
         environment,
         directory,
+        new FreezeProofClock(),
         TerminalCapabilities.PLAIN,
         TerminalCapabilities.PLAIN);
   }

@@ -24,7 +24,6 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -151,13 +150,14 @@ public final class DroneCommand implements Callable<Integer> {
       configuration.find("max-duration").ifPresent(this::warnOfNoLimit);
     }
     AllowedSources places = AllowedSources.of(allowed, console.directory());
-    LivenessMonitor heartbeat = new LivenessMonitor(Clock.system());
+    LivenessMonitor heartbeat = new LivenessMonitor(console.clock());
     Path file = alive == null ? null : console.directory().resolve(alive);
     try (Transport transport = found.connectToServe(trusted, heartbeat::of, runWithin);
         HeartbeatFile living = HeartbeatFile.start(file, heartbeat::heartbeats)) {
       DroneBuilder builder =
           Orca.drone(tests(places), found.swarm(transport))
               .secrets(new TestEnvironment(console.environment()))
+              .clock(console.clock())
               .limits(limits)
               .jvmWarmUp(JvmWarmUp.CODE_AND_HEAP)
               .folder(console.directory().resolve(unsent));

@@ -200,7 +200,7 @@ public final class FindCommand implements Callable<Integer> {
       Orca.Builder builder = where.run();
       load.applyTo(builder, test);
       probes.applyTo(builder, console);
-      return builder.secrets(new TestEnvironment(console.environment()));
+      return builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
     } catch (CliException e) {
       throw new OptionException(e);
     }

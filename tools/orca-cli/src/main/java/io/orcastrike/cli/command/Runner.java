@@ -80,7 +80,8 @@ final class Runner {
       Function<RunReport, String> lesson)
       throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
-    builder.secrets(new TestEnvironment(console.environment())).folder(files::begin).sink(files);
+    builder.secrets(new TestEnvironment(console.environment())).clock(console.clock());
+    builder.folder(files::begin).sink(files);
     if (baseline.isEmpty()) { // otherwise the comparison is the summary
       builder.sink(files.jobSummary());
     }

@@ -3,6 +3,7 @@ package io.orcastrike.cli.terminal;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.spi.Clock;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -14,12 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The process's streams and environment, which tests can replace.
+ * The process's streams, environment and clock, which tests can replace.
  *
  * @param out for the result, and nothing else
  * @param screen for progress, logs, hints and all that a test prints
  * @param environment variables
  * @param directory the base of relative paths
+ * @param clock for runs and drones
  * @param outCapabilities how text may look on {@code out}
  * @param screenCapabilities how text may look on the screen
  */
@@ -28,6 +30,7 @@ public record Console(
     Screen screen,
     Map<String, String> environment,
     Path directory,
+    Clock clock,
     TerminalCapabilities outCapabilities,
     TerminalCapabilities screenCapabilities) {
 
@@ -41,6 +44,7 @@ public record Console(
         new Screen(new CodePageStream(new FileOutputStream(FileDescriptor.err), true, errCharset)),
         environment,
         Path.of(""),
+        Clock.system(),
         TerminalCapabilities.of(environment, Terminals.isTerminal(1), outCharset),
         TerminalCapabilities.of(environment, Terminals.isTerminal(2), errCharset));
   }
@@ -63,7 +67,7 @@ public record Console(
   public Console whole(boolean whole) {
     return whole
         ? new Console(
-            out, screen, environment, directory, outCapabilities.whole(), screenCapabilities)
+            out, screen, environment, directory, clock, outCapabilities.whole(), screenCapabilities)
         : this;
   }
 

@@ -58,7 +58,14 @@ class BaselineCheckTest {
     Console plain = streams.console();
     TerminalCapabilities terminal = new TerminalCapabilities(true, false, false);
     Console console =
-        new Console(plain.out(), plain.screen(), plain.environment(), folder, terminal, terminal);
+        new Console(
+            plain.out(),
+            plain.screen(),
+            plain.environment(),
+            folder,
+            plain.clock(),
+            terminal,
+            terminal);
     int exitCode =
         new BaselineCheck(
                 console,
