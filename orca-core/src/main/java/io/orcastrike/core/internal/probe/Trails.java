@@ -186,11 +186,12 @@ final class Trails {
   private static String callChain(Threads holders) {
     String handler = holders.handler();
     if (handler.equals(holders.site().method())) {
-      return holders.site().label(); // any caller is only a wrapper around the method's own lambda
+      return holders.site().label(); // a caller is usually a wrapper around the method's lambda
     }
     Set<String> labels = new LinkedHashSet<>(holders.siteAndCaller());
     if (!handler.isEmpty()) {
-      labels.add(holders.entry());
+      Threads inJob = holders.only(thread -> thread.site().handler().equals(handler));
+      labels.add(inJob.usual(thread -> thread.site().caller()).entry());
     }
     return Site.chain(labels);
   }

@@ -23,7 +23,6 @@ import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -105,33 +104,46 @@ class TrailsTest {
 
   @Test
   void saysWhichJobCalledTheOwnersMethod() {
-    Site site = new Site("Http.call", 2, "Http.call (line 2)", "", "Job.run", "Job.run (line 7)");
-    var owner = new SampledThread(List.of(), site, SLEEP, "sleeping", "", null);
-    target.dumps(whenSlow(Map.of(thread("Cache.get", LOCK, owner), 200)), 0);
+    target.dumps(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("its owner was in Http.call (line 2), called from Job.run (line 7), sleeping");
+        .contains("its owner was in Http.call (line 88), called from Job.run (line 7), sleeping");
   }
 
   @Test
   void namesMethodBetweenSharedHelperAndJob() {
-    target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run"), 200)), 0);
+    target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run", 7), 200)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("was in Http.call, called from Cache.refresh, called from Job.run, sleeping");
+        .contains(
+            "was in Http.call (line 88), called from Cache.refresh, called from Job.run (line 7),"
+                + " sleeping");
+  }
+
+  @Test
+  void namesLineOfJobThatCallsTheNamedMethod() {
+    Map<SampledThread, Integer> waiting =
+        Map.of(
+            waitingForHelper("Cache.refresh", "Job.run", 7), 70,
+            waitingForHelper("Cache.refresh", "Job.run", 8), 50,
+            waitingForHelper("Mail.send", "Job.run", 9), 80);
+    target.dumps(whenSlow(waiting), 0);
+
+    assertThat(texts(target).getFirst())
+        .contains("called from Cache.refresh, called from Job.run (line 7), sleeping");
   }
 
   @Test
   void namesNoCallerIfOwnerIsTheOutermostMethod() {
-    target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call"), 200)), 0);
+    target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call", 7), 200)), 0);
 
-    assertThat(texts(target).getFirst()).contains("its owner was in Http.call, sleeping");
+    assertThat(texts(target).getFirst()).contains("its owner was in Http.call (line 88), sleeping");
   }
 
-  private static SampledThread waitingForHelper(String caller, String job) {
-    Site site = new Site("Http.call", 2, "Http.call", caller, job, job);
-    return thread(
-        "Cache.get", LOCK, new SampledThread(List.of(), site, SLEEP, "sleeping", "", null));
+  private static SampledThread waitingForHelper(String caller, String job, int line) {
+    String entry = job + " (line " + line + ")";
+    SampledThread owner = calledFrom(caller, job, entry, thread("Http.call", SLEEP, null));
+    return thread("Cache.get", LOCK, owner);
   }
 
   @Test
@@ -235,8 +247,12 @@ class TrailsTest {
   }
 
   private static SampledThread calledFrom(String handler, SampledThread thread) {
-    Site site =
-        new Site(thread.site().method(), 88, thread.site().label(), handler, handler, handler);
+    return calledFrom(handler, handler, handler, thread);
+  }
+
+  private static SampledThread calledFrom(
+      String caller, String handler, String entry, SampledThread thread) {
+    Site site = new Site(thread.site().method(), 88, thread.site().label(), caller, handler, entry);
     return new SampledThread(
         thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
   }
