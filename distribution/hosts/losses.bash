@@ -26,7 +26,7 @@ case_link() { lost link d2 link_down link_up '--param errors=0.9'; }
 # lost RUN DRONE CUT RESTORE [OPTIONS]
 lost() {
   local run=$1 drone=$2 rate=60 cut first last
-  lead "$run" shop 3 "--param rate=$rate --param length=$(seconds 75)s --on-loss respread ${5:-}"
+  lead "$run" shop 3 "--param rate=$rate --param length=$(seconds 75)s --on-loss carry-on ${5:-}"
   await "$run" '^run=' 60
   sleep "$(seconds 5)"
   "$3" "$drone"

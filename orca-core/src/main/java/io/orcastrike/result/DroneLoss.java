@@ -6,7 +6,7 @@ package io.orcastrike.result;
  * <p>Immutable.
  *
  * @param drone its name
- * @param second the second of the run from which its load was taken over or abandoned
+ * @param second the second of the run in which the leader declared it lost
  * @param reason in plain words
  */
 public record DroneLoss(String drone, long second, String reason) {}

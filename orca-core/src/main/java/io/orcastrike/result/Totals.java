@@ -5,9 +5,8 @@ package io.orcastrike.result;
  * notReached + undelivered. At the end, started = succeeded + failed + interrupted.
  *
  * <p>Iterations that a lost drone reported in time count as usual. The rest of its planned
- * iterations are undelivered, including those started after its last report. Iterations that other
- * drones took over count as planned for those drones. User workloads plan nothing in advance, so
- * they have no undelivered iterations.
+ * iterations are undelivered, including those started after its last report. User workloads plan
+ * nothing in advance, so they have no undelivered iterations.
  *
  * <p>Immutable.
  *

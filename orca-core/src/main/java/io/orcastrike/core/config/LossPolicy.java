@@ -7,23 +7,12 @@ import io.orcastrike.api.Experimental;
  *
  * <p>Immutable.
  *
- * @param kind the action to take
  * @param tolerated the largest fraction of the team that may be lost without ending the run, 0 to
  *     below 1
  */
-public record LossPolicy(Kind kind, double tolerated) {
+public record LossPolicy(double tolerated) {
   /** The run ends with the first loss. */
-  public static final LossPolicy STOP = new LossPolicy(Kind.STOP, 0);
-
-  /** What is done about a loss. */
-  public enum Kind {
-    /** The run ends. */
-    STOP,
-    /** The others carry on with their own load. */
-    CARRY_ON,
-    /** The others take up the lost drone's load too. */
-    RESPREAD
-  }
+  public static final LossPolicy STOP = new LossPolicy(0);
 
   /** Checks the share. */
   @Experimental
@@ -40,21 +29,12 @@ public record LossPolicy(Kind kind, double tolerated) {
    * @param tolerated the largest fraction of the team that may be lost, 0 to below 1
    */
   public static LossPolicy carryOn(double tolerated) {
-    return new LossPolicy(Kind.CARRY_ON, tolerated);
-  }
-
-  /**
-   * Returns the policy that the other drones take up the load of a lost one.
-   *
-   * @param tolerated the largest fraction of the team that may be lost, 0 to below 1
-   */
-  public static LossPolicy respread(double tolerated) {
-    return new LossPolicy(Kind.RESPREAD, tolerated);
+    return new LossPolicy(tolerated);
   }
 
   /** Tells whether a run may go on after losing so many drones of its team. */
   @Experimental
   public boolean canContinue(int lost, int team) {
-    return kind != Kind.STOP && lost < team && lost <= tolerated * team;
+    return lost <= tolerated * team;
   }
 }

@@ -66,9 +66,9 @@ class SwarmLossTest {
 
   @Test
   @Tag("long")
-  void redistributesLoadOfKilledDrone() throws Exception {
+  void carriesOnWithoutKilledDrone() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
-    SwarmProcess leader = swarm.leadWhole(1.5, "--param", "length=12s", "--on-loss", "respread");
+    SwarmProcess leader = swarm.leadWhole(1.5, "--param", "length=12s", "--on-loss", "carry-on");
     SwarmTarget target = swarm.target();
     drones.get(0).kill();
     SwarmProcess anew = swarm.drones().get(0);
@@ -80,21 +80,20 @@ class SwarmLossTest {
     result.assertCounts(drones.get(1), target);
     result.assertCounts(drones.get(2), target);
     assertThat(target.arrivals(anew)).as("of who was started anew in mid-run").isEmpty();
-    assertThat(target.numbers())
-        .doesNotHaveDuplicates()
-        .as("the planned rate at the end, after %s", result.warnings())
-        .containsAll(SwarmTarget.due(10, 12));
-    // From its last whole second to lease and late after it was missed.
+    assertThat(target.numbers()).doesNotHaveDuplicates();
+    assertRanOwnShare(drones.get(1), target, 12);
+    assertRanOwnShare(drones.get(2), target, 12);
+    long reported = result.drone(drones.get(0), target).at("/totals/started").asLong();
     assertThat(result.total("undelivered"))
         .as(result.warnings())
-        .isBetween(3L * SwarmTarget.RATE / 3, 9L * SwarmTarget.RATE / 3);
+        .isEqualTo(12 * SwarmTarget.RATE / 3 - reported);
   }
 
   @Test
   @Tag("long")
   void startsNoLoadAfterLeaseExpires() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
-    SwarmProcess leader = swarm.leadWhole(1, "--param", "length=12s", "--on-loss", "respread");
+    SwarmProcess leader = swarm.leadWhole(1, "--param", "length=12s", "--on-loss", "carry-on");
     SwarmTarget target = swarm.target();
     SwarmProcess sleeper = drones.get(2);
     sleeper.signal("STOP");
@@ -108,10 +107,9 @@ class SwarmLossTest {
     result.assertBalanced();
     result.assertCounts(drones.get(0), target);
     result.assertCounts(drones.get(1), target);
-    assertThat(target.numbers())
-        .doesNotHaveDuplicates()
-        .as("the planned rate at the end")
-        .containsAll(SwarmTarget.due(10, 12));
+    assertThat(target.numbers()).doesNotHaveDuplicates();
+    assertRanOwnShare(drones.get(0), target, 12);
+    assertRanOwnShare(drones.get(1), target, 12);
     assertThat(target.arrivals(sleeper))
         .as("what it had begun before")
         .allMatch(arrival -> arrival.number() < highest + SwarmTarget.RATE / 2);
@@ -141,6 +139,15 @@ class SwarmLossTest {
           .isLessThan(SwarmTarget.nanos(LEASE_SECONDS + MARGIN_SECONDS));
       result.assertAtMostSeen(drone, target);
     }
+  }
+
+  /** Asserts that the target saw every third number of a load from a drone, and no others. */
+  private static void assertRanOwnShare(SwarmProcess drone, SwarmTarget target, int seconds) {
+    List<Long> seen = target.arrivals(drone).stream().map(SwarmTarget.Arrival::number).toList();
+    long place = seen.getFirst() % 3;
+    assertThat(seen)
+        .containsExactlyInAnyOrderElementsOf(
+            SwarmTarget.due(seconds).stream().filter(number -> number % 3 == place).toList());
   }
 
   private static void cut(FaultProxy proxy, Way way) {

@@ -107,9 +107,9 @@ final class SwarmTarget implements AutoCloseable {
     return arrivals.stream().mapToLong(Arrival::nanos).max().orElse(0);
   }
 
-  /** Returns the numbers that are due in some seconds of the test. */
-  static List<Long> due(int fromSecond, int toSecond) {
-    return LongStream.range((long) fromSecond * RATE, (long) toSecond * RATE).boxed().toList();
+  /** Returns the numbers that are due in the first seconds of the test. */
+  static List<Long> due(int seconds) {
+    return LongStream.range(0, (long) seconds * RATE).boxed().toList();
   }
 
   /** Waits until so much of the load has arrived, counted from the beginning. */

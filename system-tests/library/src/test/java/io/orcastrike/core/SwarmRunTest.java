@@ -15,6 +15,7 @@ import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -187,12 +188,12 @@ class SwarmRunTest {
   }
 
   @Test
-  void redistributesLoadOfLostDrone() throws Exception {
+  void carriesOnWithoutLoadOfLostDrone() throws Exception {
     length = Duration.ofSeconds(8);
     SwarmDrone stopped = drone("a");
     drone("b");
     drone("c");
-    Run run = lead(3).onLoss(LossPolicy.respread(0.5)).start();
+    Run run = lead(3).onLoss(LossPolicy.carryOn(0.5)).start();
     loading.await();
     stopped.close();
     RunReport report = run.await();
@@ -205,8 +206,18 @@ class SwarmRunTest {
         .isBetween((long) numbers.size(), numbers.size() + report.totals().interrupted());
     assertThat(report.totals().planned()).isEqualTo(240);
     assertThat(report.totals().balanced()).isTrue();
-    // Its lease and two seconds, scaled down, were not delivered; all after it were.
-    assertThat(report.totals().undelivered()).isPositive().isLessThan(60);
-    assertThat(numbers.stream().filter(n -> n % 3 == 0 && n > 180)).isNotEmpty();
+    assertThat(report.drones())
+        .extracting(drone -> drone.totals().planned())
+        .containsExactly(80L, 80L, 80L);
+    Totals lost =
+        report.drones().stream()
+            .filter(drone -> drone.name().equals("a"))
+            .findFirst()
+            .orElseThrow()
+            .totals();
+    assertThat(report.totals().undelivered())
+        .isPositive()
+        .isEqualTo(80 - lost.started() - lost.dropped().total());
+    assertThat(report.totals().notReached()).isZero();
   }
 }

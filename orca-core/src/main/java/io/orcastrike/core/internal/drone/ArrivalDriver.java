@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.ArrivalRate.WhenFull;
-import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
@@ -26,17 +25,14 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
 
   private static final int DEFAULT_IN_FLIGHT = 10_000;
 
-  /** The maximum time between checks for updates. */
-  private static final long POLL_NANOS = 1_000_000_000L;
-
   private final WorkloadRun run;
   private final boolean queues;
   private final Semaphore slots;
   private final Thread thread;
   private final ArrivalCursor cursor;
 
-  /** Pending updates to the cursor, applied by the driver's thread. */
-  private final Queue<Runnable> updates = new ConcurrentLinkedQueue<>();
+  /** Load changes that are yet to be applied to the cursor, by the driver's thread. */
+  private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
 
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile boolean stopping;
@@ -93,24 +89,20 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     return Optional.ofNullable(failure);
   }
 
-  @Override
-  public void takeOver(Assignment assignment) {
-    updates.add(() -> cursor.add(assignment, run.clock().nanos()));
-  }
-
   /** Queues the change and wakes the thread, since the next due time may have moved. */
   @Override
   public void steer(Schedule steered, long instant) {
     long known = run.clock().nanos();
-    updates.add(() -> cursor.steer(steered.arrivals(), steered.numbers(), instant, known));
+    changes.add(
+        () -> run.excess(cursor.steer(steered.arrivals(), steered.numbers(), instant, known)));
     thread.interrupt();
   }
 
   /** Also counts arrivals that were rejected because the lease or the load had ended. */
   @Override
   public OptionalLong notReached() {
-    adopt();
-    return OptionalLong.of(cursor.left() + cursor.passed() - reached.get());
+    applyChanges();
+    return OptionalLong.of(cursor.count() - reached.get());
   }
 
   @Override
@@ -118,13 +110,13 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     TimerSlack.lower();
     try {
       while (!stopping) {
-        adopt();
+        applyChanges();
         if (hasRunOut()) {
           return;
         }
         boolean atEnd = cursor.isAtEnd();
         long due = atEnd ? run.end() : run.t0() + cursor.dueNanos();
-        if (!waitUntil(due) || !updates.isEmpty()) {
+        if (!waitUntil(due) || !changes.isEmpty()) {
           continue;
         }
         if (atEnd || stopping) {
@@ -143,12 +135,10 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Applies pending updates. */
-  private void adopt() {
-    for (Runnable each = updates.poll(); each != null; each = updates.poll()) {
+  private void applyChanges() {
+    for (Runnable each = changes.poll(); each != null; each = changes.poll()) {
       each.run();
     }
-    run.excess(cursor.takeEarly());
   }
 
   /** Tells whether rows have run out, which ends the load early. */
@@ -157,17 +147,16 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   }
 
   /**
-   * Waits until the due time or the next check for updates.
+   * Waits until the due time.
    *
-   * @return false if it is not due yet, or the load was stopped or steered meanwhile
+   * @return false if the load was stopped or steered meanwhile
    */
   private boolean waitUntil(long due) {
-    long now = run.clock().nanos();
     try {
-      if (due > now) {
-        run.clock().sleepUntil(Math.min(due, now + POLL_NANOS));
+      if (due > run.clock().nanos()) {
+        run.clock().sleepUntil(due);
       }
-      return due <= now + POLL_NANOS;
+      return true;
     } catch (InterruptedException e) {
       return false;
     }

@@ -213,7 +213,6 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Stop stop -> onRun(DroneRun::stop);
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
         case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
-        case Effect.TakeOver respread -> onRun(current -> current.lose(respread.loss()));
         case Effect.Release release -> release();
         case Effect.OfLeader unused -> {}
         case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));

@@ -1,8 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iterations;
-import io.orcastrike.core.internal.load.Assignment;
-import io.orcastrike.core.internal.load.AssignmentTable;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
@@ -41,7 +39,6 @@ public final class DroneLoad {
   private final List<InFlight> users = new CopyOnWriteArrayList<>();
   private final Function<Schedule, WorkloadRun> runs;
   private final Partition partition;
-  private final AssignmentTable assignments;
   private final TimerProbe probe;
   private final long measuredFrom;
   private final List<LoadChange> changes = new ArrayList<>();
@@ -101,7 +98,6 @@ public final class DroneLoad {
       MetricsRecorder recorder,
       EventLoops loops) {
     this.partition = partition;
-    this.assignments = new AssignmentTable(partition.of());
     Pauses pauses = new Pauses(clock, loops);
     this.plan = plan;
     this.runs =
@@ -155,21 +151,6 @@ public final class DroneLoad {
     part.driver.start();
   }
 
-  /**
-   * Takes over a share of a lost drone's load.
-   *
-   * @param known how many load changes the drone is known to have received in time
-   * @param survivors the indexes of the drones that take over
-   */
-  public void lose(int drone, long instant, int known, List<Integer> survivors) {
-    int before = assignments.of(partition.number()).size();
-    assignments.lose(drone, instant, known, survivors);
-    List<Assignment> now = assignments.of(partition.number());
-    for (Assignment assignment : now.subList(before, now.size())) {
-      parts.forEach(part -> part.driver.takeOver(assignment));
-    }
-  }
-
   /** Changes the arrival rates until the next change. */
   public void steer(LoadChange change) {
     changes.add(change);
@@ -205,10 +186,7 @@ public final class DroneLoad {
     announced.put(workload, instant);
     plan = plan.with(changes, announced);
     if (!stoppedEarly) {
-      for (Part part : addParts(plan.followers(plan.schedule(workload)))) {
-        assignments.of(partition.number()).stream().skip(1).forEach(part.driver::takeOver);
-        start(part);
-      }
+      addParts(plan.followers(plan.schedule(workload))).forEach(this::start);
     }
   }
 
@@ -375,7 +353,7 @@ public final class DroneLoad {
     for (Schedule schedule : plan.schedules()) {
       part(schedule)
           .map(part -> part.driver.notReached())
-          .orElseGet(() -> schedule.planned(assignments, partition.number(), partition.of()))
+          .orElseGet(() -> schedule.planned(partition))
           .ifPresent(count -> notReached.put(schedule.workload().name(), count));
     }
     return notReached;

@@ -7,7 +7,6 @@ import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
-import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -91,10 +90,6 @@ final class DroneRun {
   /** Tells whether a start was refused because the lease had lapsed. */
   boolean hasLapsed() {
     return lease.hasLapsed();
-  }
-
-  void lose(Loss loss) {
-    load.lose(loss.drone(), loss.instant(), loss.steeringKnown(), loss.survivors());
   }
 
   void steer(LoadChange change) {

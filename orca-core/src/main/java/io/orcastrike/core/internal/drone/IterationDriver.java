@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iterations;
-import io.orcastrike.core.internal.load.Assignment;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +30,7 @@ final class IterationDriver implements WorkloadDriver {
   @Override
   public void start() {
     for (int own = 0; own < ownUsers; own++) {
-      User user = new User(run.partition().number() + (long) own * run.partition().of());
+      User user = new User(run.partition().numberAt(own));
       Thread.ofVirtual().name("orca-user-", user.number()).start(() -> live(user));
     }
   }
@@ -56,7 +55,7 @@ final class IterationDriver implements WorkloadDriver {
         return;
       }
       long now = run.clock().nanos();
-      long number = run.partition().number() + own * run.partition().of();
+      long number = run.partition().numberAt(own);
       if (run.schedule().hasRunOut(number)) {
         return;
       }
@@ -91,10 +90,6 @@ final class IterationDriver implements WorkloadDriver {
   public Optional<Throwable> failure() {
     return Optional.empty();
   }
-
-  /** Does nothing: the numbers were assigned in advance. */
-  @Override
-  public void takeOver(Assignment assignment) {}
 
   @Override
   public OptionalLong notReached() {

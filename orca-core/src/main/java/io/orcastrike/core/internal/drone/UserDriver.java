@@ -1,17 +1,14 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Users;
-import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.UserCurve;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,19 +19,14 @@ final class UserDriver implements WorkloadDriver, Runnable {
   /** How often the curve is looked at. */
   private static final long TICK = 10_000_000L;
 
-  /** How often all users are checked, even if the curve is flat. */
+  /** How often a flat curve restarts users that were still leaving when it rose again. */
   private static final long POLL_NANOS = 1_000_000_000L;
 
   private final WorkloadRun run;
   private final UserCurve curve;
   private final int maxUsers;
   private final long pacing;
-  private final Queue<Assignment> added = new ConcurrentLinkedQueue<>();
-
-  /** Confined to the driver's thread. Ordered by number, except for users taken over. */
-  private final List<UserSlot> users = new ArrayList<>();
-
-  private volatile int held;
+  private final List<UserSlot> users;
   private final AtomicInteger exhausted = new AtomicInteger();
 
   /** Counts users that ran out of rows before the load was meant to end. */
@@ -51,7 +43,11 @@ final class UserDriver implements WorkloadDriver, Runnable {
     this.curve = run.schedule().userCurve(profile);
     this.maxUsers = curve.maxUsers();
     this.pacing = profile.pacing().toNanos();
-    this.added.add(Assignment.of(run.partition()));
+    this.users =
+        LongStream.range(0, run.partition().count(maxUsers))
+            .map(run.partition()::numberAt)
+            .mapToObj(UserSlot::new)
+            .toList();
     this.thread =
         Thread.ofPlatform()
             .name("orca-users-" + run.schedule().workload().name())
@@ -87,11 +83,6 @@ final class UserDriver implements WorkloadDriver, Runnable {
   }
 
   @Override
-  public void takeOver(Assignment assignment) {
-    added.add(assignment);
-  }
-
-  @Override
   public OptionalLong notReached() {
     return usersWithoutRows.get() == 0
         ? OptionalLong.empty()
@@ -107,14 +98,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
       recordLateStart(now);
       while (!stopping && now < run.end()) {
         run.clock().sleepUntil(now);
-        adopt();
         if (users.isEmpty()) {
           break;
         }
         int active = curve.active(now - run.start());
         if (active != before || now >= nextPoll) {
           run.loadEnd().limitTo(active);
-          startUsers(active, now - run.t0());
+          startUsers(active);
           before = active;
           nextPoll = now + POLL_NANOS;
         }
@@ -144,19 +134,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Adds the users of new assignments. */
-  private void adopt() {
-    for (Assignment assignment = added.poll(); assignment != null; assignment = added.poll()) {
-      for (long user = assignment.first(); user < maxUsers; user += assignment.stride()) {
-        users.add(new UserSlot(user, assignment.instant(), assignment.moves()));
-      }
-    }
-    held = users.size();
-  }
-
-  private void startUsers(int active, long sinceStart) {
+  private void startUsers(int active) {
     for (UserSlot slot : users) {
-      if (slot.user().number() < active && slot.from() <= sinceStart && slot.wake()) {
+      if (slot.user().number() < active && slot.wake()) {
         Thread.ofVirtual()
             .name("orca-user-", slot.user().number())
             .start(
@@ -179,11 +159,11 @@ final class UserDriver implements WorkloadDriver, Runnable {
     while (isActive(user, now)) {
       long number = slot.turn() * maxUsers + user;
       if (run.schedule().hasRunOut(number)) {
-        if (number < run.schedule().numbers() && !slot.hasMoved()) {
+        if (number < run.schedule().numbers()) {
           usersWithoutRows.incrementAndGet();
         }
         slot.exhaust();
-        if (exhausted.incrementAndGet() == held) {
+        if (exhausted.incrementAndGet() == users.size()) {
           stop();
         }
         return;

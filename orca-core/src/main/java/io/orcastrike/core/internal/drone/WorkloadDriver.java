@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.drone;
 
-import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.Schedule;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,9 +34,6 @@ sealed interface WorkloadDriver permits ArrivalDriver, UserDriver, IterationDriv
 
   /** Returns the failure that ended it early, if any. */
   Optional<Throwable> failure();
-
-  /** Takes over part of a lost drone's load, if this kind of load can be moved. */
-  void takeOver(Assignment assignment);
 
   /**
    * Changes the arrival rate, if the load has one. The workload's schedule has changed already.

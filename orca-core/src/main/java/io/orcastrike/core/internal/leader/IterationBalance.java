@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.core.internal.load.AssignmentTable;
+import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -35,10 +35,6 @@ public final class IterationBalance {
       IntPredicate complete,
       Map<Integer, Message.FinalReport> lasts,
       List<Loss> losses) {
-    AssignmentTable assignments = new AssignmentTable(received.size());
-    losses.forEach(
-        loss ->
-            assignments.lose(loss.drone(), loss.instant(), loss.steeringKnown(), loss.survivors()));
     List<Integer> lost = losses.stream().map(Loss::drone).toList();
     for (int drone = 0; drone < received.size(); drone++) {
       CountAggregator sums = received.get(drone);
@@ -50,7 +46,7 @@ public final class IterationBalance {
       Map<String, Totals> totals = new LinkedHashMap<>();
       for (Schedule schedule : plan.schedules()) {
         String name = schedule.workload().name();
-        OptionalLong planned = schedule.planned(assignments, drone, received.size());
+        OptionalLong planned = schedule.planned(new Partition(drone, received.size()));
         totals.put(
             name,
             sums.settled(name, planned, notReached.getOrDefault(name, 0L), complete.test(drone)));

@@ -67,7 +67,6 @@ final class MessageLimits {
   void check(Message.DroneHeartbeat heartbeat) {
     long elapsed = heartbeat.elapsedNanos();
     rule(elapsed <= latestNanos, "elapsedNanos", latestNanos, elapsed);
-    count("steeringInTime", heartbeat.steeringInTime());
     heartbeat.finished().forEach(names::requireWorkload);
   }
 

@@ -26,12 +26,10 @@ public sealed interface Arrivals permits PlannedArrivals, SteeredArrivals {
   /** Returns when a number is due, in nanoseconds from the start of the run. Non-decreasing. */
   long dueNanos(long number);
 
-  /**
-   * Returns how many numbers a drone can have reached before an instant: those due before it.
-   *
-   * @param known how many load changes the drone is known to have received in time
-   */
-  long reached(long instant, int known);
+  /** Returns how many numbers are due before an instant. */
+  default long dueBefore(long instant) {
+    return before(instant, total(), this::dueNanos);
+  }
 
   /** Counts the numbers below a limit that are due before an instant, by binary search. */
   static long before(long instant, long limit, LongUnaryOperator due) {

@@ -18,6 +18,11 @@ public record Partition(int number, int of) {
     }
   }
 
+  /** Returns one of this partition's numbers, by its index among them. */
+  public long numberAt(long index) {
+    return number + index * of;
+  }
+
   /** Returns how many of the first numbers are in this partition. */
   public long count(long total) {
     return number < total ? (total - number - 1) / of + 1 : 0;

@@ -26,9 +26,4 @@ sealed interface PlannedArrivals extends Arrivals permits EvenSpacing, PoissonSp
   default long dueNanos(long number) {
     return Math.round(curve().timeOf(point(number)) * 1e9);
   }
-
-  @Override
-  default long reached(long instant, int known) {
-    return Arrivals.before(instant, total(), this::dueNanos);
-  }
 }

@@ -218,16 +218,6 @@ public final class Schedule {
         : OptionalLong.of(includes(partition) ? effective(partition).count(numbers) : 0);
   }
 
-  /** Returns how many iterations are planned for a drone, allowing for lost drones. */
-  public OptionalLong planned(AssignmentTable assignments, int drone, int team) {
-    return profile instanceof ArrivalRate
-        ? OptionalLong.of(
-            assignments.of(drone).stream()
-                .mapToLong(assignment -> assignment.count(arrivals(), numbers))
-                .sum())
-        : planned(new Partition(drone, team));
-  }
-
   /**
    * Returns the target at a time: iterations per second or users.
    *

@@ -81,19 +81,6 @@ final class SteeredArrivals implements Arrivals {
     return due(number, pieces.size() - 1);
   }
 
-  /**
-   * Returns the most numbers a drone can have reached, whether or not it received the changes after
-   * the known ones.
-   */
-  @Override
-  public long reached(long instant, int known) {
-    long max = 0;
-    for (int i = Math.min(known, pieces.size() - 1); i < pieces.size(); i++) {
-      max = Math.max(max, before(instant, i));
-    }
-    return max;
-  }
-
   /** Returns how many numbers are due before an instant if a piece is the last. */
   private long before(long instant, int last) {
     return Arrivals.before(instant, totalWith(last), number -> due(number, last));

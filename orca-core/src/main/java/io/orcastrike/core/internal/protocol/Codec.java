@@ -15,8 +15,6 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -30,8 +28,6 @@ import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,14 +97,6 @@ public final class Codec {
     Message.@Nullable FinalReport last;
   }
 
-  /** Encodes survivors as a bit set, since lists for 1,000 drones may not fit in a message. */
-  @SuppressWarnings({"UnusedVariable", "NullAway.Init"})
-  private abstract static class PackedLoss {
-    @JsonSerialize(using = PlacesSerializer.class)
-    @JsonDeserialize(using = PlacesDeserializer.class)
-    List<Integer> survivors;
-  }
-
   private static ObjectMapper json() {
     SimpleModule values = new SimpleModule();
     values.addSerializer(new DistributionSerializer());
@@ -131,7 +119,6 @@ public final class Codec {
         .addMixIn(JournalEntry.class, TypedEntry.class)
         .addMixIn(Message.LeaderHeartbeat.class, NullableBeat.class)
         .addMixIn(Message.Batch.class, NullableBatch.class)
-        .addMixIn(Loss.class, PackedLoss.class)
         .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
         .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
         .visibility(PropertyAccessor.GETTER, Visibility.NONE)
@@ -322,41 +309,6 @@ public final class Codec {
       }
       context.setAttribute(UNPACKED, before + read.unpackedBytes());
       return read;
-    }
-  }
-
-  private static final class PlacesSerializer extends StdSerializer<List<Integer>> {
-    private static final long serialVersionUID = 1L;
-
-    PlacesSerializer() {
-      super(List.class, false);
-    }
-
-    @Override
-    public void serialize(List<Integer> places, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
-      BitSet bits = new BitSet();
-      places.forEach(bits::set);
-      out.writeBinary(bits.toByteArray());
-    }
-  }
-
-  private static final class PlacesDeserializer extends StdDeserializer<List<Integer>> {
-    private static final long serialVersionUID = 1L;
-    private static final int MAX_BYTES = Team.MAX_DRONES / Byte.SIZE;
-
-    PlacesDeserializer() {
-      super(List.class);
-    }
-
-    @Override
-    public List<Integer> deserialize(JsonParser in, DeserializationContext context)
-        throws IOException {
-      byte[] bits = in.getBinaryValue();
-      if (bits.length > MAX_BYTES) {
-        throw context.weirdStringException("", List.class, "too many places");
-      }
-      return BitSet.valueOf(bits).stream().boxed().toList();
     }
   }
 }

@@ -32,9 +32,6 @@ final class DroneSession {
   /** How long after T0 the start skew is measured. After that, clocks have drifted. */
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
-  /** A drone needs this much notice, in nanoseconds, to apply a change of the load on time. */
-  private static final long IN_TIME = 200_000_000L;
-
   /** A leader that was silent for this many heartbeats counts as having been unreachable. */
   private static final int UNREACHABLE_HEARTBEATS = 3;
 
@@ -55,9 +52,7 @@ final class DroneSession {
   private Order order = Order.RUN;
   private List<String> finished = List.of();
   private final Set<String> followed = new HashSet<>();
-  private int lossesKnown;
   private int steeringKnown;
-  private int steeringInTime;
   private int place;
   private int teamSize;
   private long t0;
@@ -224,12 +219,7 @@ final class DroneSession {
   }
 
   private DroneHeartbeatBuilder status(Phase phase) {
-    return DroneHeartbeatBuilder.builder()
-        .phase(phase)
-        .lossesKnown(lossesKnown)
-        .steeringKnown(steeringKnown)
-        .steeringInTime(steeringInTime)
-        .finished(finished);
+    return DroneHeartbeatBuilder.builder().phase(phase).finished(finished);
   }
 
   private Phase phase() {
@@ -404,16 +394,13 @@ final class DroneSession {
     }
   }
 
-  /** Applies new losses, load changes and starts. The leader only adds to them. */
+  /** Applies new load changes and starts, unless the drone is listed as lost. */
   private void applyUpdates(Message.LeaderHeartbeat heartbeat, ClockReading now) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
       lapse("the leader declared it lost");
       return;
     }
-    steer(heartbeat.steering(), now); // first, to take over only load a lost drone cannot have run
-    for (; lossesKnown < heartbeat.losses().size(); lossesKnown++) {
-      effects.add(new Effect.TakeOver(heartbeat.losses().get(lossesKnown)));
-    }
+    steer(heartbeat.steering());
     for (String workload : finished) {
       Long instant = heartbeat.finished().get(workload);
       if (instant != null && followed.add(workload)) {
@@ -422,12 +409,9 @@ final class DroneSession {
     }
   }
 
-  private void steer(List<LoadChange> announced, ClockReading now) {
+  private void steer(List<LoadChange> announced) {
     for (; steeringKnown < announced.size(); steeringKnown++) {
       LoadChange change = announced.get(steeringKnown);
-      if (steeringInTime == steeringKnown && now.nanos() - startedAt + IN_TIME < change.instant()) {
-        steeringInTime++;
-      }
       effects.add(new Effect.ChangeLoad(change));
       if (maxFactor > 0 && change.factor() > maxFactor) {
         // The leader normally enforces the limit; this guards against one that does not.

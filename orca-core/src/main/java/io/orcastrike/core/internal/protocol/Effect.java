@@ -64,9 +64,6 @@ public sealed interface Effect {
    */
   record Lease(long until) implements OfDrone {}
 
-  /** Drone: another drone of the team is lost. */
-  record TakeOver(Loss loss) implements OfDrone {}
-
   /** Drone: the load changes. */
   record ChangeLoad(LoadChange change) implements OfDrone {}
 

@@ -172,16 +172,13 @@ public final class LeaderStateMachine {
    * Changes the load of the run.
    *
    * @throws IllegalArgumentException if too soon, before another, or more than a drone permits
-   * @throws IllegalStateException if the run is not running, a drone is suspect, or load is being
-   *     handed over
+   * @throws IllegalStateException if the run is not running, or a drone is suspect
    */
   public List<Effect> steer(LoadChange change, ClockReading read) {
     ClockReading now = steady(read);
-    long elapsed = elapsed(now);
     boolean isRunning = state == State.RUNNING && order == Order.RUN;
-    boolean moves = !losses.isEmpty() && losses.getLast().instant() > elapsed;
     team.requireFactor(change.factor());
-    steering.add(change, elapsed, isRunning, moves || team.hasSuspects(timing));
+    steering.add(change, elapsed(now), isRunning, team.hasSuspects(timing));
     effects.decide(heartbeat(), now);
     return effects.taken();
   }
@@ -203,13 +200,16 @@ public final class LeaderStateMachine {
 
   /**
    * Announces the workloads that have finished on all drones. Their followers get as much notice as
-   * the run did, and do not start while a lost drone may still be running.
+   * the run did, and do not start before a lost drone's lease has expired.
    */
   private void announceFinished(ClockReading now) {
     for (String workload : team.finishedWorkloads()) {
       if (order == Order.RUN && !finished.containsKey(workload)) {
-        long soonest = Math.max(0, elapsed(now)) + startLead;
-        finished.put(workload, losses.stream().mapToLong(Loss::instant).reduce(soonest, Math::max));
+        long allStopped =
+            losses.stream()
+                .mapToLong(loss -> loss.instant() + timing.lease().toNanos())
+                .reduce(Math.max(0, elapsed(now)), Math::max);
+        finished.put(workload, allStopped + startLead);
         effects.decide(heartbeat(), now);
       }
     }
@@ -435,9 +435,8 @@ public final class LeaderStateMachine {
   }
 
   private void lose(RegisteredDrone peer, String why, ClockReading now) {
-    // By then the lost drone has surely stopped.
-    long instant = elapsed(now) + timing.lease().plus(timing.late()).toNanos();
-    Loss loss = team.lose(peer, instant, role.losses());
+    peer.lost = true;
+    Loss loss = new Loss(team.placeOf(peer), elapsed(now));
     losses.add(loss);
     effects.add(new Effect.Lost(loss, why));
     if (role.losses().canContinue(losses.size(), team.size())) {
@@ -464,7 +463,7 @@ public final class LeaderStateMachine {
 
   private void takeHeartbeat(
       RegisteredDrone peer, Message.DroneHeartbeat heartbeat, ClockReading now) {
-    peer.heard(heartbeat, steering.all().size());
+    peer.heard(heartbeat);
     if (heartbeat.phase() == Message.Phase.RELEASED) {
       peer.released = true;
       if (state == State.RUNNING && team.contains(peer) && !peer.isDone()) {

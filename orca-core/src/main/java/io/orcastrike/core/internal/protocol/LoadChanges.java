@@ -44,18 +44,16 @@ final class LoadChanges {
    *
    * @param elapsed of the run, in nanoseconds
    * @param isRunning whether the run is in progress
-   * @param uncertain whether a drone is not heard, or load moves from a lost one to others
+   * @param hasSuspects whether a drone is not heard, and so might miss the change
    * @throws IllegalArgumentException if it comes too soon, or before another
    * @throws IllegalStateException if the load cannot change now, or has changed too often
    */
-  void add(LoadChange change, long elapsed, boolean isRunning, boolean uncertain) {
+  void add(LoadChange change, long elapsed, boolean isRunning, boolean hasSuspects) {
     if (!isRunning) {
       throw new IllegalStateException("cannot change the load: the run is not in progress");
     }
-    if (uncertain) {
-      throw new IllegalStateException(
-          "cannot change the load while a drone is unresponsive or its load is being"
-              + " redistributed");
+    if (hasSuspects) {
+      throw new IllegalStateException("cannot change the load while a drone is unresponsive");
     }
     long last = changes.isEmpty() ? -1 : changes.getLast().instant();
     if (change.instant() < last || change.instant() < elapsed + ahead) {

@@ -131,22 +131,12 @@ public sealed interface Message {
   /**
    * Drone to leader, each second: a sign of life.
    *
-   * @param lossesKnown how many losses it has received
-   * @param steeringKnown how many load changes it has received
-   * @param steeringInTime how many of those in a row, from the first, arrived in time
    * @param elapsedNanos since T0, by its own clock; 0 while it does not run
    * @param finished the workloads that have finished on it, and for which others still wait
    */
   @RecordBuilder
   record DroneHeartbeat(
-      Phase phase,
-      long oldestHeld,
-      long newestHeld,
-      int lossesKnown,
-      int steeringKnown,
-      int steeringInTime,
-      long elapsedNanos,
-      List<String> finished)
+      Phase phase, long oldestHeld, long newestHeld, long elapsedNanos, List<String> finished)
       implements Message {
     /** Copies the list. */
     public DroneHeartbeat {

@@ -15,7 +15,6 @@ final class RegisteredDrone {
   long confirmed;
   long nextBatch = 1;
   int missedHeartbeats;
-  int steeringInTime;
   List<String> finishedWorkloads = List.of();
   boolean gap;
   boolean finished;
@@ -42,9 +41,8 @@ final class RegisteredDrone {
   }
 
   /** Records a heartbeat. */
-  void heard(Message.DroneHeartbeat heartbeat, int steered) {
+  void heard(Message.DroneHeartbeat heartbeat) {
     elapsedNanos = heartbeat.elapsedNanos();
-    steeringInTime = Math.min(steered, heartbeat.steeringInTime());
     finishedWorkloads = heartbeat.finished();
   }
 

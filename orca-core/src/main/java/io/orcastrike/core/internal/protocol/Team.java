@@ -1,8 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.config.LossPolicy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -97,27 +95,6 @@ final class Team {
   /** Tells whether all members are released or lost. */
   boolean isReleased() {
     return peers.stream().allMatch(peer -> peer.released || peer.lost);
-  }
-
-  /**
-   * Marks a drone as lost. If the policy respreads, others take over its load at the given instant.
-   */
-  Loss lose(RegisteredDrone peer, long instant, LossPolicy policy) {
-    peer.lost = true;
-    boolean respreads = policy.kind() == LossPolicy.Kind.RESPREAD;
-    List<Integer> survivors = respreads ? survivors() : List.of();
-    return new Loss(placeOf(peer), instant, peer.steeringInTime, survivors);
-  }
-
-  /** Returns the indexes of the members that can take on load. */
-  private List<Integer> survivors() {
-    List<Integer> survivors = new ArrayList<>();
-    for (int i = 0; i < peers.size(); i++) {
-      if (!peers.get(i).isDone()) {
-        survivors.add(i);
-      }
-    }
-    return survivors;
   }
 
   /**

@@ -88,15 +88,14 @@ class LateLoadTest {
   }
 
   @Test
-  void takesOverFromADroneThatWasLostBeforeTheStart() {
+  void plansOnlyItsOwnShareOfAFollower() {
     Bench bench = new Bench(two(iterations(1), TEN).startAfter("first").build(), 0, 2);
     bench.load.start();
-    bench.load.lose(1, SECOND, 0, List.of(0));
     bench.at(0).until(() -> bench.load.finished().contains("first"));
 
     bench.load.follow("first", 2 * SECOND);
 
-    assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(100);
+    assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(50);
   }
 
   @Test

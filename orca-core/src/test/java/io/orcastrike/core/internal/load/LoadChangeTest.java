@@ -70,14 +70,12 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void rejectsChangeUntilLostLoadIsRedistributed() {
-    losses = LossPolicy.respread(0.5);
+  void acceptsChangeOnceSilentDroneIsLost() {
+    losses = LossPolicy.carryOn(0.5);
     running();
     pass(16, "a");
-    assertThatThrownBy(() -> leader.steer(at(300), times.now()))
-        .hasMessageContaining("its load is being redistributed");
-    pass(40, "a");
-    assertThat(done(leader.steer(at(300), times.now()))).isNotEmpty();
+    done(leader.steer(at(300), times.now()));
+    assertThat(leader.steering()).containsExactly(at(300));
   }
 
   @Test
@@ -95,13 +93,11 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void droneAppliesEachChangeOnceAndReportsCount() {
+  void droneAppliesEachChangeOnce() {
     DroneSteering drone = new DroneSteering();
     assertThat(drone.learns(at(10))).containsExactly(new Effect.ChangeLoad(at(10)));
     assertThat(drone.learns(at(10))).isEmpty();
     assertThat(drone.learns(at(10), at(20))).containsExactly(new Effect.ChangeLoad(at(20)));
-    assertThat(sent(drone.pass(1), Message.DroneHeartbeat.class).getLast().steeringKnown())
-        .isEqualTo(2);
   }
 
   private static final class DroneSteering extends DroneFixture {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A load without iterations: which numbers a drone would have started, by the same assignments,
- * cursor and lease as a real one.
+ * A load without iterations: which numbers a drone would have started, by the same cursor and lease
+ * as a real one.
  *
  * <p>Used by one thread at a time.
  */
@@ -32,29 +32,19 @@ public final class SimulatedLoad {
     void started(long number, boolean inWarmUp);
   }
 
-  /** A loss, for a load that deals out everything anew. */
-  private record Gone(long instant, List<Integer> survivors) {}
-
   private final EvenSpacing plan;
   private final long length;
-  private final int place;
-  private final int team;
   private final Clock clock;
   private final Lease lease;
   private final long t0;
   private final long warmUp;
   private final long begun;
-  private final AssignmentTable assignments;
   private final WorkloadRecorder counts;
   private final ArrivalCursor cursor;
-  private final boolean renumbers;
-  private final List<Gone> gone = new ArrayList<>();
   private final Map<Long, Long> startedAt = new HashMap<>();
   private final List<LoadChange> changes = new ArrayList<>();
   private Arrivals arrivals;
-  private long total;
   private long excess;
-  private long next;
   private boolean stopped;
   private long reached;
 
@@ -63,7 +53,6 @@ public final class SimulatedLoad {
    *
    * @param warmUp so many of the seconds come first and are counted apart
    * @param recorder counts it, as load "load"
-   * @param renumbers whether a loss deals out all numbers anew, as it must not
    */
   public SimulatedLoad(
       int place,
@@ -74,46 +63,27 @@ public final class SimulatedLoad {
       Clock clock,
       long t0,
       long leaseUntil,
-      MetricsRecorder recorder,
-      boolean renumbers) {
+      MetricsRecorder recorder) {
     ArrivalRate profile =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
     Partition partition = new Partition(place, team);
     this.plan = new EvenSpacing(RateCurve.of(profile, 1));
     this.arrivals = plan;
-    this.total = arrivals.total();
-    this.place = place;
-    this.team = team;
     this.clock = clock;
     this.lease = new Lease(clock, leaseUntil);
     this.t0 = t0;
     this.length = profile.duration().toNanos();
     this.warmUp = t0 + Duration.ofSeconds(warmUp).toNanos();
     this.begun = clock.nanos();
-    this.assignments = new AssignmentTable(team);
     this.counts = recorder.workload("load");
-    this.cursor = new ArrivalCursor(arrivals, total, partition);
-    this.renumbers = renumbers;
-  }
-
-  /** Takes over what a lost drone made, as {@link DroneLoad#lose} does. */
-  public void lose(int drone, long instant, int known, List<Integer> survivors) {
-    if (renumbers && !survivors.isEmpty()) {
-      gone.add(new Gone(instant, List.copyOf(survivors)));
-    }
-    int before = assignments.of(place).size();
-    assignments.lose(drone, instant, known, survivors);
-    List<Assignment> now = assignments.of(place);
-    now.subList(before, now.size()).forEach(assignment -> cursor.add(assignment, clock.nanos()));
+    this.cursor = new ArrivalCursor(arrivals, arrivals.total(), partition);
   }
 
   /** Changes the load, as {@link DroneLoad#steer} does. */
   public void steer(LoadChange change) {
     changes.add(change);
     arrivals = new SteeredArrivals(plan, 0, changes);
-    total = arrivals.total();
-    cursor.steer(arrivals, total, change.instant(), clock.nanos());
-    excess += cursor.takeEarly();
+    excess += cursor.steer(arrivals, arrivals.total(), change.instant(), clock.nanos());
   }
 
   /** Returns how many numbers were gone past before they were due. */
@@ -131,13 +101,13 @@ public final class SimulatedLoad {
   /** Starts or drops what is due, as {@link ArrivalDriver} does. */
   public void advance(Starts starts) {
     long now = clock.nanos();
-    while (!stopped && !isAtEnd()) {
-      long number = renumbers ? next : cursor.number();
+    while (!stopped && !cursor.isAtEnd()) {
+      long number = cursor.number();
       long due = t0 + arrivals.dueNanos(number);
       if (due > now) {
         return;
       }
-      long known = renumbers ? Long.MIN_VALUE : cursor.known();
+      long known = cursor.known();
       boolean late =
           due < Math.max(begun, known) - ArrivalDriver.MAX_DELAY_NANOS
               || now - due > ArrivalDriver.MAX_DELAY_NANOS;
@@ -151,11 +121,7 @@ public final class SimulatedLoad {
         startedAt.put(number, now - t0);
         starts.started(number, warm);
       }
-      if (renumbers) {
-        next++;
-      } else {
-        cursor.advance();
-      }
+      cursor.advance();
     }
   }
 
@@ -166,27 +132,7 @@ public final class SimulatedLoad {
 
   /** Returns how many of its numbers were neither started nor dropped. */
   public long notReached() {
-    return cursor.left() + cursor.passed() - reached;
-  }
-
-  private boolean isAtEnd() {
-    if (!renumbers) {
-      return cursor.isAtEnd();
-    }
-    while (next < total && owner(next) != place) {
-      next++;
-    }
-    return next >= total;
-  }
-
-  private int owner(long number) {
-    int owner = (int) (number % team);
-    for (Gone loss : gone) {
-      if (arrivals.dueNanos(number) >= loss.instant) {
-        owner = loss.survivors.get((int) (number % loss.survivors.size()));
-      }
-    }
-    return owner;
+    return cursor.count() - reached;
   }
 
   /** Moves the end of the lease. */

@@ -199,17 +199,14 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void boundsProgressOfDroneThatMissedChanges() {
+  void countsNumbersDueBeforeAnInstant() {
     List<LoadChange> changes =
         List.of(
             new LoadChange(2 * SECOND, 2),
             new LoadChange(4 * SECOND, 0.5),
             new LoadChange(6 * SECOND, 0.1));
     Arrivals arrivals = steered(TEN, 1, changes);
-    assertThat(arrivals.reached(8 * SECOND, 3)).isEqualTo(20 + 40 + 10 + 2);
-    assertThat(arrivals.reached(8 * SECOND, 2)).isEqualTo(20 + 40 + 20);
-    assertThat(arrivals.reached(8 * SECOND, 1)).as("never slowed").isEqualTo(20 + 120);
-    assertThat(arrivals.reached(8 * SECOND, 0)).isEqualTo(20 + 120);
-    assertThat(arrivals.reached(3 * SECOND, 0)).isEqualTo(40);
+    assertThat(arrivals.dueBefore(8 * SECOND)).isEqualTo(20 + 40 + 10 + 2);
+    assertThat(arrivals.dueBefore(3 * SECOND)).isEqualTo(40);
   }
 }

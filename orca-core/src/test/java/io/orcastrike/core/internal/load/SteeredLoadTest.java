@@ -9,7 +9,6 @@ import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -125,19 +124,15 @@ class SteeredLoadTest {
   }
 
   @Test
-  void respreadsOnlyIterationsLostDroneCannotHaveReached() {
-    List<Long> numbers = new java.util.concurrent.CopyOnWriteArrayList<>();
-    Bench bench = new Bench(Plans.of(TEN, it -> numbers.add(it.number())), 1, 2);
+  void countsOnlyOwnNumbersAsExcessAfterLateRateDecrease() {
+    Bench bench = new Bench(Plans.of(TEN, it -> begun.incrementAndGet()), 1, 3);
     bench.load.start();
-    bench.load.steer(new LoadChange(2 * SECOND, 0.5));
-    bench.load.steer(new LoadChange(4 * SECOND, 1));
-    bench.load.lose(0, 6 * SECOND, 0, List.of(1)); // which may not know of the changes
-    through(bench, 0, 10_000, 50);
-    bench.counts().checkBalance();
-    // Without the changes it can have begun those due before 6 s: all below 60.
-    assertThat(numbers.stream().filter(number -> number % 2 == 0).sorted().toList())
-        .hasSize(15)
-        .startsWith(60L, 62L)
-        .endsWith(86L, 88L);
+    through(bench, 0, 4_000, 100);
+    bench.until(() -> begun.get() == 14);
+    bench.load.steer(new LoadChange(3 * SECOND, 0.25));
+    through(bench, 4_100, 10_000, 100);
+    MetricsSnapshot snapshot = bench.ended();
+    assertThat(Counts.of(snapshot, bench.notReached()).checkBalance().started()).isEqualTo(16);
+    assertThat(snapshot.drone().excess()).as("numbers 31, 34, 37 and 40").isEqualTo(4);
   }
 }

@@ -57,15 +57,11 @@ class CodecTest {
     assertThat(seen).containsExactlyInAnyOrder(JournalEntry.class.getPermittedSubclasses());
   }
 
-  /** Nine of ten drones of the largest team are lost one by one, and the load is changed often. */
+  /** All drones of the largest team are lost one by one, and the load is changed often. */
   @Test
   void fitsLargestBeatInOneMessage() throws CodecException {
-    List<Loss> losses = new ArrayList<>();
-    List<Integer> survivors = new ArrayList<>(IntStream.range(0, 1_000).boxed().toList());
-    for (int i = 999; i >= 100; i--) {
-      survivors.removeLast();
-      losses.add(new Loss(i, Long.MAX_VALUE - i, 0, survivors));
-    }
+    List<Loss> losses =
+        IntStream.range(0, 1_000).mapToObj(i -> new Loss(i, Long.MAX_VALUE - i)).toList();
     List<LoadChange> steering =
         IntStream.range(0, 500)
             .mapToObj(i -> new LoadChange((8_000_000L + i) * 1_000_000_000L, 1 / 3.0))
@@ -75,17 +71,6 @@ class CodecTest {
     byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
     assertThat(bytes.length).isLessThan(Codec.MAX_BYTES - 1_024);
     assertThat(codec.decode(bytes).message()).isEqualTo(heartbeat);
-  }
-
-  @Test
-  void rejectsPositionBeyondMaxTeamSize() throws Exception {
-    Message.LeaderHeartbeat heartbeat =
-        new Message.LeaderHeartbeat(
-            Order.RUN, "", 5L, List.of(new Loss(1, 2, 0, List.of(1_000))), List.of(), Map.of());
-    byte[] bytes = codec.encode(new Envelope(HEADER, heartbeat));
-    assertThatThrownBy(() -> codec.decode(bytes))
-        .isInstanceOf(CodecException.class)
-        .hasMessageContaining("too many places");
   }
 
   @Test

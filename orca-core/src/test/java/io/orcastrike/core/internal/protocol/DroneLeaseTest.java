@@ -171,7 +171,7 @@ class DroneLeaseTest extends DroneFixture {
   @Test
   void expiresWhenListedAsLost() {
     long t0 = running();
-    assertThat(aborts(go(t0, new Loss(1, 40 * SECOND, 0, List.of(0)))))
+    assertThat(aborts(go(t0, new Loss(1, 40 * SECOND))))
         .containsExactly("the leader declared it lost");
   }
 

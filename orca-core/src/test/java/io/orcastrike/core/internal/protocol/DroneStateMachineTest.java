@@ -213,8 +213,7 @@ class DroneStateMachineTest extends DroneFixture {
     List<Message.DroneHeartbeat> heartbeats = sent(pass(10), Message.DroneHeartbeat.class);
     assertThat(heartbeats).hasSize(10).allMatch(heartbeat -> heartbeat.phase() == Phase.RUNNING);
     assertThat(heartbeats.getLast())
-        .isEqualTo(
-            new Message.DroneHeartbeat(Phase.RUNNING, 1, 1, 0, 0, 0, 7_000_000_000L, List.of()));
+        .isEqualTo(new Message.DroneHeartbeat(Phase.RUNNING, 1, 1, 7_000_000_000L, List.of()));
   }
 
   @Test
@@ -261,7 +260,7 @@ class DroneStateMachineTest extends DroneFixture {
     assertThat(batches.getFirst().last()).isNull();
     assertThat(batches.getLast().last()).isEqualTo(last.skewed(0, 0));
     assertThat(sent(effects, Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.STOPPED, 1, 2, 0, 0, 0, 0, List.of()));
+        .containsExactly(new Message.DroneHeartbeat(Phase.STOPPED, 1, 2, 0, List.of()));
   }
 
   @Test
@@ -286,11 +285,11 @@ class DroneStateMachineTest extends DroneFixture {
     drone.ended(Slices.of(0, 1), Slices.last(Slices.sums()), times.now());
     List<Effect> effects = order(Order.RELEASE, t0);
     assertThat(sent(effects, Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     assertThat(only(effects, Effect.Abort.class)).isEmpty();
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
     assertThat(sent(order(Order.RELEASE, t0), Message.DroneHeartbeat.class))
-        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+        .containsExactly(new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** How the leader decides that a workload has finished, so that others can follow. */
 class FinishedWorkloadsTest extends LeaderFixture {
   private void finishes(String drone) {
-    hear(drone, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of("first")));
+    hear(drone, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of("first")));
     tick();
   }
 
@@ -32,13 +32,16 @@ class FinishedWorkloadsTest extends LeaderFixture {
 
   @Test
   void waitsUntilALostDroneHasSurelyStopped() {
-    losses = LossPolicy.respread(0.5);
+    losses = LossPolicy.carryOn(0.5);
     running();
     pass(17, "a");
 
     finishes("a");
 
-    assertThat(leader.finished()).isEqualTo(Map.of("first", leader.losses().getFirst().instant()));
+    long lost = leader.losses().getFirst().instant();
+    assertThat(leader.finished())
+        .as("the lease of 30 s, and the usual notice of 3 s")
+        .isEqualTo(Map.of("first", lost + 33_000_000_000L));
   }
 
   @Test

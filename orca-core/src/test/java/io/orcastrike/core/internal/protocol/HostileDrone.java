@@ -97,7 +97,7 @@ final class HostileDrone {
   private Message heartbeat(int second) {
     Phase phase = random.nextInt(200) == 0 ? Phase.RELEASED : Phase.RUNNING;
     return new Message.DroneHeartbeat(
-        phase, any(1), any(1), 0, 0, (int) any(0), any(second * 1_000_000_000L), List.of());
+        phase, any(1), any(1), any(second * 1_000_000_000L), List.of());
   }
 
   private Message batch(int second) {

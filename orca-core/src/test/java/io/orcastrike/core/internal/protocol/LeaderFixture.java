@@ -78,7 +78,7 @@ public abstract class LeaderFixture {
       times.pass(1_000);
       for (String process : alive) {
         effects.addAll(
-            hear(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of())));
+            hear(process, new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())));
       }
       effects.addAll(tick());
     }

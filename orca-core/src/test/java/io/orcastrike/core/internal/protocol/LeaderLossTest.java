@@ -44,7 +44,7 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void marksDroneLostIfIdleBeforeDataArrived() {
     running();
-    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     pass(1, "a");
     assertThat(leader.failure().orElseThrow()).contains("name of b");
     hear("a", lastBatch(1, 1));
@@ -124,13 +124,9 @@ class LeaderLossTest extends LeaderFixture {
     losses = LossPolicy.carryOn(0.5);
     running();
     pass(16, "a");
-    assertThat(
-            answerTo("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of()))
-                .view())
+    assertThat(answerTo("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())).view())
         .isEqualTo(Membership.PUT_OUT);
-    assertThat(
-            answerTo("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, 0, List.of()))
-                .view())
+    assertThat(answerTo("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, List.of())).view())
         .isEqualTo(Membership.WELCOME);
   }
 
@@ -149,7 +145,6 @@ class LeaderLossTest extends LeaderFixture {
     List<Effect> effects = pass(16, "a");
     Effect.Lost lost = only(effects, Effect.Lost.class).getFirst();
     assertThat(lost.loss().drone()).isEqualTo(1);
-    assertThat(lost.loss().survivors()).isEmpty();
     assertThat(logged(effects, Message.LeaderHeartbeat.class).getLast().losses()).hasSize(1);
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().losses()).hasSize(1);
     assertThat(sent(effects, Message.LeaderHeartbeat.class).getLast().order()).isEqualTo(Order.RUN);
@@ -176,23 +171,12 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void redistributesLoadOnlyAfterLostDroneHasStopped() {
-    losses = LossPolicy.respread(0.5);
+  void datesLossWhenItIsDeclared() {
+    losses = LossPolicy.carryOn(0.5);
     running("a", "b", "c");
     List<Effect> effects = pass(16, "a", "c");
     Loss loss = only(effects, Effect.Lost.class).getFirst().loss();
-    assertThat(loss.survivors()).containsExactly(0, 2);
-    // 15 s of silence, the lease, and two seconds more.
-    assertThat(loss.instant()).isBetween(46 * SECOND, 48 * SECOND);
-  }
-
-  @Test
-  void assignsNoLoadToFinishedDrone() {
-    losses = LossPolicy.respread(0.5);
-    running("a", "b", "c");
-    hear("c", lastBatch(1, 1));
-    Loss loss = only(pass(16, "a"), Effect.Lost.class).getFirst().loss();
-    assertThat(loss.survivors()).containsExactly(0);
+    assertThat(loss).isEqualTo(new Loss(1, 15 * SECOND));
   }
 
   @Test
@@ -203,7 +187,7 @@ class LeaderLossTest extends LeaderFixture {
       hear("b", batch(i, 1));
       long after = number;
       number = before - 1;
-      hear("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, 0, 0, 0, List.of()));
+      hear("b", new Message.DroneHeartbeat(Phase.RUNNING, 1, i, 0, List.of()));
       number = after;
       pass(1, "a");
     }
@@ -218,25 +202,23 @@ class LeaderLossTest extends LeaderFixture {
     Effect.Send answer = only(pass(1, "a", "b"), Effect.Send.class).getFirst();
     assertThat(answer.envelope().header().sentAt()).isEqualTo(t0 + SECOND);
     Loss loss = only(pass(16, "a"), Effect.Lost.class).getFirst().loss();
-    assertThat(loss.instant()).isBetween(47 * SECOND, 49 * SECOND);
+    assertThat(loss.instant()).isBetween(15 * SECOND, 17 * SECOND);
   }
 
   @Test
   void takesElapsedTimeFromDrones() {
-    losses = LossPolicy.respread(0.5);
+    losses = LossPolicy.carryOn(0.5);
     running();
     hear(
         "a",
         new Message.DroneHeartbeat(
-            Phase.RUNNING, 1, 0, 0, 0, 0, 25 * SECOND, List.of())); // it was suspended
+            Phase.RUNNING, 1, 0, 25 * SECOND, List.of())); // it was suspended
     Loss loss = null;
     for (int i = 1; loss == null; i++) {
       pass(1);
-      hear(
-          "a",
-          new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, 0, 0, 0, (25 + i) * SECOND, List.of()));
+      hear("a", new Message.DroneHeartbeat(Phase.RUNNING, 1, 0, (25 + i) * SECOND, List.of()));
       loss = leader.losses().isEmpty() ? null : leader.losses().getFirst();
     }
-    assertThat(loss.instant()).isBetween((25 + 15 + 32 - 1) * SECOND, (25 + 15 + 32 + 1) * SECOND);
+    assertThat(loss.instant()).isBetween((25 + 15 - 1) * SECOND, (25 + 15 + 1) * SECOND);
   }
 }

@@ -309,7 +309,7 @@ class LeaderStateMachineTest extends LeaderFixture {
         .isEqualTo(Order.RELEASE);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RELEASING);
     assertThat(sent(pass(1), Message.LeaderHeartbeat.class)).hasSizeGreaterThan(0);
-    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     assertThat(only(tick(), Effect.Over.class)).hasSize(1);
   }
 
@@ -373,11 +373,11 @@ class LeaderStateMachineTest extends LeaderFixture {
         .isEqualTo(Order.RELEASE);
     assertThat(logged(effects, Message.LeaderHeartbeat.class).getLast().order())
         .isEqualTo(Order.RELEASE);
-    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+    hear("a", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     times.pass(1_000);
     assertThat(sent(tick(), Message.LeaderHeartbeat.class).getFirst().order())
         .isEqualTo(Order.RELEASE);
-    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0, List.of()));
+    hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));
     assertThat(only(tick(), Effect.Over.class)).hasSize(1);
     assertThat(leader.failure()).isEmpty();
   }

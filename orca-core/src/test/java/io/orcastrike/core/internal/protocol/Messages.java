@@ -48,7 +48,7 @@ final class Messages {
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
                 .maxLag(Duration.ofNanos(5))
-                .losses(LossPolicy.respread(0.5))
+                .losses(LossPolicy.carryOn(0.5))
                 .min(1)
                 .max(1_000)
                 .build()),
@@ -100,7 +100,7 @@ final class Messages {
             Order.ABORT,
             HOSTILE,
             5L,
-            List.of(new Loss(1, 2, 0, List.of(0, 2)), new Loss(999, 2, 0, List.of(7, 999))),
+            List.of(new Loss(1, 2), new Loss(999, 2)),
             List.of(new LoadChange(2_000_000_000L, 0.5)),
             Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of(), Map.of()),
@@ -108,7 +108,7 @@ final class Messages {
         new Message.Preparing(HOSTILE, true),
         new Message.Refuse("north", HOSTILE, true),
         new Message.Confirm(Long.MIN_VALUE),
-        new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, 0, 0, 0, List.of()),
+        new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, List.of()),
         new Message.Batch(3, 1, full, true, null),
         new Message.Batch(4, 1, null, false, Slices.last(Slices.sums(full))));
   }

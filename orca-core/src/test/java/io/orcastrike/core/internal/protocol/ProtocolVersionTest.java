@@ -20,7 +20,8 @@ class ProtocolVersionTest {
           entry(5, "0e680bd3454025e6"),
           entry(6, "dea4a5ff793f3062"),
           entry(7, "95de46dd51651609"),
-          entry(8, "45ebd64ffb40ed7f"));
+          entry(8, "45ebd64ffb40ed7f"),
+          entry(9, "6b24aaa8b32d3a6a"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -61,9 +61,6 @@ final class WireFormat {
   /** Returns the whole description. */
   String describe() throws Exception {
     Channels channels = new Channels("n");
-    Loss loss = new Loss(1, 2, 3, List.of(0, 9));
-    Message beat =
-        new Message.LeaderHeartbeat(Message.Order.RUN, "", 1L, List.of(loss), List.of(), Map.of());
     RunSettings started = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
     RunSettings settings = RunSettingsBuilder.builder(started).maxLag(Duration.ofDays(1)).build();
     return String.join(
@@ -72,7 +69,6 @@ final class WireFormat {
         shape(JournalEntry.class),
         distribution(),
         signed(),
-        encoded(beat).findValue("survivors").asText(),
         encoded(new JournalEntry.RunStarted("r", settings)).findValue("maxLag").asText(),
         new Identity("secret").process(),
         channels.announce(),

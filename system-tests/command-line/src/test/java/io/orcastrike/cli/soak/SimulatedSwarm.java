@@ -67,7 +67,7 @@ final class SimulatedSwarm implements Transport {
         t0 = heartbeat.go();
         boolean isReleased = heartbeat.order() == Message.Order.RELEASE;
         Message.Phase phase = isReleased ? Message.Phase.RELEASED : Message.Phase.RUNNING;
-        allSend(drone -> new Message.DroneHeartbeat(phase, 0, 0, 0, 0, 0, 0, List.of()));
+        allSend(drone -> new Message.DroneHeartbeat(phase, 0, 0, 0, List.of()));
       }
       default -> {} // nothing is lost, so acknowledgements do not matter
     }

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
     customSynopsis = {
       "",
       "  orca lead com.acme:shop-test:1.2 --on redis://redis:6379 --quorum 3",
-      "  orca lead ShopTest.java --on redis://redis:6379 --quorum 3 --on-loss respread",
+      "  orca lead ShopTest.java --on redis://redis:6379 --quorum 3 --on-loss carry-on",
       "  orca lead --lock orca-out/20261122-180000-7f3a/result.json --on redis://redis:6379",
       "",
       "orca lead [OPTIONS] TEST",

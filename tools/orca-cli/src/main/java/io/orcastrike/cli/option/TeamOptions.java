@@ -46,8 +46,8 @@ public final class TeamOptions {
       names = "--on-loss",
       paramLabel = "POLICY",
       description =
-          "When a drone is lost: stop (the default), carry-on, or respread its load. The"
-              + " last two tolerate losing half the drones, or a share as in respread:0.3.")
+          "When a drone is lost: stop (the default), or carry-on without its load, which"
+              + " tolerates losing half the drones, or a share as in carry-on:0.3.")
   private LossPolicy losses = LossPolicy.STOP;
 
   @Option(

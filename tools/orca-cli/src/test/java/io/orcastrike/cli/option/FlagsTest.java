@@ -1,6 +1,7 @@
 package io.orcastrike.cli.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.config.LossPolicy;
 import java.time.Duration;
@@ -14,7 +15,7 @@ class FlagsTest {
     assertRepeats(
         new TeamOptions(),
         TeamOptions::flags,
-        "--quorum 3 --max-drones 5 --quorum-within 90s --on-loss respread:0.3 --sign-with a.key");
+        "--quorum 3 --max-drones 5 --quorum-within 90s --on-loss carry-on:0.3 --sign-with a.key");
     assertRepeats(
         new SinkOptions(),
         SinkOptions::flags,
@@ -38,6 +39,14 @@ class FlagsTest {
   void writesEachPackageOfAList() {
     assertThat(parse(new ProbeOptions(), "--jvm-packages", "com.acme,org.acme").flags())
         .isEqualTo(" --jvm-packages com.acme --jvm-packages org.acme");
+  }
+
+  @Test
+  void namesTheValidLossPolicies() {
+    assertThatThrownBy(() -> parse(new TeamOptions(), "--on-loss", "respread"))
+        .hasMessage(
+            "Invalid value for option '--on-loss': must be stop or carry-on, optionally with the"
+                + " maximum share of lost drones as in carry-on:0.3, was \"respread\"");
   }
 
   private static <T> void assertRepeats(T options, Function<T, String> flags, String typed) {

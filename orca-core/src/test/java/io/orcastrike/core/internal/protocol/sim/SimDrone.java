@@ -9,7 +9,6 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Identity;
-import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
@@ -247,11 +246,6 @@ final class SimDrone extends Participant {
             load.renew(lease.until());
           }
         }
-        case Effect.TakeOver respread -> {
-          if (load != null) {
-            lose(respread.loss());
-          }
-        }
         case Effect.Release release -> {
           engaged = false;
           load = null;
@@ -321,16 +315,7 @@ final class SimDrone extends Participant {
             clock,
             begin.t0(),
             begin.leaseUntil(),
-            recorder,
-            world.mistake == Mistake.RENUMBERS_EVERYBODY);
-  }
-
-  private void lose(Loss loss) {
-    int known =
-        world.mistake == Mistake.TAKES_OVER_BY_THE_NEWEST_CHANGES
-            ? Integer.MAX_VALUE
-            : loss.steeringKnown();
-    load.lose(loss.drone(), loss.instant(), known, loss.survivors());
+            recorder);
   }
 
   private void steer(LoadChange change) {

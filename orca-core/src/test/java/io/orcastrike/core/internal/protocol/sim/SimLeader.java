@@ -387,7 +387,7 @@ final class SimLeader extends Participant {
 
   private void lost(Effect.Lost lost) {
     String process = truth.process(lost.loss().drone());
-    world.lost(this, lost.loss());
+    world.lost(this);
     truth.check(
         !lost.reason().contains(" must "), "no honest drone is expelled", "%s", lost.reason());
     if (!lost.reason().startsWith("no heartbeat")) {

@@ -24,8 +24,6 @@ class SimulationTest {
     assertThat(counts.went).isGreaterThan(SEEDS / 2);
     assertThat(counts.complete).isGreaterThan(SEEDS / 3);
     assertThat(counts.losing).isGreaterThan(SEEDS / 4);
-    assertThat(counts.respread).isGreaterThan(SEEDS / 30);
-    assertThat(counts.takenOverNumbers).isGreaterThan(SEEDS);
     assertThat(counts.carriedOn).isGreaterThan(SEEDS / 25);
     assertThat(counts.recovered).isGreaterThan(SEEDS / 15);
     assertThat(counts.lapsed).isGreaterThan(SEEDS / 10);

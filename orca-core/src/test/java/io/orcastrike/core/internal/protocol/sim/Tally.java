@@ -6,7 +6,6 @@ final class Tally {
   int went;
   int complete;
   int losing;
-  int respread;
   int carriedOn;
   int recovered;
   int kept;
@@ -14,7 +13,6 @@ final class Tally {
   int noQuorum;
   int ordered;
   int joinedSlices;
-  int takenOverNumbers;
   int steered;
   int notSteered;
   int excess;
@@ -24,7 +22,7 @@ final class Tally {
 
   @Override
   public String toString() {
-    return ("%s runs, %s went, %s complete, %s lost drones, %s respread (%s numbers taken over), "
+    return ("%s runs, %s went, %s complete, %s lost drones, "
             + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
             + "%s ordered, %s changes of the load and %s refused, %s excesses, "
             + "%s slices over the end of warm-up, %s pauses within a round, "
@@ -34,8 +32,6 @@ final class Tally {
             went,
             complete,
             losing,
-            respread,
-            takenOverNumbers,
             carriedOn,
             recovered,
             lapsed,

@@ -21,7 +21,6 @@ final class Truth {
   private List<Loss> losses = List.of();
   private List<LoadChange> steering = List.of();
   private long t0;
-  private int takenOver;
 
   Truth(World world, Spec spec) {
     this.world = world;
@@ -71,14 +70,9 @@ final class Truth {
         number,
         String.valueOf(other),
         identity);
-    if (!process.equals(process((int) (number % Math.max(1, team.size()))))) {
-      takenOver++;
-    }
-  }
-
-  /** Returns how many numbers others than their first owners have started. */
-  int takenOver() {
-    return takenOver;
+    String owner = process((int) (number % Math.max(1, team.size())));
+    check(
+        process.equals(owner), "a drone starts only its own numbers", "%d by %s", number, process);
   }
 
   int started() {

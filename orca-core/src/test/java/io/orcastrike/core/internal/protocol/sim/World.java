@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Identity;
-import io.orcastrike.core.internal.protocol.Loss;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -108,11 +107,7 @@ final class World {
     int seconds = random.nextInt(10) < 3 ? 3 + random.nextInt(18) : 40 + random.nextInt(130);
     double rate = 4 + random.nextInt(17);
     LossPolicy losses =
-        switch (random.nextInt(4)) {
-          case 0 -> LossPolicy.STOP;
-          case 1 -> LossPolicy.carryOn(random.nextDouble(0.2, 0.9));
-          default -> LossPolicy.respread(random.nextDouble(0.2, 0.9));
-        };
+        random.nextInt(4) == 0 ? LossPolicy.STOP : LossPolicy.carryOn(random.nextDouble(0.2, 0.9));
     String run = String.format(Locale.ROOT, "run-%03d", number);
     int everyone = random.nextInt(3) == 0 ? team : 0;
     return new Spec(run, min, min + random.nextInt(3), everyone, rate, seconds, losses);
@@ -210,10 +205,7 @@ final class World {
     return loadEnds.getOrDefault(spec.run(), 0L);
   }
 
-  void lost(SimLeader leader, Loss loss) {
-    if (!loss.survivors().isEmpty()) {
-      counts.respread++;
-    }
+  void lost(SimLeader leader) {
     counts.losing++;
     faults.lost(leader);
   }
@@ -222,7 +214,6 @@ final class World {
     Truth truth = truth(leader.spec.run());
     boolean went = !truth.team().isEmpty();
     counts.complete += complete ? 1 : 0;
-    counts.takenOverNumbers += truth.takenOver();
     counts.noQuorum += went ? 0 : 1;
     boolean losing = leader.losses() > 0;
     counts.carriedOn += losing && failure.isEmpty() ? 1 : 0;
