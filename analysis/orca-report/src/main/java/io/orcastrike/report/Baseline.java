@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
@@ -235,7 +236,16 @@ public final class Baseline {
       warnings.add("cannot write the comparison: " + e);
     }
     try {
-      HistoryPage.write(files.resolve(HistoryPage.NAME), folder, report, ignored);
+      List<Path> unreadable =
+          HistoryPage.write(files.resolve(HistoryPage.NAME), folder, report, ignored);
+      if (!unreadable.isEmpty()) {
+        warnings.add(
+            "history.html leaves out %s that cannot be read; delete %s%s"
+                .formatted(
+                    Formats.plural(unreadable.size(), "record"),
+                    unreadable.getFirst(),
+                    unreadable.size() > 1 ? " and the others that the page names" : ""));
+      }
     } catch (IOException e) {
       warnings.add("cannot write history.html: " + e);
     }

@@ -1,8 +1,14 @@
 package io.orcastrike.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.history.HistoryFolder;
@@ -16,16 +22,22 @@ import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The records that a baseline keeps of its runs, and the page that shows them. */
 class HistoryTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   @TempDir Path folder;
 
   @Test
@@ -121,6 +133,80 @@ class HistoryTest {
     Files.writeString(history().path().resolve("bare" + history().suffix()), "{}");
 
     assertThat(page()).contains("1 run ", "cannot be read", "cut--", "bare--");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /measures         | [null]
+          /measures         | {}
+          /measures/0/kind  | null
+          /measures/0/value | null
+          /measures/0/value | 1.7e308
+          /measures/0/level | "Infinity"
+          /labels/test      | null
+          /startedAt        | "+1000000000-01-01T00:00:00Z"
+          """)
+  void warnsOfADamagedRecord(String pointer, String value) throws IOException {
+    baseline().check(run(1).report());
+    Path record = onlyFileIn(history().path());
+    replace(record, JSON.readTree(record.toFile()), pointer, value);
+
+    Baseline.Result result = baseline().readOnly().check(run(1).report(), folder);
+
+    assertThat(result.passed()).isTrue();
+    assertThat(result.warnings())
+        .containsExactly("history.html leaves out 1 record that cannot be read; delete " + record);
+  }
+
+  @Test
+  void survivesANullAnywhereInAStoredFile() throws IOException {
+    baseline().check(run(1).report());
+    RunReport next = run(2).report();
+    for (Path file : List.of(onlyFileIn(history().path()), onlyFileIn(folder.resolve("kept")))) {
+      JsonNode intact = JSON.readTree(file.toFile());
+      for (String pointer : pointers(intact, "")) {
+        replace(file, intact, pointer, "null");
+        assertThatNoException()
+            .as("%s in %s", pointer, file)
+            .isThrownBy(() -> baseline().readOnly().check(next, folder));
+      }
+      JSON.writeValue(file.toFile(), intact);
+    }
+  }
+
+  /** Returns the places below a node; of an array, only the first element. */
+  private static List<String> pointers(JsonNode node, String at) {
+    List<String> names = new ArrayList<>(node.has(0) ? List.of("0") : List.of());
+    node.fieldNames().forEachRemaining(names::add);
+    List<String> all = new ArrayList<>();
+    for (String name : names) {
+      String step = JsonPointer.empty().appendProperty(name).toString();
+      all.add(at + step);
+      all.addAll(pointers(node.at(step), at + step));
+    }
+    return all;
+  }
+
+  private static void replace(Path file, JsonNode intact, String pointer, String value)
+      throws IOException {
+    JsonNode copy = intact.deepCopy();
+    JsonPointer place = JsonPointer.compile(pointer);
+    if (copy.at(place.head()) instanceof ArrayNode array) {
+      array.set(0, JSON.readTree(value));
+    } else {
+      ((ObjectNode) copy.at(place.head()))
+          .set(place.last().getMatchingProperty(), JSON.readTree(value));
+    }
+    JSON.writeValue(file.toFile(), copy);
+  }
+
+  private static Path onlyFileIn(Path place) throws IOException {
+    try (Stream<Path> files = Files.list(place)) {
+      return files.filter(Files::isRegularFile).findFirst().orElseThrow();
+    }
   }
 
   @Test

@@ -59,14 +59,16 @@ public final class HistoryPage {
    * @param baseline the baseline's folder
    * @param report a run of the plan and load to show
    * @param ignored the parameters in which runs of one load may differ
+   * @return the files of the records that cannot be read
    * @throws IOException if the records cannot be listed, or the page cannot be written
    */
-  public static void write(Path file, Path baseline, RunReport report, Set<String> ignored)
+  public static List<Path> write(Path file, Path baseline, RunReport report, Set<String> ignored)
       throws IOException {
     List<Path> unreadable = new ArrayList<>();
     List<RunRecord> runs = HistoryFolder.of(baseline, report, ignored).read(unreadable::add);
     String title = "History of " + report.info().plan();
     AtomicFile.write(file, new HistoryPage(runs).page(title, unreadable));
+    return unreadable;
   }
 
   private String page(String title, List<Path> unreadable) {

@@ -1,5 +1,7 @@
 package io.orcastrike.report.internal.history;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -41,6 +43,9 @@ public record HistoryFolder(Path path, String suffix) {
           .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
           .build();
 
   /**
@@ -84,6 +89,7 @@ public record HistoryFolder(Path path, String suffix) {
     for (Path file : files(suffix)) {
       try (InputStream in = Files.newInputStream(file)) {
         Optional.ofNullable(JSON.readValue(in, RunRecord.class))
+            .filter(RunRecord::fitsCharts)
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
       } catch (IOException e) {
         unreadable.accept(file);

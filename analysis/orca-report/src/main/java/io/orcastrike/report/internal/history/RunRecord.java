@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 
 /**
  * What the history keeps of a run.
@@ -27,6 +28,8 @@ public record RunRecord(
     String reason,
     Map<String, String> labels,
     List<Measure> measures) {
+  private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+  private static final double MAX_FIGURE = 1e100;
 
   /** How a run fared, against its thresholds and the baseline. */
   public enum Result {
@@ -75,6 +78,15 @@ public record RunRecord(
         TextClipper.clip(reason, 200),
         labels,
         Measure.of(report, comparison));
+  }
+
+  /** Tells whether its time and figures can be those of a run, and so fit on a chart. */
+  boolean fitsCharts() {
+    return !startedAt.isBefore(Instant.EPOCH)
+        && startedAt.isBefore(LATEST)
+        && measures.stream()
+            .flatMapToDouble(each -> DoubleStream.of(each.value(), each.level().orElse(0)))
+            .noneMatch(figure -> Math.abs(figure) > MAX_FIGURE);
   }
 
   public String label(String name) {
