@@ -23,6 +23,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class RequestLogTest {
@@ -115,6 +117,53 @@ class RequestLogTest {
         .asString()
         .contains(",\"say \"\"***\"\"\",503,,", ",false,\"IOException: no, ***\",7,3,")
         .endsWith(",http://shop/?key=***,5,0,2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          =3+3        | '=3+3
+          +3+3        | '+3+3
+          -3+3        | '-3+3
+          @SUM(A1)    | '@SUM(A1)
+          \uff1d3+3   | '\uff1d3+3
+          `\t=3+3`    | ' =3+3
+          `\r=3+3`    | ' =3+3
+          a;=3+3      | a;'=3+3
+          `a\t=3+3`   | a =3+3
+          =SUM(1,2)   | "'=SUM(1,2)"
+          -1          | -1
+          a-b=c       | a-b=c
+          """)
+  void escapesFormulasInWhatAClientReports(String text, String written) throws Exception {
+    RequestDetails details = new RequestDetails(text, text);
+    Scenario.Body body = it -> it.step("look", () -> it.forClient().describe(() -> details));
+
+    RunReport report = run(1, body).requestLog(folder).start().await();
+
+    assertThat(rows(report, 1))
+        .singleElement()
+        .asString()
+        .contains(",look," + written + ",,")
+        .endsWith("," + written + ",0,0,0");
+  }
+
+  @Test
+  void escapesFormulasInNamesAndFailures() throws Exception {
+    Scenario.Body body =
+        it ->
+            it.step(
+                "=3+3",
+                () -> {
+                  throw new IOException("no;=4+4");
+                });
+
+    RunReport report = run(1, body).requestLog(folder).start().await();
+
+    assertThat(rows(report, 1)).singleElement().asString().contains(",'=3+3,", "no;'=4+4,");
   }
 
   @Test

@@ -63,6 +63,14 @@ class SecretsTest {
   }
 
   @Test
+  void keepsAUserNameThatASpreadsheetWouldRunOutOfTheCsvFile() {
+    TestFromRecording test = importCurl("a -d 'user=%3D3%2B3&password=madeUp'");
+
+    assertThat(test.users()).isEmpty();
+    assertThat(test.source()).contains("\"=3+3\"");
+  }
+
+  @Test
   void replacesPasswordsInBase64() {
     assertThat(importCurl("a -d 'enc=bWFkZVVw&both=YW5uOm1hZGVVcA&pw=madeUp'").source())
         .contains("encodeToString(password.reveal()")

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,15 @@ final class RequestLog {
           + "failureMessage,bytes,sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect\n";
 
   private static final RequestDetails UNKNOWN = new RequestDetails("", "");
+
+  /**
+   * The start of a cell that a spreadsheet would run (OWASP, "CSV Injection"): = + - @ or their
+   * full-width forms, unless the field is a number. A spreadsheet may also split at semicolons, and
+   * skip spaces and quotes.
+   */
+  private static final Pattern FORMULA =
+      Pattern.compile(
+          "(?:^(?!-\\d+(?:\\.\\d+)?$)|;)(?=[\\x00-\\x20\"]*+[-=+@\uff0d\uff1d\uff0b\uff20])");
 
   /** Holds about 100,000 rows. */
   private static final long BUFFER_BYTES = 16 << 20;
@@ -109,9 +119,10 @@ final class RequestLog {
     return Long.toString(Math.round(nanos / 1e6));
   }
 
-  /** Masks secrets, keeps the text on one line, and quotes it if RFC 4180 requires that. */
+  /** Masks secrets, keeps the text on one line, escapes formulas, and quotes as in RFC 4180. */
   private String field(String text) {
-    String line = reader.clipped(text).replace('\n', ' ').replace('\r', ' ');
+    String line = reader.clipped(text).replace('\n', ' ').replace('\r', ' ').replace('\t', ' ');
+    line = FORMULA.matcher(line).replaceAll("$0'");
     return line.contains(",") || line.contains("\"")
         ? '"' + line.replace("\"", "\"\"") + '"'
         : line;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * The variables of a test: its secrets, hosts and test data, and what it keeps of responses.
@@ -29,6 +30,10 @@ import java.util.function.UnaryOperator;
 public final class Variables {
   /** A local variable and its value. */
   public record Declaration(Symbol type, Local variable, Expression value) {}
+
+  /** The start of a cell that a spreadsheet would run, whichever separator it assumes. */
+  private static final Pattern FORMULA =
+      Pattern.compile("(?:^|[,;\\t\\r\\n])[\\x00-\\x20\"]*+[-=+@\uff0d\uff1d\uff0b\uff20]");
 
   private final List<Exchange> exchanges;
   private final Scope scope;
@@ -85,8 +90,14 @@ public final class Variables {
     return Collections.unmodifiableMap(row);
   }
 
-  /** Adds a value to the test data; empty if its column already has another. */
+  /**
+   * Adds a value to the test data; empty if its column already has another, or if a spreadsheet
+   * would run it. Escaping it would change what the test sends.
+   */
   Optional<Expression> column(Field field) {
+    if (FORMULA.matcher(field.name()).find() || FORMULA.matcher(field.value()).find()) {
+      return Optional.empty();
+    }
     return row.computeIfAbsent(field.name(), unknown -> field.value()).equals(field.value())
         ? Optional.of(Symbol.IT.invoke("row", Symbol.USERS).invoke("text", text(field.name())))
         : Optional.empty();
