@@ -69,7 +69,7 @@ class RunCoordinatesTest {
         "//DEPS org.lib:speech:1\n//DEPS org.lib:marks:1",
         "//DEPS org.lib:marks:1\n//DEPS org.lib:speech:1",
         "//DEPS org.lib:marks:1, org.lib:speech:1 org.lib:words:1",
-        "//DEPS org.lib:speech:1 org.lib:marks:1\n//FILES rows.csv" // packed, as for drones
+        "//DEPS org.lib:speech:1 org.lib:marks:1\n//FILES rows.csv"
       })
   void resolvesMultipleDependenciesOfSourceFile(String header) throws Exception {
     repository.deploy(PublishedCalls.words("hello"));

@@ -29,8 +29,10 @@ class CompiledSourceContractTest extends TestLoaderContract {
       classes.put(
           SampleTestFiles.CLASS,
           Files.readAllBytes(offered.classes().resolve(SampleTestFiles.CLASS + ".class")));
-      List<Path> classPath = List.of(offered.library(), source.getParent());
-      return TestFiles.compiled(source, classes, classPath, address.className());
+      Map<String, Path> data =
+          Map.of(SampleTestFiles.RESOURCE, source.resolveSibling(SampleTestFiles.RESOURCE));
+      return TestFiles.compiled(
+          source, classes, data, List.of(offered.library()), address.className());
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }

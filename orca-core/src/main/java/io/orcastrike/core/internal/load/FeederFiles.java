@@ -96,8 +96,8 @@ public final class FeederFiles {
       if (in == null) {
         throw new IllegalArgumentException(
             ("feeder file \"%s\" not found on the test class path; put it next to the test's"
-                 + " classes or .java file, and list it in a //FILES line if the source has one or"
-                 + " is sent to drones")
+                 + " classes or .java file; if the .java file computes the name, also list the file"
+                 + " in a //FILES line at its top")
                 .formatted(resource));
       }
       byte[] text = in.readAllBytes();

@@ -33,9 +33,13 @@ final class FolderClassPathEntry implements ClassPathEntry {
   private final Map<String, Path> files = new HashMap<>();
   private final Map<String, Path> folders = new HashMap<>();
 
-  private FolderClassPathEntry(Path path, List<Path> files) throws IOException {
+  private FolderClassPathEntry(Path path) throws IOException {
     this.path = path;
     this.location = path.toUri().toURL();
+  }
+
+  private FolderClassPathEntry(Path path, List<Path> files) throws IOException {
+    this(path);
     for (Path file : files) {
       this.files.put(name(file), file);
       Path above = file.getParent();
@@ -62,9 +66,11 @@ final class FolderClassPathEntry implements ClassPathEntry {
     }
   }
 
-  /** Returns a folder with some of its files. */
-  static FolderClassPathEntry of(Path path, List<Path> files) throws IOException {
-    return new FolderClassPathEntry(path, files);
+  /** Returns a folder that has only these files, by name, and lists no folders. */
+  static FolderClassPathEntry of(Path path, Map<String, Path> files) throws IOException {
+    FolderClassPathEntry folder = new FolderClassPathEntry(path);
+    folder.files.putAll(files);
+    return folder;
   }
 
   private String name(Path file) {

@@ -120,8 +120,8 @@ class FeederFilesTest {
         .isThrownBy(() -> FeederFiles.rows(Feeder.csv("data/users.csv"), new Resources()))
         .withMessage(
             "feeder file \"data/users.csv\" not found on the test class path; put it next to the"
-                + " test's classes or .java file, and list it in a //FILES line if the source has"
-                + " one or is sent to drones");
+                + " test's classes or .java file; if the .java file computes the name, also list"
+                + " the file in a //FILES line at its top");
   }
 
   @Test

@@ -172,7 +172,7 @@ class TestFilesTest {
     byte[] bytes = Files.readAllBytes(onDisk.main().resolve("Shop.class"));
     Path source = Files.writeString(folder.resolve("Shop.java"), SHOP);
     TestFiles files =
-        TestFiles.compiled(source, Map.of("Shop", bytes), List.of(), Optional.empty());
+        TestFiles.compiled(source, Map.of("Shop", bytes), Map.of(), List.of(), Optional.empty());
     try (LoadedBundle loaded = files.open()) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("Shop");
       assertThat(files.find("any").lock())
@@ -182,24 +182,23 @@ class TestFilesTest {
   }
 
   @Test
-  void includesAdjacentAndReferencedDataFiles() throws Exception {
-    String named = SHOP.replace("throw", "Feeder.csv(\"./data/users.csv\"); throw");
+  void locksAndExposesOnlyTheGivenDataFiles() throws Exception {
     byte[] bytes =
         Files.readAllBytes(
-            Compiled.folder(folder, Map.of("Shop.java", named)).resolve("Shop.class"));
-    Path place = Files.createDirectories(folder.resolve("place/data")).getParent();
-    Path source = Files.writeString(place.resolve("Shop.java"), named);
-    for (String data : List.of("users.CSV", "data/users.csv", "data/other.csv", "notes.txt")) {
-      Files.writeString(place.resolve(data), data);
-    }
+            Compiled.folder(folder, Map.of("Shop.java", SHOP)).resolve("Shop.class"));
+    Path place = Files.createDirectories(folder.resolve("place"));
+    Path source = Files.writeString(place.resolve("Shop.java"), SHOP);
+    Files.writeString(place.resolve("other.csv"), "bob");
+    Map<String, Path> data =
+        Map.of("data/users.csv", Files.writeString(place.resolve("2026.csv"), "ann"));
     TestFiles files =
-        TestFiles.compiled(source, Map.of("Shop", bytes), List.of(place), Optional.empty());
+        TestFiles.compiled(source, Map.of("Shop", bytes), data, List.of(), Optional.empty());
     assertThat(files.find("any").lock())
         .extracting(LockedFile::name)
-        .containsExactly("Shop.java", "data/users.csv", "users.CSV");
+        .containsExactly("Shop.java", "data/users.csv");
     try (LoadedBundle loaded = files.open()) {
-      assertThat(loaded.classLoader().getResource("users.CSV")).isNotNull();
-      assertThat(loaded.classLoader().getResource("data/users.csv")).isNotNull();
+      assertThat(loaded.classLoader().getResourceAsStream("data/users.csv")).hasContent("ann");
+      assertThat(loaded.classLoader().getResource("other.csv")).isNull();
     }
   }
 

@@ -37,6 +37,7 @@ class GrpcInSingleFileTest {
 
     try (TestBundle found =
             new JavaSource(source, MavenLoader.builder().build())
+                .compile()
                 .loader(Optional.empty())
                 .find("Calls");
         LoadedBundle loaded = found.open()) {

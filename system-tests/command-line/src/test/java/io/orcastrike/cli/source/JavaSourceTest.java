@@ -18,7 +18,6 @@ import io.orcastrike.spi.TestBundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -119,46 +118,6 @@ class JavaSourceTest {
       assertThat(loaded.classLoader().getResourceAsStream("data/rows.csv"))
           .hasContent("name\nann\n");
       assertThat(loaded.classLoader().getResource("other.csv")).isNull();
-    }
-  }
-
-  @Test
-  void leavesOutFilesNamedLikeAUrlPathOrAJsonPointer() throws Exception {
-    Files.writeString(folder.resolve("token"), "secret");
-    Files.writeString(folder.resolve("config.yml"), "secret");
-    Path source =
-        Files.writeString(
-            folder.resolve("Calls.java"), CALLS + "// get(\"/config.yml\").json(\"/token\")");
-
-    assertThat(new JavaSource(source, MavenLoader.builder().build()).files()).isEmpty();
-  }
-
-  @Test
-  void seesDataFilesNextToItAndFilesThatItNames() throws Exception {
-    Files.createDirectories(folder.resolve("data"));
-    for (String name : List.of("data/rows.dat", "rows.json", "notes.txt", "7.png", "order.xml")) {
-      Files.writeString(folder.resolve(name), "[]");
-    }
-    Files.writeString(folder.resolve("baseline.json"), "{}");
-    Path source =
-        Files.writeString(
-            folder.resolve("Calls.java"),
-            CALLS
-                + "// Feeder.csv(\"data/rows.dat\"), Path.of(\"7.png\"),"
-                + " getResource(\"/order.xml\")");
-    assertThat(new JavaSource(source, MavenLoader.builder().build()).files())
-        .containsKeys("7.png", "order.xml");
-
-    try (LoadedBundle loaded =
-        new JavaSource(source, MavenLoader.builder().build())
-            .loader(Optional.empty())
-            .load("Calls.java")) {
-      assertThat(loaded.classLoader().getResource("data/rows.dat")).isNotNull();
-      assertThat(loaded.classLoader().getResource("rows.json")).isNotNull();
-      assertThat(loaded.classLoader().getResource("7.png")).isNotNull();
-      assertThat(loaded.classLoader().getResource("order.xml")).isNotNull();
-      assertThat(loaded.classLoader().getResource("notes.txt")).isNull();
-      assertThat(loaded.classLoader().getResource("baseline.json")).isNull();
     }
   }
 

@@ -139,8 +139,11 @@ public final class CheckCommand implements Callable<Integer> {
         earlier != null && InlineAddress.parse(earlier.info().test()).isPresent()
             ? SwarmTestArgument.of(test, console, maven)
             : null;
+    List<String> files = new ArrayList<>();
     TestLoader loader =
-        packed == null ? new TestArgument(console, maven).loader(test) : packed.loader();
+        packed == null
+            ? new TestArgument(console, maven).loader(test, files::addAll)
+            : packed.loader();
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       if (earlier != null && iteration != null) {
         Orca.Builder asked = Orca.test(loader, packed == null ? test : packed.name());
@@ -157,7 +160,7 @@ public final class CheckCommand implements Callable<Integer> {
       var given = io.orcastrike.api.Parameters.of(parameters, secrets);
       try (LoadedBundle loaded = loader.load(test)) {
         List<String> lines =
-            Planning.plan(loaded.test(), given, plan -> lines(plan, loaded, given));
+            Planning.plan(loaded.test(), given, plan -> lines(plan, loaded, given, files));
         console.print(String.join(System.lineSeparator(), lines));
       }
       return Verdict.PASSED.exitCode();
@@ -193,7 +196,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> lines(Plan plan, LoadedBundle loaded, io.orcastrike.api.Parameters given) {
+  private List<String> lines(
+      Plan plan, LoadedBundle loaded, io.orcastrike.api.Parameters given, List<String> files) {
     Preview preview = Preview.of(plan, scale, TextChart.WIDTH, loaded.classLoader());
     TerminalCapabilities capabilities = console.outCapabilities();
     List<String> lines = new ArrayList<>();
@@ -232,6 +236,7 @@ public final class CheckCommand implements Callable<Integer> {
     addList(lines, "thresholds", plan.thresholds().stream().map(Object::toString).toList());
     addList(lines, "ledgers", plan.verifications().stream().map(CheckCommand::text).toList());
     addList(lines, "final checks", plan.finalChecks().stream().map(Plan.FinalCheck::name).toList());
+    addList(lines, "files that travel with the test", files);
     lines.add("");
     return lines;
   }

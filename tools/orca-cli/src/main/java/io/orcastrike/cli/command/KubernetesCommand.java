@@ -224,7 +224,7 @@ public final class KubernetesCommand {
 
     /** Collects the test's files. Compiles first, to fail early. */
     private Map<String, byte[]> files(Path file) throws CliException, IOException {
-      JavaSource source = new JavaSource(file, maven.loader(console).build());
+      JavaSource.Compiled source = new JavaSource(file, maven.loader(console).build()).compile();
       source.pack(Optional.empty());
       Map<String, byte[]> files = new TreeMap<>();
       files.put(file.getFileName().toString(), Files.readAllBytes(file));

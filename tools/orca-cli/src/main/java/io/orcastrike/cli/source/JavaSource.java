@@ -1,12 +1,15 @@
 package io.orcastrike.cli.source;
 
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.Trees;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.TestErrorExplainer;
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.loader.InlineBundle;
-import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.spi.TestLoader;
@@ -19,7 +22,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,45 +55,80 @@ public final class JavaSource {
     this.maven = maven;
   }
 
-  /** Returns a loader for a local run. A source with //FILES is bundled, as for a drone. */
-  TestLoader loader(Optional<String> className) throws CliException {
-    if (!named(FILES).isEmpty()) {
-      InlineBundle bundle = pack(className);
-      return any ->
-          InlineBundleLoader.of(bundle, maven::libraries).find(bundle.address().toString());
+  /** Compiles the source, and finds the files that travel with it. */
+  public Compiled compile() throws CliException {
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    if (compiler == null) {
+      throw CliException.of(
+          "cannot compile the .java file",
+          System.getProperty("java.home"),
+          "this Java runtime has no compiler",
+          "ORCA_JAVA_HOME=<a JDK> orca run " + file);
     }
-    List<Path> libraries = libraries();
-    List<Path> classPath = new ArrayList<>(libraries);
-    classPath.add(file.toAbsolutePath().normalize().getParent()); // for data files
-    return TestFiles.compiled(file, compile(libraries), classPath, className)::find;
+    Compiled compiled = compile(compiler, libraries());
+    if (compiled.classes.isEmpty()) {
+      throw CliException.of(
+          "the source file declares no class",
+          file,
+          "an empty file, or one with comments only",
+          "declare \"public final class MyTest implements LoadTest\"");
+    }
+    return compiled;
   }
 
   /** Returns the test as a jar that a leader can hand out. */
   public InlineBundle pack(Optional<String> className) throws CliException {
-    List<Path> libraries = libraries();
-    Map<String, byte[]> classes = compile(libraries);
-    String type = className.orElseGet(() -> file.getFileName().toString().replace(".java", ""));
-    try {
-      return InlineBundle.pack(type, className, classes, files(), libraries, named(DEPENDENCIES));
-    } catch (IOException | IllegalArgumentException e) {
-      throw CliException.of(
-          "cannot package the test: " + e.getMessage(),
-          file,
-          "a data file that the test names is too large or unreadable",
-          "ls -l " + file.toAbsolutePath().getParent());
+    return compile().pack(className);
+  }
+
+  /** A compiled source. It has the same files in a local run as on a drone. */
+  public final class Compiled {
+    private final Map<String, byte[]> classes;
+    private final Map<String, Path> files;
+    private final List<Path> libraries;
+
+    private Compiled(Map<String, byte[]> classes, Map<String, Path> files, List<Path> libraries) {
+      this.classes = classes;
+      this.files = files;
+      this.libraries = libraries;
+    }
+
+    /** Returns the files that travel with the test, by their names on its class path. */
+    public Map<String, Path> files() {
+      return Collections.unmodifiableMap(files);
+    }
+
+    /** Returns a loader for a local run. */
+    TestLoader loader(Optional<String> className) {
+      return TestFiles.compiled(file, classes, files, libraries, className)::find;
+    }
+
+    /** Returns the test as a jar that a leader can hand out. */
+    public InlineBundle pack(Optional<String> className) throws CliException {
+      String type = className.orElseGet(() -> file.getFileName().toString().replace(".java", ""));
+      try {
+        return InlineBundle.pack(type, className, classes, files, libraries, named(DEPENDENCIES));
+      } catch (IOException | IllegalArgumentException e) {
+        throw CliException.of(
+            "cannot package the test: " + e.getMessage(),
+            file,
+            "a data file that the test names is too large or unreadable",
+            "ls -l " + file.toAbsolutePath().getParent());
+      }
     }
   }
 
-  /** The files that the code or a //FILES line names, from the source's folder. */
-  public Map<String, Path> files() throws CliException, IOException {
+  /**
+   * Returns the files on //FILES lines, and those that the code reads.
+   *
+   * @param read as {@link NamedFiles} found them
+   */
+  private Map<String, Path> files(Map<String, String> read) throws CliException {
     Map<String, Path> files = new TreeMap<>();
     Path folder = file.toAbsolutePath().resolveSibling("").normalize();
-    for (Path named : TestFiles.namedIn(file)) {
-      files.put(folder.relativize(named).toString(), named);
-    }
     for (String named : named(FILES)) {
       String[] parts = named.split("=", 2);
-      Path source = file.toAbsolutePath().resolveSibling(parts[parts.length - 1]).normalize();
+      Path source = folder.resolve(parts[parts.length - 1]).normalize();
       if (!Files.isRegularFile(source)) {
         throw CliException.of(
             "//FILES must name files, was \"%s\"".formatted(named),
@@ -98,9 +136,46 @@ public final class JavaSource {
             "a wrong path; paths are relative to the source file",
             "//FILES rows.csv, or //FILES rows.csv=data/rows-2026.csv");
       }
-      files.put(Path.of(parts[0]).normalize().toString(), source);
+      files.put(normalized(parts[0]), source);
+    }
+    for (Map.Entry<String, String> each : read.entrySet()) {
+      String path = each.getValue();
+      Optional<Path> source = Platform.resolve(folder, path).filter(Files::isRegularFile);
+      // An absolute path names a file on the drone. The call itself reports a missing file.
+      if (source.isPresent() && !Path.of(path).isAbsolute()) {
+        String name = normalized(each.getKey());
+        if (!files.containsKey(name) && !files.containsKey(normalized(path))) {
+          requireHarmless(path, source.get(), folder);
+        }
+        files.putIfAbsent(name, files.getOrDefault(normalized(path), source.get()));
+      }
     }
     return files;
+  }
+
+  private static String normalized(String name) {
+    return Platform.portable(Path.of(name).normalize().toString());
+  }
+
+  /** Rejects a file that may travel only if a //FILES line lists it. */
+  private static void requireHarmless(String name, Path source, Path folder) throws CliException {
+    try {
+      Path real = source.toRealPath();
+      boolean isOutside = !real.startsWith(folder.toRealPath());
+      if (isOutside || PrivateKeys.areIn(source)) {
+        throw CliException.of(
+            "\"%s\" travels with the test only if a //FILES line lists it".formatted(name),
+            real,
+            isOutside ? "it is outside the test's folder" : "it is a private key or a key store",
+            "if drones and readers of Redis may see it, start the source with //FILES " + name);
+      }
+    } catch (IOException e) {
+      throw CliException.of(
+          "cannot read \"%s\": %s".formatted(name, e),
+          source,
+          "no read permission",
+          "ls -l " + source);
+    }
   }
 
   private List<Path> libraries() throws CliException {
@@ -121,26 +196,6 @@ public final class JavaSource {
     }
   }
 
-  private Map<String, byte[]> compile(List<Path> libraries) throws CliException {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    if (compiler == null) {
-      throw CliException.of(
-          "cannot compile the .java file",
-          System.getProperty("java.home"),
-          "this Java runtime has no compiler",
-          "ORCA_JAVA_HOME=<a JDK> orca run " + file);
-    }
-    Map<String, byte[]> classes = compile(compiler, libraries);
-    if (classes.isEmpty()) {
-      throw CliException.of(
-          "the source file declares no class",
-          file,
-          "an empty file, or one with comments only",
-          "declare \"public final class MyTest implements LoadTest\"");
-    }
-    return classes;
-  }
-
   private List<String> named(String mark) throws CliException {
     try (Stream<String> lines = Files.lines(file)) {
       return lines
@@ -157,8 +212,7 @@ public final class JavaSource {
     }
   }
 
-  private Map<String, byte[]> compile(JavaCompiler compiler, List<Path> libraries)
-      throws CliException {
+  private Compiled compile(JavaCompiler compiler, List<Path> libraries) throws CliException {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
         Stream.of(locations(HostLibrary.shared()), libraries, locations(HostLibrary.copied()))
@@ -170,25 +224,33 @@ public final class JavaSource {
     try (StandardJavaFileManager disk =
             compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
         Memory memory = new Memory(disk)) {
-      boolean compiled =
-          compiler
-              .getTask(null, memory, diagnostics, options, null, disk.getJavaFileObjects(file))
-              .call();
-      if (!compiled) {
-        throw compileError(diagnostics);
-      }
-      return memory.classes();
+      JavacTask task =
+          (JavacTask)
+              compiler.getTask(
+                  null, memory, diagnostics, options, null, disk.getJavaFileObjects(file));
+      Iterable<? extends CompilationUnitTree> parsed = task.parse();
+      requireNoErrors(diagnostics);
+      task.analyze();
+      requireNoErrors(diagnostics);
+      Map<String, String> read = NamedFiles.in(parsed.iterator().next(), Trees.instance(task));
+      task.generate();
+      requireNoErrors(diagnostics);
+      return new Compiled(memory.classes(), files(read), libraries);
     } catch (IOException e) {
       throw new UncheckedIOException("compiling " + file, e);
     }
   }
 
-  private CliException compileError(DiagnosticCollector<JavaFileObject> diagnostics) {
+  private void requireNoErrors(DiagnosticCollector<JavaFileObject> diagnostics)
+      throws CliException {
     List<String> errors =
         diagnostics.getDiagnostics().stream()
             .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
             .map(each -> each.toString().stripTrailing())
             .toList();
+    if (errors.isEmpty()) {
+      return;
+    }
     StringBuilder text = new StringBuilder("%s does not compile".formatted(file.getFileName()));
     errors.stream().limit(MAX_MISTAKES).forEach(error -> text.append("\n").append(error));
     if (errors.size() > MAX_MISTAKES) {
@@ -197,7 +259,7 @@ public final class JavaSource {
     text.append("\n  likely cause: a typo, or a library missing from the //DEPS lines")
         .append("\n  try: fix it, then orca check ")
         .append(ShellQuoting.quote(file.toString()));
-    return new CliException(text.toString());
+    throw new CliException(text.toString());
   }
 
   private static List<Path> locations(List<HostLibrary> libraries) {

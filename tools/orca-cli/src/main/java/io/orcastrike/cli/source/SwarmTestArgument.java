@@ -1,5 +1,6 @@
 package io.orcastrike.cli.source;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
@@ -13,17 +14,23 @@ import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +51,40 @@ public record SwarmTestArgument(
   /** The file name of an inline test in its run's folder. */
   static final String STORED = "test.jar";
 
+  private static final int MAX_LISTED = 50;
+
   /** Returns a builder for a run. */
   public Orca.Builder run() {
     return inline.map(jar -> Orca.test(jar, libraries)).orElseGet(() -> Orca.test(loader, name));
+  }
+
+  /** Prints the data files in what the leader hands out, if there are any. */
+  public void listFiles(Console console) {
+    List<String> files = inline.map(SwarmTestArgument::files).orElse(List.of());
+    if (!files.isEmpty()) {
+      String names = String.join(", ", files.subList(0, Math.min(MAX_LISTED, files.size())));
+      int more = files.size() - MAX_LISTED;
+      console
+          .screen()
+          .line(
+              "files that travel with the test: "
+                  + TerminalText.harmless(names)
+                  + (more > 0 ? " and %s more".formatted(Formats.count(more)) : ""));
+    }
+  }
+
+  private static List<String> files(InlineBundle jar) {
+    List<String> names = new ArrayList<>();
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar.content()))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (!entry.getName().matches(".*\\.class|META-INF/(orca|maven|services)/.*")) {
+          names.add(entry.getName());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read a jar in memory", e);
+    }
+    return names;
   }
 
   /** Resolves the TEST argument. Sources are compiled immediately. */

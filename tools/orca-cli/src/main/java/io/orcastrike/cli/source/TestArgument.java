@@ -15,6 +15,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Resolves the command line's TEST argument. */
 public final class TestArgument {
@@ -28,6 +30,12 @@ public final class TestArgument {
 
   /** Returns a loader for a test. Sources are compiled immediately. */
   public TestLoader loader(String test) throws CliException, InterruptedException {
+    return loader(test, files -> {});
+  }
+
+  /** Like {@link #loader(String)}, and reports the files that travel with a .java file. */
+  public TestLoader loader(String test, Consumer<Set<String>> files)
+      throws CliException, InterruptedException {
     TestAddress address;
     try {
       address = TestAddress.parse(test);
@@ -50,7 +58,9 @@ public final class TestArgument {
       throw missing(test, file);
     }
     if (file.toString().endsWith(".java")) {
-      return new JavaSource(file, maven.loader(console).build()).loader(address.className());
+      JavaSource.Compiled source = new JavaSource(file, maven.loader(console).build()).compile();
+      files.accept(source.files().keySet());
+      return source.loader(address.className());
     }
     if (ClassPathFile.isOne(file)) {
       return TestFiles.of(ClassPathFile.read(file), address.className())::find;

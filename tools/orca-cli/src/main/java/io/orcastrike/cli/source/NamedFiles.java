@@ -1,0 +1,167 @@
+package io.orcastrike.cli.source;
+
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.ConditionalExpressionTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.VariableElement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the names that a source passes to calls that read a file from the test's class path. A name
+ * is written in the call, or in a variable that never changes.
+ */
+final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
+  /** How many names one expression may stand for. */
+  private static final int MAX_NAMES = 100;
+
+  private final Trees trees;
+  private final List<TreePath> calls = new ArrayList<>();
+  private final Map<Element, TreePath> initializers = new HashMap<>();
+  private final Set<@Nullable Element> assigned = new HashSet<>();
+
+  private NamedFiles(Trees trees) {
+    this.trees = trees;
+  }
+
+  /**
+   * Returns the paths from the source's folder, by their names on the class path.
+   *
+   * @param source analyzed by the compiler, but not yet turned into classes
+   */
+  static Map<String, String> in(CompilationUnitTree source, Trees trees) {
+    NamedFiles found = new NamedFiles(trees);
+    found.scan(source, null);
+    String ownPackage =
+        source.getPackageName() == null
+            ? ""
+            : source.getPackageName().toString().replace('.', '/') + "/";
+    Map<String, String> files = new TreeMap<>();
+    for (TreePath call : found.calls) {
+      switch (found.method(call)) {
+        case "io.orcastrike.api.Feeder.csv",
+            "io.orcastrike.api.Feeder.json",
+            "io.orcastrike.api.Feeder.jsonLines" ->
+            found.argument(call, String.class).stream()
+                .map(NamedFiles::withoutRoot)
+                .forEach(name -> files.put(name, name));
+        case "java.lang.Class.getResource", "java.lang.Class.getResourceAsStream" -> {
+          for (String name : found.argument(call, String.class)) {
+            files.put(
+                name.startsWith("/") ? withoutRoot(name) : ownPackage + name, withoutRoot(name));
+          }
+        }
+        case "java.lang.ClassLoader.getResource",
+            "java.lang.ClassLoader.getResourceAsStream",
+            "io.orcastrike.grpc.json.JsonStub.fromDescriptorSet" ->
+            found.argument(call, String.class).forEach(name -> files.put(name, name));
+        case "io.orcastrike.http.HttpCall.body", "io.orcastrike.http.Part.file" ->
+            found.argument(call, Path.class).forEach(name -> files.put(name, name));
+        default -> {}
+      }
+    }
+    return files;
+  }
+
+  @Override
+  public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+    if (tree != null && getCurrentPath() != null) {
+      TreePath path = new TreePath(getCurrentPath(), tree);
+      switch (tree) {
+        case MethodInvocationTree call -> calls.add(path);
+        case VariableTree variable when variable.getInitializer() != null ->
+            initializers.put(trees.getElement(path), new TreePath(path, variable.getInitializer()));
+        case AssignmentTree change ->
+            assigned.add(trees.getElement(new TreePath(path, change.getVariable())));
+        case CompoundAssignmentTree change ->
+            assigned.add(trees.getElement(new TreePath(path, change.getVariable())));
+        default -> {}
+      }
+    }
+    return super.scan(tree, unused);
+  }
+
+  private static String withoutRoot(String name) {
+    return name.startsWith("/") ? name.substring(1) : name;
+  }
+
+  private String method(TreePath call) {
+    return trees.getElement(call) instanceof ExecutableElement method
+        ? method.getEnclosingElement() + "." + method.getSimpleName()
+        : "";
+  }
+
+  /** Returns the values of a call's first argument of a type. */
+  private List<String> argument(TreePath call, Class<?> type) {
+    for (Tree argument : ((MethodInvocationTree) call.getLeaf()).getArguments()) {
+      TreePath path = new TreePath(call, argument);
+      if (String.valueOf(trees.getTypeMirror(path)).equals(type.getName())) {
+        return values(path);
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns the texts or paths that an expression may stand for; none if it is computed. */
+  private List<String> values(TreePath path) {
+    return switch (path.getLeaf()) {
+      case LiteralTree literal when literal.getValue() instanceof String text -> List.of(text);
+      case ParenthesizedTree inner -> values(new TreePath(path, inner.getExpression()));
+      case ConditionalExpressionTree choice -> {
+        List<String> both = new ArrayList<>(values(new TreePath(path, choice.getTrueExpression())));
+        both.addAll(values(new TreePath(path, choice.getFalseExpression())));
+        yield both;
+      }
+      case BinaryTree sum -> joined(path, List.of(sum.getLeftOperand(), sum.getRightOperand()), "");
+      case MethodInvocationTree call ->
+          Set.of("java.nio.file.Path.of", "java.nio.file.Paths.get").contains(method(path))
+              ? joined(path, call.getArguments(), "/")
+              : List.of();
+      default ->
+          trees.getElement(path) instanceof VariableElement variable ? values(variable) : List.of();
+    };
+  }
+
+  private List<String> values(VariableElement variable) {
+    // Removed meanwhile, since two fields may refer to each other.
+    TreePath initializer = assigned.contains(variable) ? null : initializers.remove(variable);
+    if (initializer == null) {
+      return List.of();
+    }
+    List<String> values = values(initializer);
+    initializers.put(variable, initializer);
+    return values;
+  }
+
+  private List<String> joined(TreePath parent, List<? extends Tree> parts, String separator) {
+    List<String> all = values(new TreePath(parent, parts.getFirst()));
+    for (Tree part : parts.subList(1, parts.size())) {
+      List<String> ends = values(new TreePath(parent, part));
+      all =
+          all.stream()
+              .flatMap(start -> ends.stream().map(end -> start + separator + end))
+              .limit(MAX_NAMES)
+              .toList();
+    }
+    return all;
+  }
+}
