@@ -45,7 +45,7 @@ class TravellingFilesTest {
 
         public Plan plan(Parameters p) { return null; }
 
-        void read(HttpCall call, String computed, boolean either) throws Exception {
+        void read(Parameters p, HttpCall call, String computed, boolean either) throws Exception {
           %s
         }
       }
@@ -80,6 +80,7 @@ class TravellingFilesTest {
         "csv(\"\"\"\n  data/a.txt\"\"\");",
         "var name = \"data/a.txt\"; Runnable later = () -> csv((name));",
         "csv(either ? computed : \"data/a.txt\");",
+        "csv(p.text(\"b.csv\", \"data/a.txt\"));",
         "call.body(path, \"b.csv\");",
         "call.body(Paths.get(\"data\", \"a.txt\"), \"text/plain\");",
         "Part.file(\"b.csv\", \"b.csv\", Path.of(\"data/a.txt\"), \"text/plain\");",
@@ -101,6 +102,7 @@ class TravellingFilesTest {
         "call.body(Path.of(\"/b.csv\"), \"text/csv\").post(\"/b.csv\");",
         "Http.to(computed).clientCertificate(Path.of(\"b.csv\"), Path.of(\"signing.key\"));",
         "Names.json(\"b.csv\");",
+        "csv(p.text(\"b.csv\"));",
         "csv(computed + \"b.csv\");",
         "String name = \"b.csv\"; name = computed; csv(name);",
         "csv(Names.one);"

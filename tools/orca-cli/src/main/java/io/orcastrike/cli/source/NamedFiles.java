@@ -133,9 +133,15 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
       }
       case BinaryTree sum -> joined(path, List.of(sum.getLeftOperand(), sum.getRightOperand()), "");
       case MethodInvocationTree call ->
-          Set.of("java.nio.file.Path.of", "java.nio.file.Paths.get").contains(method(path))
-              ? joined(path, call.getArguments(), "/")
-              : List.of();
+          switch (method(path)) {
+            case "java.nio.file.Path.of", "java.nio.file.Paths.get" ->
+                joined(path, call.getArguments(), "/");
+            case "io.orcastrike.api.Parameters.text" -> // its default
+                call.getArguments().size() == 2
+                    ? values(new TreePath(path, call.getArguments().getLast()))
+                    : List.of();
+            default -> List.of();
+          };
       default ->
           trees.getElement(path) instanceof VariableElement variable ? values(variable) : List.of();
     };
