@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ public final class Replies<K, V> implements AutoCloseable {
   private final DroneContext drone;
   private final String name;
   private final Executor sender;
+  private final LongSupplier clock;
 
   /** Guards all that follows, and the waiters. No thread waits while holding it. */
   private final Object lock = new Object();
@@ -96,12 +98,18 @@ public final class Replies<K, V> implements AutoCloseable {
    * @throws IllegalArgumentException if the name is blank
    */
   public Replies(DroneContext drone, String name, Executor sender) {
+    this(drone, name, sender, System::nanoTime);
+  }
+
+  /** Creates an instance that reads nanoseconds from a clock. A wait still takes real time. */
+  Replies(DroneContext drone, String name, Executor sender, LongSupplier clock) {
     if (name.isBlank()) {
       throw new IllegalArgumentException("name must not be blank, was \"%s\"".formatted(name));
     }
     this.drone = drone;
     this.name = name;
     this.sender = sender;
+    this.clock = clock;
   }
 
   /** Begins to build a step that sends a request and waits for its reply. */
@@ -119,9 +127,9 @@ public final class Replies<K, V> implements AutoCloseable {
     synchronized (lock) {
       listenerFailure = null;
       if (key == null) {
-        countUnknown(null, System.nanoTime());
+        countUnknown(null, clock.getAsLong());
       } else {
-        match(key, new Arrival<>(reply, System.nanoTime()));
+        match(key, new Arrival<>(reply, clock.getAsLong()));
       }
     }
   }
@@ -216,7 +224,7 @@ public final class Replies<K, V> implements AutoCloseable {
       }
     }
     Arrival<V> arrival = waiter.outcome();
-    it.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - arrival.nanos()));
+    it.forClient().stepEnded(Duration.ofNanos(clock.getAsLong() - arrival.nanos()));
     it.forClient().note(() -> "reply with key " + waiter.key);
     it.forClient()
         .exchange(() -> "> request with key %s\n< %s".formatted(waiter.key, arrival.reply()));
@@ -224,7 +232,7 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   private void send(Waiter waiter, Callable<K> send) {
-    waiter.queuedNanos = System.nanoTime() - waiter.begin;
+    waiter.queuedNanos = clock.getAsLong() - waiter.begin;
     try {
       sent(waiter, checked(send.call()));
     } catch (Throwable e) { // the waiter throws it
@@ -404,7 +412,7 @@ public final class Replies<K, V> implements AutoCloseable {
 
   /** One wait. Its outcome is fixed once {@code done} is open. */
   private final class Waiter {
-    final long begin = System.nanoTime();
+    final long begin = clock.getAsLong();
     final CountDownLatch done = new CountDownLatch(1);
     final long timeoutNanos;
 

@@ -1,4 +1,4 @@
-package io.orcastrike.testkit;
+package io.orcastrike.api;
 
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.orcastrike.api.Iteration;
-import io.orcastrike.api.LoadProfile;
-import io.orcastrike.api.Plan;
-import io.orcastrike.api.Replies;
-import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.testkit.FakeDrone;
+import io.orcastrike.testkit.FakeIteration;
+import io.orcastrike.testkit.OrcaAssertions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,17 +36,23 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RepliesTest {
   private static final Duration LONG = Duration.ofHours(1);
-  private static final Duration MEDIUM = Duration.ofMillis(500);
   private static final Duration SHORT = Duration.ofMillis(20);
 
   private final FakeDrone drone = new FakeDrone();
   private final FakeIteration it = new FakeIteration();
   private final Replies<String, String> replies = new Replies<>(drone, "replies");
 
+  /** Advances by a nanosecond with each reading, and otherwise only when a test says so. */
+  private final AtomicLong nanos = new AtomicLong();
+
   /** Has finished sending before it waits, however busy the machine is. */
-  private final Replies<String, String> direct = new Replies<>(drone, "replies", Runnable::run);
+  private final Replies<String, String> direct = sendingWith(Runnable::run);
 
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  private Replies<String, String> sendingWith(Executor sender) {
+    return new Replies<>(drone, "replies", sender, nanos::incrementAndGet);
+  }
 
   @AfterEach
   void stopThreads() {
@@ -75,7 +79,7 @@ class RepliesTest {
     Plan plan =
         Plan.named("orders").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
 
-    RunReport report = Orca.test(() -> parameters -> plan).start().await();
+    RunReport report = Orca.test(() -> parameters -> plan).maxLag(LONG).start().await();
 
     Duration untilDelivery = Duration.ofNanos(total.get()).minus(after.dividedBy(2));
     OrcaAssertions.assertThat(report).step("order").max().isBetween(before, untilDelivery);
@@ -99,7 +103,7 @@ class RepliesTest {
   @Test
   void countsLateDuplicateAndUnknownRepliesApart() throws Exception {
     assertThat(timeoutAfter(() -> {}))
-        .hasMessageStartingWith("no reply with key a in replies within 500 ms");
+        .hasMessageStartingWith("no reply with key a in replies within 20 ms");
     for (String key : new String[] {"a", "a", "a", "b", "c", null}) {
       direct.deliver(key, "old");
     }
@@ -124,7 +128,7 @@ class RepliesTest {
   void rejectsReplyAfterTimeoutThoughWaiterHasNotWoken() {
     Iteration.Action send =
         () -> {
-          Thread.sleep(SHORT.multipliedBy(2));
+          nanos.addAndGet(SHORT.toNanos());
           direct.deliver("a", "yes");
         };
 
@@ -146,21 +150,21 @@ class RepliesTest {
           begun.countDown();
           new CountDownLatch(1).await();
         };
-    var blocked = new Replies<String, String>(drone, "replies", prompt);
+    var blocked = sendingWith(prompt);
 
-    assertThatThrownBy(() -> blocked.step(it, "order").timeout(MEDIUM).after(stuck).await("a"))
+    assertThatThrownBy(() -> blocked.step(it, "order").timeout(SHORT).after(stuck).await("a"))
         .isInstanceOf(TimeoutException.class)
-        .hasMessageStartingWith("sending the request for replies did not finish within 500 ms");
+        .hasMessageStartingWith("sending the request for replies did not finish within 20 ms");
   }
 
   @Test
   void namesSendersQueueIfRequestWasSentTooLate() {
     Executor behind =
         task -> {
-          assertThatCode(() -> Thread.sleep(SHORT)).doesNotThrowAnyException();
+          nanos.addAndGet(SHORT.toNanos() / 2);
           task.run();
         };
-    var queued = new Replies<String, String>(drone, "replies", behind);
+    var queued = sendingWith(behind);
 
     assertThatThrownBy(() -> queued.step(it, "order").timeout(SHORT).awaitReplyTo(() -> "a"))
         .hasMessageContaining("spent most of its 20 ms in the sender's own queue");
@@ -170,7 +174,7 @@ class RepliesTest {
   void showsUnknownKeyThatArrivedDuringWait() {
     assertThat(timeoutAfter(() -> direct.deliver("b", "yes")))
         .hasMessageStartingWith(
-            "no reply with key a in replies within 500 ms, but one arrived with key b;");
+            "no reply with key a in replies within 20 ms, but one arrived with key b;");
     assertThat(timeoutAfter(() -> direct.deliver(null, "yes")))
         .hasMessageContaining("but one arrived without a key;");
     assertThat(timeoutAfter(() -> {})).hasMessageNotContaining("arrived");
@@ -179,14 +183,14 @@ class RepliesTest {
   private TimeoutException timeoutAfter(Iteration.Action send) {
     return catchThrowableOfType(
         TimeoutException.class,
-        () -> direct.step(it, "order").timeout(MEDIUM).after(send).await("a"));
+        () -> direct.step(it, "order").timeout(SHORT).after(send).await("a"));
   }
 
   @Test
   void neverSendsRequestThatTimedOutInQueue() {
     List<Runnable> queue = new ArrayList<>();
     List<String> sent = new ArrayList<>();
-    var queued = new Replies<String, String>(drone, "replies", queue::add);
+    var queued = sendingWith(queue::add);
 
     assertThatThrownBy(
             () -> queued.step(it, "order").timeout(SHORT).after(() -> sent.add("a")).await("a"))
@@ -345,6 +349,7 @@ class RepliesTest {
 
   @Test
   void accountsForEveryReplyWhenDeliveriesRaceWithTimeouts() throws Exception {
+    var racing = new Replies<String, String>(drone, "replies", Runnable::run);
     Random random = new Random(40);
     List<Future<Boolean>> waits = new ArrayList<>();
     Queue<CompletableFuture<Void>> deliveries = new ConcurrentLinkedQueue<>();
@@ -359,11 +364,11 @@ class RepliesTest {
         Callable<String> send =
             () -> {
               for (int copy = 0; copy < copies; copy++) {
-                deliveries.add(CompletableFuture.runAsync(() -> direct.deliver(key, key), delayed));
+                deliveries.add(CompletableFuture.runAsync(() -> racing.deliver(key, key), delayed));
               }
               return key;
             };
-        waits.add(threads.submit(() -> isAnswered(key, isKeyKnown, timeout, send)));
+        waits.add(threads.submit(() -> isAnswered(racing, key, isKeyKnown, timeout, send)));
       }
       threads.close();
       deliveries.forEach(CompletableFuture::join);
@@ -377,12 +382,17 @@ class RepliesTest {
   }
 
   private boolean isAnswered(
-      String key, boolean isKeyKnown, Duration timeout, Callable<String> send) throws Exception {
+      Replies<String, String> racing,
+      String key,
+      boolean isKeyKnown,
+      Duration timeout,
+      Callable<String> send)
+      throws Exception {
     try (FakeIteration own = new FakeIteration()) {
       String reply =
           isKeyKnown
-              ? direct.step(own, "order").timeout(timeout).after(send::call).await(key)
-              : direct.step(own, "order").timeout(timeout).awaitReplyTo(send);
+              ? racing.step(own, "order").timeout(timeout).after(send::call).await(key)
+              : racing.step(own, "order").timeout(timeout).awaitReplyTo(send);
       assertThat(reply).isEqualTo(key);
       return true;
     } catch (TimeoutException e) {
