@@ -42,16 +42,32 @@ public final class Cleanup {
   private final ClassLoader classLoader;
   private final UnaryOperator<String> mask;
   private final Duration limit;
+  private final Duration limitForAll;
   private final OpenResources resources = new OpenResources();
   private volatile List<InFlight> users = List.of();
   private volatile int resourcesBeforeLoad = Integer.MAX_VALUE;
   private boolean done;
 
-  Cleanup(LoadTest test, ClassLoader classLoader, UnaryOperator<String> mask, Duration limit) {
+  Cleanup(LoadTest test, ClassLoader classLoader, UnaryOperator<String> mask) {
+    this(test, classLoader, mask, LIMIT, LIMIT.multipliedBy(LIMITS_FOR_ALL_RESOURCES));
+  }
+
+  /**
+   * Creates an instance with other limits.
+   *
+   * @param limitForAll the limit for all resources together
+   */
+  Cleanup(
+      LoadTest test,
+      ClassLoader classLoader,
+      UnaryOperator<String> mask,
+      Duration limit,
+      Duration limitForAll) {
     this.test = test;
     this.classLoader = classLoader;
     this.mask = mask;
     this.limit = limit;
+    this.limitForAll = limitForAll;
   }
 
   OpenResources resources() {
@@ -124,13 +140,12 @@ public final class Cleanup {
               }
               return true;
             });
-    Duration all = limit.multipliedBy(LIMITS_FOR_ALL_RESOURCES);
     try {
-      closing.get(all.toNanos(), TimeUnit.NANOSECONDS);
+      closing.get(limitForAll.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       warnings.add(
           "resources were not closed within %s; closing continues in the background"
-              .formatted(Formats.duration(all)));
+              .formatted(Formats.duration(limitForAll)));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       warnings.add("closing resources failed: " + TestCodeRunner.text(cause, mask));

@@ -76,7 +76,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.loaded = loaded;
     this.parameters = parameters;
     this.mask = new SecretMask(parameters);
-    this.cleanup = new Cleanup(loaded.test(), loaded.classLoader(), mask, Cleanup.LIMIT);
+    this.cleanup = new Cleanup(loaded.test(), loaded.classLoader(), mask);
     this.values = announce.values();
     this.plan =
         RunPlan.of(

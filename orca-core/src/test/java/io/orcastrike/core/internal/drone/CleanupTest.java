@@ -20,8 +20,13 @@ class CleanupTest {
         throw new UnsupportedOperationException();
       };
 
+  /** A call counts its limit in steps of 100 ms, and a freeze costs it only one of them. */
+  private static final Duration SHORT = Duration.ofMillis(500);
+
+  private static final Duration LONG = Duration.ofSeconds(20);
+
   private final List<String> closed = new CopyOnWriteArrayList<>();
-  private Cleanup cleanup = within(Duration.ofSeconds(20));
+  private Cleanup cleanup = within(LONG, LONG);
 
   /** Equal to any other of its name. */
   private record Client(String name, List<String> closed) implements AutoCloseable {
@@ -31,9 +36,13 @@ class CleanupTest {
     }
   }
 
-  private Cleanup within(Duration limit) {
+  private Cleanup within(Duration limit, Duration limitForAll) {
     return new Cleanup(
-        TEST, getClass().getClassLoader(), text -> text.replace("sesame", "***"), limit);
+        TEST,
+        getClass().getClassLoader(),
+        text -> text.replace("sesame", "***"),
+        limit,
+        limitForAll);
   }
 
   private Client open(String name) {
@@ -74,7 +83,7 @@ class CleanupTest {
 
   @Test
   void goesOnAfterResourceThatIgnoresInterrupts() throws Exception {
-    cleanup = within(Duration.ofMillis(500));
+    cleanup = within(SHORT, LONG);
     Semaphore stuck = new Semaphore(0);
     open("a");
     cleanup.resources().add(stuck::acquireUninterruptibly);
@@ -86,7 +95,7 @@ class CleanupTest {
 
   @Test
   void stopsWaitingForManyHangingResources() throws Exception {
-    cleanup = within(Duration.ofMillis(500));
+    cleanup = within(SHORT, SHORT.multipliedBy(2));
     CountDownLatch stuck = new CountDownLatch(1);
     CountDownLatch last = new CountDownLatch(1);
     cleanup.resources().add(last::countDown);
@@ -101,13 +110,19 @@ class CleanupTest {
 
   @Test
   void interruptsUserWhoseStateHangs() throws Exception {
-    cleanup = within(Duration.ofMillis(500));
+    cleanup = within(SHORT, LONG);
     InFlight users = new InFlight();
     User user = new User(0);
-    AutoCloseable hanging = new CountDownLatch(1)::await;
+    CountDownLatch closing = new CountDownLatch(1);
+    AutoCloseable hanging =
+        () -> {
+          closing.countDown();
+          new CountDownLatch(1).await();
+        };
     user.keep("hanging", () -> hanging);
     users.enter(user);
     Thread leaving = Thread.startVirtualThread(() -> users.leave(user));
+    closing.await();
     cleanup.awaits(List.of(users));
     open("a");
 

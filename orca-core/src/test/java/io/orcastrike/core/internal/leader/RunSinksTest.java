@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RunSinksTest {
   private static final Duration PATIENT = Duration.ofSeconds(50);
-  private static final Duration HASTY = Duration.ofMillis(500);
+  private static final Duration HASTY = Duration.ofMillis(10);
 
   private final Codec codec = new Codec();
   private final List<NotedRecordSink> sinks = new ArrayList<>();
@@ -173,17 +173,30 @@ class RunSinksTest {
 
   @Test
   void interruptsBlockedSinkAndMarksItIncomplete() throws Exception {
+    CompletableFuture<Thread> ofOther = new CompletableFuture<>();
     NotedRecordSink blocking =
         noted(
             new NotedRecordSink() {
               @Override
               protected void on(String call) throws InterruptedException {
                 if (call.equals("recorded")) {
-                  new CountDownLatch(1).await();
+                  try {
+                    new CountDownLatch(1).await();
+                  } finally {
+                    // The other sink has the same short limit, which is checked after this returns.
+                    ofOther.join().join();
+                  }
                 }
               }
             });
-    NotedRecordSink other = noted(new NotedRecordSink());
+    NotedRecordSink other =
+        noted(
+            new NotedRecordSink() {
+              @Override
+              protected void on(String call) {
+                ofOther.complete(Thread.currentThread());
+              }
+            });
     RunSinks feeds = feeds(HASTY);
     feeds.started(PASSED.info());
     record(0);
