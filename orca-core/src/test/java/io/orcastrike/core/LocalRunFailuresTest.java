@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
@@ -48,10 +49,13 @@ class LocalRunFailuresTest {
 
   @Test
   void skipsLoadButCleansUpWhenPrepareFails() throws Exception {
+    CountDownLatch preparing = new CountDownLatch(3);
     Script script =
         new Script()
             .prepare(
                 context -> {
+                  preparing.countDown();
+                  preparing.await(); // the first refusal ends the run
                   throw new NoClassDefFoundError("com/example/Client");
                 });
     RunReport report = script.run().drones(3).start().await();
@@ -59,9 +63,8 @@ class LocalRunFailuresTest {
     assertThat(report.reasons().getFirst().toString())
         .contains("0 of 3 drones joined")
         .contains("refused: prepare failed: NoClassDefFoundError: com/example/Client");
-    // The first refusal ends the run, so the others may not have come to it.
-    assertThat(script.calls("prepare")).isBetween(1L, 3L);
-    assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
+    assertThat(script.calls("prepare")).isEqualTo(3);
+    assertThat(script.calls("cleanup")).isEqualTo(3);
     assertThat(script.calls("tearDown")).isEqualTo(1);
   }
 
@@ -256,14 +259,16 @@ class LocalRunFailuresTest {
 
   /** Breaks for whoever waits for arrivals. */
   private static final class BreakingClock implements Clock {
+    private final Clock clock = new FreezeProofClock();
+
     @Override
     public long nanos() {
-      return Clock.system().nanos();
+      return clock.nanos();
     }
 
     @Override
     public long wallNanos() {
-      return Clock.system().wallNanos();
+      return clock.wallNanos();
     }
 
     @Override
@@ -271,7 +276,7 @@ class LocalRunFailuresTest {
       if (Thread.currentThread().getName().startsWith("orca-arrivals")) {
         throw new IllegalStateException("the clock broke");
       }
-      Clock.system().sleepUntil(nanos);
+      clock.sleepUntil(nanos);
     }
   }
 }

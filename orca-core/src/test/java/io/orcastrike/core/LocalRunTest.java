@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -314,24 +315,34 @@ class LocalRunTest {
   @Test
   void balancesCountsOfConcurrentRuns() throws Exception {
     List<Run> runs = new ArrayList<>();
+    List<Verdict> verdicts = new ArrayList<>();
     for (int seed = 0; seed < 24; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      Script script = new Script().plan(plan(seed));
+      CountDownLatch decided = new CountDownLatch(1);
+      Script script = new Script().plan(plan(seed)).prepare(drone -> decided.await());
       Run run = script.run().seed(seed).drones(1 + random.nextInt(4)).start();
       runs.add(run);
-      switch (random.nextInt(6)) {
-        case 0 -> run.stop(Verdict.INTERRUPTED, "by seed");
-        case 1 -> run.abort(Verdict.TERMINATED, "by seed");
+      Verdict verdict =
+          switch (random.nextInt(6)) {
+            case 0 -> Verdict.INTERRUPTED;
+            case 1 -> Verdict.TERMINATED;
+            default -> Verdict.FAILED;
+          };
+      verdicts.add(verdict);
+      switch (verdict) {
+        case INTERRUPTED -> run.stop(verdict, "by seed");
+        case TERMINATED -> run.abort(verdict, "by seed");
         default -> {}
       }
+      decided.countDown();
     }
     for (int seed = 0; seed < runs.size(); seed++) {
       RunReport report = runs.get(seed).await();
       assertThat(report.totals().balanced()).as("seed %d: %s", seed, report.totals()).isTrue();
-      if (report.verdict() != Verdict.INTERRUPTED && report.verdict() != Verdict.TERMINATED) {
-        assertThat(report.verdict())
-            .as("seed %d: %s", seed, report.reasons())
-            .isIn(Verdict.PASSED, Verdict.FAILED); // a quarter fails on purpose
+      assertThat(report.verdict())
+          .as("seed %d: %s", seed, report.reasons())
+          .isEqualTo(verdicts.get(seed));
+      if (report.verdict() == Verdict.FAILED) {
         assertThat(report.complete()).isTrue();
       }
       Totals drones =
@@ -354,7 +365,8 @@ class LocalRunTest {
           plan.feed(Feeder.of("rows", List.of(1, 2, 3)).untilUsedUp());
         }
       }
-      return plan.build();
+      // Without this, the verdict would depend on which iterations are unlucky.
+      return plan.threshold(Metric.counter("never counted").above(0)).build();
     };
   }
 
