@@ -9,6 +9,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(30)
 class DroneWarmUpTest {
   /** Of the plan of 100 per second. */
   private static final Duration LENGTH = Duration.ofMillis(400);
@@ -132,9 +133,9 @@ class DroneWarmUpTest {
         DroneWarmUpTest.class.getClassLoader());
   }
 
-  /** The system's, asked by whoever warms up. */
+  /** Counts how often a warm-up asks for the time. */
   private static final class CountingClock implements Clock {
-    private final Clock system = Clock.system();
+    private final Clock clock = new FreezeProofClock();
     private final AtomicInteger asked = new AtomicInteger();
 
     int asked() {
@@ -144,17 +145,17 @@ class DroneWarmUpTest {
     @Override
     public long nanos() {
       asked.incrementAndGet();
-      return system.nanos();
+      return clock.nanos();
     }
 
     @Override
     public long wallNanos() {
-      return system.wallNanos();
+      return clock.wallNanos();
     }
 
     @Override
     public void sleepUntil(long nanos) throws InterruptedException {
-      system.sleepUntil(nanos);
+      clock.sleepUntil(nanos);
     }
   }
 }

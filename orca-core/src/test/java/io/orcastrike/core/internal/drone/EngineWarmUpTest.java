@@ -9,6 +9,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(30)
 class EngineWarmUpTest {
+  private final Clock clock = new FreezeProofClock();
   private final AtomicInteger touched = new AtomicInteger();
   private final List<MetricsSnapshot> encoded = new ArrayList<>();
 
@@ -36,7 +38,7 @@ class EngineWarmUpTest {
 
   @Test
   void exercisesEngineAndCodec() throws InterruptedException {
-    EngineWarmUp.run(Duration.ofMillis(300), Clock.system(), encoded::add);
+    EngineWarmUp.run(Duration.ofMillis(300), clock, encoded::add);
 
     long ended =
         encoded.stream()
@@ -51,7 +53,7 @@ class EngineWarmUpTest {
     EngineWarmUp.run(
         it -> it.step("call", touched::incrementAndGet),
         Duration.ofMillis(200),
-        Clock.system(),
+        clock,
         encoded::add);
 
     long calls =
@@ -67,7 +69,7 @@ class EngineWarmUpTest {
   void stopsWhenInterrupted() {
     Thread.currentThread().interrupt();
 
-    assertThatThrownBy(() -> EngineWarmUp.run(Duration.ofSeconds(3), Clock.system(), encoded::add))
+    assertThatThrownBy(() -> EngineWarmUp.run(Duration.ofSeconds(3), clock, encoded::add))
         .isInstanceOf(InterruptedException.class);
   }
 

@@ -12,6 +12,7 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class StuckWarmUpTest {
+  private final Clock clock = new FreezeProofClock();
   private final Semaphore stuck = new Semaphore(0);
   private final ClassPathLoader loader = new ClassPathLoader(StuckClient::new);
 
@@ -46,7 +48,7 @@ class StuckWarmUpTest {
       Drone drone = new Drone(settings(swarm), "secret");
       Thread thread = Thread.ofPlatform().start(drone);
       try (drone) {
-        RunReport report = Orca.test(loader, loader.name()).on(swarm).start().await();
+        RunReport report = Orca.test(loader, loader.name()).on(swarm).clock(clock).start().await();
 
         assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
       } finally {
@@ -62,10 +64,10 @@ class StuckWarmUpTest {
         .namespace(swarm.namespace())
         .transport(swarm.transport())
         .loader(loader)
-        .clock(Clock.system())
+        .clock(clock)
         .timing(ProtocolTiming.of(swarm))
         .secrets(secret -> Optional.empty())
-        .warmUp(new DroneWarmUp(Clock.system(), JvmWarmUp.CODE, Duration.ofMillis(10)))
+        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE, Duration.ofMillis(10)))
         .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE)
         .build();

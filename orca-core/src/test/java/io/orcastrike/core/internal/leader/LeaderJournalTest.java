@@ -25,6 +25,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
@@ -52,6 +53,7 @@ class LeaderJournalTest {
   private static final String NAMESPACE = "journalled";
   private static final int DRONES = 2;
 
+  private final Clock clock = new FreezeProofClock();
   private final Codec codec = new Codec();
   private final InProcessTransport transport = new InProcessTransport();
   private final List<Event> events = new ArrayList<>();
@@ -159,11 +161,11 @@ class LeaderJournalTest {
             test,
             Swarm.on(new NotingTransport()).namespace(NAMESPACE),
             ProtocolTiming.IN_PROCESS,
-            Clock.system(),
+            clock,
             new NotingLog(),
             Optional.empty(),
             new RunSinks(List.of(), Optional.empty()),
-            new RunProbes(List.of(), Clock.system(), Set.of(), 0, text -> text),
+            new RunProbes(List.of(), clock, Set.of(), 0, text -> text),
             DRONES);
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -181,7 +183,6 @@ class LeaderJournalTest {
   }
 
   private DroneSettings settings(ClassPathLoader loader, String name) {
-    Clock clock = Clock.system();
     return DroneSettingsBuilder.builder()
         .name(name)
         .namespace(NAMESPACE)

@@ -10,6 +10,7 @@ import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Delivery;
@@ -19,6 +20,7 @@ import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,12 +198,14 @@ class RecordSinkRunTest {
                         it -> it.step("wait", () -> it.pause(Duration.ofMillis(20)))));
     try (InProcessTransport transport = new InProcessTransport()) {
       Swarm swarm = Swarm.on(transport).timeScale(0.1);
+      Clock clock = new FreezeProofClock();
       RunReport first;
       Path copy = folder.resolve("copy");
-      try (SwarmDrone drone = Orca.drone(loader, swarm).name("a").start()) {
+      try (SwarmDrone drone = Orca.drone(loader, swarm).name("a").clock(clock).start()) {
         first =
             Orca.test(loader, loader.name())
                 .on(swarm)
+                .clock(clock)
                 .folder(folder)
                 .maxLag(Duration.ofHours(1))
                 .sink(new CopyOfTheJournal(folder, copy))

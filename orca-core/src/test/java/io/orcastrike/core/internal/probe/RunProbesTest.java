@@ -12,6 +12,7 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Script;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class RunProbesTest {
+  private final Clock clock = new FreezeProofClock();
+
   private interface Start {
     AutoCloseable start(Probe.Recorder recorder) throws Exception;
   }
@@ -78,9 +81,7 @@ class RunProbesTest {
         new Fake(
             "shop",
             recorder ->
-                () ->
-                    recorder.count(
-                        "shop", "sqlStatements", Instant.EPOCH, Instant.now(), 6 * 5.04));
+                () -> recorder.count("shop", "sqlStatements", Instant.EPOCH, now(), 6 * 5.04));
 
     RunReport report =
         run(
@@ -133,22 +134,32 @@ class RunProbesTest {
     }
   }
 
-  private static RunProbes probes(Probe probe) {
-    return new RunProbes(List.of(probe), Clock.system(), Set.of(), 0, text -> text);
+  private RunProbes probes(Probe probe) {
+    return new RunProbes(List.of(probe), clock, Set.of(), 0, text -> text);
   }
 
-  private static void pool(Probe.Recorder recorder, String pool, double pending) {
+  private Instant now() {
+    return Instant.EPOCH.plusNanos(clock.wallNanos());
+  }
+
+  private void pool(Probe.Recorder recorder, String pool, double pending) {
     String name = "pending{pool=\"%s\"}".formatted(pool);
     TargetMetric metric = new TargetMetric("shop", name, TargetMetric.Kind.NUMBER, "pending");
-    recorder.set(metric, Instant.EPOCH, Instant.now(), pending);
+    recorder.set(metric, Instant.EPOCH, now(), pending);
   }
 
-  private static RunReport run(Probe probe, Threshold... thresholds) throws Exception {
+  private RunReport run(Probe probe, Threshold... thresholds) throws Exception {
     Plan.Builder plan =
         Plan.named("tiny")
             .load("load", arrivalRate(perSecond(20)).hold(Duration.ofMillis(300)))
             .scenario("scenario", it -> {});
     List.of(thresholds).forEach(plan::threshold);
-    return new Script().plan(parameters -> plan.build()).run().probe(probe).start().await();
+    return new Script()
+        .plan(parameters -> plan.build())
+        .run()
+        .clock(clock)
+        .probe(probe)
+        .start()
+        .await();
   }
 }
