@@ -68,6 +68,16 @@ class FaultyTransportTest extends TransportContract {
   }
 
   @Test
+  void holdsMessageBackUntilItIsDue() throws Exception {
+    try (Transport.Subscription here = link.subscribe("channel")) {
+      link.delay(Duration.ofHours(1));
+      bus.publish("channel", bytes("late"));
+
+      assertThat(here.next(Duration.ZERO)).isEmpty();
+    }
+  }
+
+  @Test
   void rejectsInvalidLossRateAndDelay() {
     assertThatThrownBy(() -> link.lose(1.1)).hasMessageEndingWith("must be 0 to 1, was 1.1");
     assertThatThrownBy(() -> link.delay(Duration.ofMillis(-1)))
