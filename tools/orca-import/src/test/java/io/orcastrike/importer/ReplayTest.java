@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.importer.Dialogue.Message;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -238,12 +237,11 @@ class ReplayTest {
         Dialogue.parse(dialogue, Map.of("S", "newSession9876543", "N", "5", "P", "sesame"))
             .messages();
     List<Message> seen = new CopyOnWriteArrayList<>();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.createContext("/", exchange -> respond(exchange, expected, seen));
     server.start();
     try {
-      String target = "http://localhost:" + server.getAddress().getPort();
+      String target = "http://127.0.0.1:" + server.getAddress().getPort();
       CompiledTests.of(List.of(test), folder).run(0, Map.of("target", target), name -> "sesame");
     } finally {
       server.stop(0);
