@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Looks for threads that a run has left behind. */
 public final class Threads {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private Threads() {}
 

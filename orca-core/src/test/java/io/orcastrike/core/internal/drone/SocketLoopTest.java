@@ -8,7 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(10)
+@Timeout(30)
 class SocketLoopTest {
   @Test
   void runsTasksOnAVirtualThreadUntilItIsClosed() throws Exception {

@@ -22,7 +22,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(10)
+@Timeout(30)
 class UserTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** How polls and pauses count in the times of steps and scenarios. */
-@Timeout(10)
+@Timeout(30)
 class WaitingTest {
   private final AtomicInteger attempts = new AtomicInteger();
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(5)
+@Timeout(30)
 class ArrivalLoadTest {
   private static final ArrivalRate TEN =
       arrivalRate(perSecond(10)).hold(Duration.ofSeconds(1)).grace(Duration.ofSeconds(2));

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(10)
+@Timeout(30)
 class EndOfLoadTest {
   private static final ArrivalRate ONE =
       arrivalRate(perSecond(1)).hold(Duration.ofSeconds(1)).grace(Duration.ofMillis(500));

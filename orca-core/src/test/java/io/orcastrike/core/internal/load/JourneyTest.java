@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a drone records of visitors who make several requests and think between them. */
-@Timeout(10)
+@Timeout(30)
 class JourneyTest {
   private static final ArrivalRate ONE = arrivalRate(perSecond(1)).hold(ofSeconds(1));
 

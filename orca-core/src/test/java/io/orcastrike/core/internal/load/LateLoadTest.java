@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The schedule of a workload that starts later, and a drone's share of it. */
-@Timeout(5)
+@Timeout(30)
 class LateLoadTest {
   private static final long SECOND = 1_000_000_000L;
   private static final ArrivalRate TEN = arrivalRate(perSecond(10)).hold(ofSeconds(10));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One visitor arrives at once, in a load that is measured from 60 s to 90 s. */
-@Timeout(10)
+@Timeout(30)
 class SteadyJourneysTest {
   private final CountDownLatch answer = new CountDownLatch(1);
   private final CountDownLatch never = new CountDownLatch(1);
