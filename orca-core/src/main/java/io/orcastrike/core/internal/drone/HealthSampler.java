@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.drone;
 import com.sun.management.OperatingSystemMXBean;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.spi.Clock;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
@@ -19,6 +20,7 @@ public final class HealthSampler {
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private long sampledAt;
+  private long sampledAtBySystem = Clock.system().nanos();
   private long cpuNanos;
   private long gcMillis;
 
@@ -34,14 +36,18 @@ public final class HealthSampler {
     long elapsed = Math.max(MIN_NANOS, nowNanos - sampledAt);
     long cpu = cpu();
     long gc = gc();
+    long bySystem = Clock.system().nanos();
+    // The JVM times collections by the system's clock, even if the run's clock stood still.
+    long leftOut = Math.max(0, bySystem - sampledAtBySystem - (nowNanos - sampledAt));
     double quota = (double) elapsed * Runtime.getRuntime().availableProcessors();
     Runtime runtime = Runtime.getRuntime();
     DroneHealth health =
         new DroneHealthData(
             Math.min(1, Math.max(0, (cpu - cpuNanos) / quota)),
-            Math.min(1, Math.max(0, (gc - gcMillis) * 1e6 / elapsed)),
+            Math.min(1, Math.max(0, ((gc - gcMillis) * 1e6 - leftOut) / elapsed)),
             (runtime.totalMemory() - runtime.freeMemory()) >> 20);
     sampledAt = nowNanos;
+    sampledAtBySystem = bySystem;
     cpuNanos = cpu;
     gcMillis = gc;
     return health;

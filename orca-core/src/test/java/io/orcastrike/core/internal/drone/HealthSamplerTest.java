@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.internal.DroneHealthData;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class HealthSamplerTest {
@@ -18,6 +19,20 @@ class HealthSamplerTest {
       assertThat(sample.gcShare()).isBetween(0.0, 1.0);
       assertThat(sample.heapMegabytes()).isPositive();
     }
+  }
+
+  @Test
+  void countsNoCollectionDuringWhichTheClockStoodStill() {
+    HealthSampler running = new HealthSampler(0);
+    HealthSampler stopped = new HealthSampler(0);
+
+    for (int i = 0; i < 3; i++) {
+      System.gc();
+    }
+
+    assertThat(running.sample(Duration.ofHours(1).toNanos()).gcShare()).isPositive();
+    // Each collector counts in whole milliseconds.
+    assertThat(stopped.sample(0).gcShare()).isLessThan(0.003);
   }
 
   @Test
