@@ -132,8 +132,7 @@ class ProjectTemplateTest {
     command.addAll(List.of("--local-repository", anyone.localRepository().root().toString()));
     command.addAll(List.of("--max-duration", "2s", "--max-lag", "10s", "--json"));
     int exitCode = console.run(command.toArray(String[]::new));
-    // Passed, or slower than the template's threshold, as a busy machine is.
-    assertThat(exitCode).as(console.err() + console.out()).isIn(0, 99);
+    assertThat(exitCode).as(console.err() + console.out()).isZero();
     JsonNode result = SwarmResult.parse(console.out());
     assertThat(result.path("complete").asBoolean()).isTrue();
     assertThat(result.at("/info/plan").asText()).isEqualTo("shop-load");

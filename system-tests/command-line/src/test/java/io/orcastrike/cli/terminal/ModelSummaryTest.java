@@ -34,10 +34,10 @@ class ModelSummaryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 7, 8, 12, 13, 17, 18})
-  void neverRatesBrokenTargetAsNoWorse(long seed) {
+  void ratesBrokenTargetAsWorse(long seed) {
     ModelRun run = ModelRun.of(seed);
 
     assertThat(RunComparer.runs(run.baseline(), run.report(), CompareSettings.DEFAULT).outcome())
-        .isIn(Comparison.Outcome.WORSE, Comparison.Outcome.NOT_COMPARABLE);
+        .isEqualTo(Comparison.Outcome.WORSE);
   }
 }
