@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A swarm of real processes: a Redis, drones that wait, leaders, and a target in this process.
@@ -25,10 +24,6 @@ final class SwarmProcesses implements AutoCloseable {
   static final double PATIENT = 0.5;
 
   private static final StubScript QUICK = StubScript.after(Duration.ofMillis(5));
-
-  private static final int MAX_BEGINNINGS = 3;
-  private static final int MIN_PATIENCE_SECONDS = 6;
-  private static final int MAX_PATIENCE_SECONDS = 24;
 
   private final Path folder;
   private final double timeScale;
@@ -165,41 +160,25 @@ final class SwarmProcesses implements AutoCloseable {
     return leader(command, flags);
   }
 
-  /**
-   * Leads a run, and waits until so much of its load has arrived at a new target. On a machine so
-   * busy that a drone learns too late that the run goes, which scaled waits make likely, it is
-   * begun anew.
-   */
+  /** Leads a run, and waits until so much of its load, from all drones, is at a new target. */
   SwarmProcess leadWhole(double seconds, String... flags) throws Exception {
-    for (int i = 0; i < MAX_BEGINNINGS; i++) {
-      newTarget();
-      SwarmProcess leader = lead(flags);
-      leader.awaitEndOr(() -> target.numbers().size() >= seconds * SwarmTarget.RATE);
-      if (drones.values().stream().noneMatch(drone -> target.arrivals(drone).isEmpty())) {
-        return leader;
-      }
-      leader.close();
-    }
-    throw new AssertionError("no run began with all drones" + said());
+    newTarget();
+    SwarmProcess leader = lead(flags);
+    leader.awaitEndOr(() -> target.numbers().size() >= seconds * SwarmTarget.RATE);
+    assertThat(drones.values())
+        .as("drones that must have begun%s", said())
+        .noneMatch(drone -> target.arrivals(drone).isEmpty());
+    return leader;
   }
 
-  /**
-   * Leads a run that gets no quorum, with more patience each time until all this is said of it: on
-   * a busy machine a drone joins, or refuses, late.
-   */
+  /** Leads a run that gets no quorum, for all these reasons. */
   SwarmResult leadRefused(int quorum, String... reasons) throws Exception {
-    for (int seconds = MIN_PATIENCE_SECONDS; ; seconds *= 2) {
-      String within = seconds + "s";
-      String min = String.valueOf(quorum);
-      SwarmResult result = SwarmResult.of(lead("--quorum", min, "--quorum-within", within));
-      if (seconds >= MAX_PATIENCE_SECONDS
-          || Stream.of(reasons).allMatch(result.reasons()::contains)) {
-        assertThat(result.reasons()).contains(reasons);
-        assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.verdict()).isEqualTo("NO_QUORUM");
-        return result;
-      }
-    }
+    SwarmResult result =
+        SwarmResult.of(lead("--quorum", String.valueOf(quorum), "--quorum-within", "12s"));
+    assertThat(result.reasons()).contains(reasons);
+    assertThat(result.exitCode()).isEqualTo(3);
+    assertThat(result.verdict()).isEqualTo("NO_QUORUM");
+    return result;
   }
 
   private SwarmProcess leader(List<String> command, String... flags) throws Exception {
