@@ -43,6 +43,7 @@ class SwarmCoordinatesTest {
   }
 
   @Test
+  @Tag("machine")
   void downloadsTestThenRunsFromCache() throws Exception {
     Machine leads = published.machine("leader");
     for (String name : List.of("one", "two", "three")) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.maven.Artifact;
+import io.orcastrike.maven.Machine;
+import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.LockedFile;
@@ -58,6 +61,26 @@ class SwarmUsageTest {
     writeResult("com.acme:shop:1", List.of());
     refused(rule, "lead", "--lock", "result.json");
     assertThat(console.err()).contains("it does not list the test's files");
+  }
+
+  @Test
+  void rejectsPublishedTestThatDiffersFromLock() throws Exception {
+    String test = "com.acme:shop:1";
+    Machine machine = Machine.in(folder.resolve("machine"));
+    RepositoryFolder repository =
+        new RepositoryFolder(folder.resolve("repository"))
+            .deploy(Artifact.test(test, "com.acme.ShopTest"));
+    writeResult(test, List.of(new LockedFile(test, "0".repeat(64))));
+
+    refused(
+        "the files of com.acme:shop:1 do not match ",
+        "lead",
+        "--lock=result.json",
+        "--repository=acme=" + repository.url(),
+        "--settings=" + machine.settings(),
+        "--local-repository=" + machine.localRepository().root());
+
+    assertThat(console.err()).contains("com.acme:shop:1 has SHA-256 ");
   }
 
   @Test
