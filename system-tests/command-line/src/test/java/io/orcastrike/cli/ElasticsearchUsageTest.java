@@ -29,7 +29,7 @@ public class ElasticsearchUsageTest {
 
   @BeforeEach
   void makeConsole() throws Exception {
-    console = new TestConsole().in(folder);
+    console = new TestConsole().in(folder).toleratingLag();
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
   }
 

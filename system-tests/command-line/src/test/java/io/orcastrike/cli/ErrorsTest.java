@@ -48,7 +48,7 @@ class ErrorsTest {
 
   private final AtomicInteger asked = new AtomicInteger();
   private final HttpServer server;
-  private TestConsole console = new TestConsole();
+  private TestConsole console = new TestConsole().toleratingLag();
 
   ErrorsTest() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

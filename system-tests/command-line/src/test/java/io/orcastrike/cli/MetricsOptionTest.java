@@ -25,7 +25,7 @@ class MetricsOptionTest {
         folder.resolve("Small.java"),
         Sources.body("Small", "it.pause(java.time.Duration.ofMillis(400));")
             .replace("errorRate()", "targetMax(\"hikaricp_connections_max\")"));
-    TestConsole console = new TestConsole().in(folder);
+    TestConsole console = new TestConsole().in(folder).onSystemClock();
     Behaviour behaviour = new Behaviour(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 7);
     try (ShopTarget shop = ShopTarget.start(0, behaviour)) {
       String page = shop.address() + ShopTarget.METRICS;
@@ -54,6 +54,7 @@ class MetricsOptionTest {
   void demoScrapesItsPool() throws Exception {
     new TestConsole()
         .in(folder)
+        .onSystemClock()
         .run("demo", "--pool=1", "--latency=40ms", "--rate=20", "--duration=2s", "--out=out");
     assertThat(result().get("targetSeries").findValuesAsText("description"))
         .contains("waiting for a connection from shop-db (size 1)");

@@ -29,7 +29,7 @@ class RunCoordinatesTest {
 
   @BeforeEach
   void deploy() throws Exception {
-    console = new TestConsole().in(folder);
+    console = new TestConsole().in(folder).toleratingLag();
     machine = Machine.in(folder.resolve("machine"));
     repository =
         new RepositoryFolder(folder.resolve("repository"))

@@ -23,7 +23,7 @@ class RunTest {
 
   @BeforeEach
   void makeConsole() throws Exception {
-    console = new TestConsole().in(folder);
+    console = new TestConsole().in(folder).toleratingLag();
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
   }
 
@@ -34,7 +34,7 @@ class RunTest {
         .startsWith("PASSED  small  run ")
         .contains("planned 6  started 6  finished 6  dropped 0")
         .contains("out/result.json")
-        .contains("orca run Small.java --drones 2 --seed ");
+        .contains("orca run Small.java --drones 2 --max-lag 10s --seed ");
     assertThat(console.err()).startsWith("run=");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/totals/succeeded").asInt()).isEqualTo(6);

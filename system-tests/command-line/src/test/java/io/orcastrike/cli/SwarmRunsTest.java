@@ -49,7 +49,7 @@ class SwarmRunsTest {
     List<SwarmFigures> before = List.of();
     for (int run = 1; run <= RUNS; run++) {
       SwarmTarget target = swarm.newTarget();
-      TestConsole console = new TestConsole().in(swarm.folder());
+      TestConsole console = new TestConsole().in(swarm.folder()).onSystemClock();
       List<String> command = new ArrayList<>(List.of("lead", SwarmTarget.JAR, "--quorum", "3"));
       command.addAll(List.of("--quorum-within", "40s", "--time-scale", "0.1", "--max-lag", "10s"));
       command.addAll(List.of("--json", "--on", "redis://" + swarm.redis().hostAndPort()));

@@ -107,8 +107,7 @@ class VerdictTest {
     int exit =
         run(
             "users(2).hold(ofSeconds(2)).grace(ZERO)",
-            "it.step(\"call\", () -> Thread.sleep(100)); if (it.number() >= 4)"
-                + " it.pause(ofMinutes(1));",
+            "it.step(\"call\", () -> {}); if (it.number() >= 4) it.pause(ofMinutes(1));",
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isZero();

@@ -4,12 +4,14 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.spi.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A console whose streams are texts, and whose clock stands still while the JVM is frozen. */
 public final class TestConsole {
@@ -17,6 +19,7 @@ public final class TestConsole {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final Map<String, String> environment = new HashMap<>();
   private Path directory = Path.of("");
+  private Supplier<Clock> clocks = FreezeProofClock::new;
 
   public TestConsole in(Path folder) {
     directory = folder;
@@ -28,10 +31,22 @@ public final class TestConsole {
     return this;
   }
 
-  /** Returns one of the same place and environment, with nothing printed yet. */
+  /** Keeps a busy machine from making a run invalid. */
+  public TestConsole toleratingLag() {
+    return with("ORCA_MAX_LAG", "10s");
+  }
+
+  /** For runs that must agree on the time with a probe or with another process. */
+  public TestConsole onSystemClock() {
+    clocks = Clock::system;
+    return this;
+  }
+
+  /** Returns one of the same place, environment and clock, with nothing printed yet. */
   public TestConsole again() {
     TestConsole fresh = new TestConsole().in(directory);
     fresh.environment.putAll(environment);
+    fresh.clocks = clocks;
     return fresh;
   }
 
@@ -41,7 +56,7 @@ public final class TestConsole {
         new Screen(new PrintStream(err, true, StandardCharsets.UTF_8)),
         environment,
         directory,
-        new FreezeProofClock(),
+        clocks.get(),
         TerminalCapabilities.PLAIN,
         TerminalCapabilities.PLAIN);
   }

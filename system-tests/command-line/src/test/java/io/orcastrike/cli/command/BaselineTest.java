@@ -32,7 +32,7 @@ class BaselineTest {
 
   @BeforeEach
   void makeConsole() {
-    console = new TestConsole().in(folder);
+    console = new TestConsole().in(folder).toleratingLag();
   }
 
   @Test
@@ -281,7 +281,7 @@ class BaselineTest {
     String[] command = {"run", "Small.java", "--baseline", "kept", "--out", "out"};
     assertThat(console.run(command)).isZero();
     assertThat(console.out())
-        .contains("orca run Small.java --baseline kept --seed ")
+        .contains("orca run Small.java --baseline kept --max-lag 10s --seed ")
         .contains("this run is the first");
     assertThat(kept()).singleElement().asString().startsWith("small--");
     assertThat(console.run(command)).isZero();

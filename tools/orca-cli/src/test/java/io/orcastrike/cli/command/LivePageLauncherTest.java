@@ -25,7 +25,7 @@ class LivePageLauncherTest {
   private static final Pattern ADDRESS =
       Pattern.compile("live page: (http://127\\.0\\.0\\.1:[0-9]+/)#([\\w-]+)");
 
-  private final TestConsole console = new TestConsole();
+  private final TestConsole console = new TestConsole().toleratingLag();
   private final SteeredRun run = new SteeredRun();
 
   @Test

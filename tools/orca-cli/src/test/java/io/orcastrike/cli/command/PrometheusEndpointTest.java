@@ -38,7 +38,7 @@ class PrometheusEndpointTest {
   private static final Pattern ADDRESS =
       Pattern.compile("metrics: (http://127.0.0.1:\\d+/)metrics");
 
-  private final TestConsole console = new TestConsole();
+  private final TestConsole console = new TestConsole().toleratingLag();
 
   /** Its second iteration ends once the page has told of the first. */
   private static final String SCRAPED =
@@ -81,13 +81,13 @@ class PrometheusEndpointTest {
                       "--prometheus",
                       Integer.toString(port)))
           .as(console.err())
-          .isIn(0, 98); // a busy machine makes numbers that are not believed
+          .isZero();
       prometheus.shutdown(); // a reading that has begun is finished
     }
     JsonNode result = new ObjectMapper().readTree(console.out());
 
     assertThat(value(last.get(), "orca_running{plan=\"small\"}")).isZero();
-    assertThat(value(last.get(), verdict(result))).isOne();
+    assertThat(value(last.get(), "orca_verdict{plan=\"small\",verdict=\"passed\"}")).isOne();
     assertThat(value(last.get(), "orca_iterations_started_total{plan=\"small\"}"))
         .isEqualTo(result.at("/totals/started").asDouble())
         .isEqualTo(2);
@@ -172,11 +172,6 @@ class PrometheusEndpointTest {
     } catch (IOException e) {
       // not there yet, or no more
     }
-  }
-
-  private static String verdict(JsonNode result) {
-    String word = result.at("/verdict").asText().toLowerCase(java.util.Locale.ROOT);
-    return "orca_verdict{plan=\"small\",verdict=\"%s\"}".formatted(word);
   }
 
   private static double value(String text, String sample) {

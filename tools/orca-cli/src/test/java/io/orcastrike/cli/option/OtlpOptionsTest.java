@@ -27,7 +27,7 @@ class OtlpOptionsTest {
           """);
 
   private final TestConsole console =
-      new TestConsole().with("OTEL_EXPORTER_OTLP_HEADERS", "key=hunter2");
+      new TestConsole().toleratingLag().with("OTEL_EXPORTER_OTLP_HEADERS", "key=hunter2");
 
   @Test
   void resultHasWarningWhenCollectorRefusesRun(@TempDir Path folder) throws Exception {
@@ -51,7 +51,7 @@ class OtlpOptionsTest {
                   .in(folder)
                   .run("run", "Once.java", "--out", "out", "--otlp", url, "--service", "till"))
           .as(console.err())
-          .isIn(0, 98); // a busy machine can make the run invalid
+          .isZero();
     } finally {
       collector.stop(0);
     }
