@@ -81,7 +81,7 @@ final class LettuceClient implements AutoCloseable {
 
   private ClientOptions options() {
     SslOptions.Builder tls =
-        SslOptions.builder().jdkSslProvider().handshakeTimeout(timing.answer());
+        SslOptions.builder().jdkSslProvider().handshakeTimeout(timing.handshake());
     Path trusted = address.trusted();
     if (trusted != null) {
       tls.trustManager(trusted.toFile());
@@ -148,7 +148,7 @@ final class LettuceClient implements AutoCloseable {
         .withHost(host.name())
         .withPort(host.port())
         .withSsl(address.tls())
-        .withTimeout(timing.answer())
+        .withTimeout(timing.handshake())
         // Skips CLIENT SETINFO, which would need a permission.
         .withLibraryName("")
         .withLibraryVersion("")

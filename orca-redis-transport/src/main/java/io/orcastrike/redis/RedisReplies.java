@@ -23,6 +23,8 @@ final class RedisReplies {
       Pattern.compile(
           "WRONGPASS|NOAUTH|NOPERM|NOPROTO|ERR (invalid password|AUTH|unknown command)");
 
+  private static final int WAITS = 10;
+
   private final String place;
 
   /**
@@ -35,21 +37,26 @@ final class RedisReplies {
   }
 
   /**
-   * Waits for a reply.
+   * Waits for a reply, in several short waits. A pause of this JVM uses up only one of them, so a
+   * reply that arrived during the pause can still be read.
    *
    * @throws InterruptedIOException if interrupted; the interrupt flag stays set
    * @throws IOException on a timeout or an error reply
    */
   <T> T await(CompletionStage<T> answer, Duration max) throws IOException {
-    try {
-      return answer.toCompletableFuture().get(max.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw interrupted(e);
-    } catch (ExecutionException e) {
-      throw explain(e.getCause() == null ? e : e.getCause());
-    } catch (TimeoutException e) {
-      throw explain(e);
+    for (int wait = 1; ; wait++) {
+      try {
+        return answer.toCompletableFuture().get(max.toNanos() / WAITS, TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw interrupted(e);
+      } catch (ExecutionException e) {
+        throw explain(e.getCause() == null ? e : e.getCause());
+      } catch (TimeoutException e) {
+        if (wait == WAITS) {
+          throw explain(e);
+        }
+      }
     }
   }
 

@@ -28,4 +28,12 @@ record RedisTimeouts(Duration answer, Duration checkEvery, Duration longestPause
   Duration connecting() {
     return answer.multipliedBy(2).plusMillis(500);
   }
+
+  /**
+   * The time after which Lettuce closes a connection whose handshake is unfinished. Its timers also
+   * count a pause of this JVM, so they must not be what ends the wait for a connection.
+   */
+  Duration handshake() {
+    return connecting().multipliedBy(2);
+  }
 }

@@ -122,7 +122,7 @@ public final class FaultProxy implements AutoCloseable {
     Socket server = new Socket();
     Pair pair = new Pair(client, server, ConcurrentHashMap.newKeySet());
     try {
-      server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target), 2_000);
+      server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target), 30_000);
       client.setTcpNoDelay(true);
       server.setTcpNoDelay(true);
     } catch (IOException e) {

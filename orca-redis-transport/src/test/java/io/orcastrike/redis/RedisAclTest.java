@@ -64,7 +64,7 @@ class RedisAclTest {
   }
 
   private RedisTransport connect(String user) throws IOException {
-    return RedisTransport.connect(server.address().as(user, () -> PASSWORD), Messages.QUICK);
+    return RedisTransport.connect(server.address().as(user, () -> PASSWORD));
   }
 
   @Test
@@ -222,7 +222,7 @@ class RedisAclTest {
     Files.writeString(file, rule + "\n");
     try (RedisServer other = RedisServer.start(program, "--aclfile", file.toString())) {
       RedisAddress address = other.address().as("me", () -> PASSWORD);
-      try (RedisTransport drone = RedisTransport.connect(address, Messages.QUICK)) {
+      try (RedisTransport drone = RedisTransport.connect(address)) {
         drone.subscribe(OURS.announce()).close();
         drone.publish(OURS.leader("r1"), new byte[1]);
         assertThat(Messages.failure(drone, THEIRS.leader("r1"))).isNotNull();

@@ -13,6 +13,10 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,9 +26,13 @@ import org.junit.jupiter.api.Timeout;
 class RedisErrorsTest {
 
   private static IOException failure(RedisAddress address) {
+    return failure(address, RedisTimeouts.DEFAULT);
+  }
+
+  private static IOException failure(RedisAddress address, RedisTimeouts timing) {
     IOException failure =
         catchThrowableOfType(
-            IOException.class, () -> RedisTransport.connect(address, Messages.QUICK).close());
+            IOException.class, () -> RedisTransport.connect(address, timing).close());
     assertThat(failure).as("connected to %s", address).isNotNull();
     StringWriter all = new StringWriter();
     failure.printStackTrace(new PrintWriter(all));
@@ -94,9 +102,26 @@ class RedisErrorsTest {
   @Test
   void reportsTimeout() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      assertThat(failure(RedisAddress.of("redis://127.0.0.1:" + silent.getLocalPort())))
+      assertThat(
+              failure(
+                  RedisAddress.of("redis://127.0.0.1:" + silent.getLocalPort()), Messages.QUICK))
           .hasMessageContaining("timed out");
     }
+  }
+
+  @Test
+  void readsReplyThatArrivedDuringPauseOfJvm() throws Exception {
+    CompletableFuture<String> reply =
+        new CompletableFuture<>() {
+          @Override
+          public String get(long timeout, TimeUnit unit) throws TimeoutException {
+            if (complete("PONG")) { // after a pause, the timer can fire before the reply is read
+              throw new TimeoutException();
+            }
+            return join();
+          }
+        };
+    assertThat(new RedisReplies("Redis").await(reply, Duration.ofSeconds(2))).isEqualTo("PONG");
   }
 
   @Test
@@ -140,7 +165,7 @@ class RedisErrorsTest {
   @Test
   void reportsTlsToPlainServer() {
     try (RedisServer server = RedisServer.start()) {
-      assertThat(failure(RedisAddress.of("rediss://" + server.hostAndPort())))
+      assertThat(failure(RedisAddress.of("rediss://" + server.hostAndPort()), Messages.QUICK))
           .hasMessageContaining("TLS");
     }
   }

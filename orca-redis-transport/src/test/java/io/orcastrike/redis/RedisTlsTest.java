@@ -95,7 +95,7 @@ class RedisTlsTest {
   @Test
   void reportsThatTlsIsRequired() {
     try (RedisServer server = startAs("server")) {
-      assertThatThrownBy(() -> RedisTransport.connect(server.address(), Messages.QUICK))
+      assertThatThrownBy(() -> RedisTransport.connect(server.address()))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("TLS (rediss://)");
     }
@@ -118,7 +118,7 @@ class RedisTlsTest {
   }
 
   private static void assertRefused(RedisAddress address) {
-    assertThatThrownBy(() -> RedisTransport.connect(address, Messages.QUICK))
+    assertThatThrownBy(() -> RedisTransport.connect(address))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot be reached (TLS failed")
         .hasMessageContaining("its certificate is trusted");

@@ -84,7 +84,7 @@ class RedisTransportTest {
   }
 
   private Void publish(int first, int count) throws IOException {
-    try (RedisTransport drone = RedisTransport.connect(server.address())) {
+    try (RedisTransport drone = RedisTransport.connect(server.address(), Messages.PATIENT)) {
       for (int i = first; i < first + count; i++) {
         drone.publish(Messages.CHANNEL, ByteBuffer.allocate(4).putInt(i).array());
       }
@@ -147,12 +147,9 @@ class RedisTransportTest {
   void leavesNoThreadsWhenItCannotConnect() throws Exception {
     Set<Thread> before = ours();
     RedisAddress nobody = RedisAddress.of("redis://127.0.0.1:" + FreePort.find());
-    assertThat(nobody).isNotNull();
-    try {
-      RedisTransport.connect(nobody).close();
-    } catch (IOException e) {
-      assertThat(e).hasMessageContaining("cannot be reached");
-    }
+    assertThatThrownBy(() -> RedisTransport.connect(nobody))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("cannot be reached");
     Messages.await(() -> before.containsAll(ours()));
   }
 
