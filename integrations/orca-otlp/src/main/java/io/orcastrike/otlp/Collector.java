@@ -45,12 +45,13 @@ final class Collector {
     OtlpHttpMetricExporter exporter = exporter(executor, recorder);
     try {
       CountDownLatch done = new CountDownLatch(1);
+      long start = System.nanoTime();
       CompletableResultCode result = exporter.export(metrics).whenComplete(done::countDown);
-      if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-        throw failure(noAnswer());
-      }
-      if (!result.isSuccess()) {
-        throw failure(reason(result.getFailureThrowable(), recorder.status()));
+      if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS) || !result.isSuccess()) {
+        // The exporter fails in several ways when its own time is up.
+        boolean isLate = System.nanoTime() - start >= timeout.toNanos();
+        throw failure(
+            isLate ? noAnswer() : reason(result.getFailureThrowable(), recorder.status()));
       }
     } finally {
       executor.shutdownNow();
