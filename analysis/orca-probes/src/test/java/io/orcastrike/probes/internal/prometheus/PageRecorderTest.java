@@ -95,6 +95,16 @@ class PageRecorderTest {
   }
 
   @Test
+  void recordsZeroBeforeCounterAppears() {
+    read(t -> t < 2 ? "" : counter("", 3));
+
+    assertThat(values.named(SUM).getFirst())
+        .extracting(Value::from, Value::to, Value::value)
+        .containsExactly(Instant.EPOCH, Instant.ofEpochSecond(1), 0.0);
+    assertThat(values.named(SUM).get(1).value()).isEqualTo(3);
+  }
+
+  @Test
   void countsFirstBurstOfErrors() {
     read(t -> t < 22 ? "" : counter("", 1_000));
 

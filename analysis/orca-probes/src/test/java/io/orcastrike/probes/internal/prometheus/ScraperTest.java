@@ -73,16 +73,6 @@ class ScraperTest {
   }
 
   @Test
-  void recordsZeroBeforeCounterAppears() throws Exception {
-    scrape(page(CPU), page(CPU), page("orders_total 3\n"));
-    List<Value> cpu = named("process_cpu_usage");
-    assertThat(named("orders_total").getFirst())
-        .extracting(Value::from, Value::to, Value::value)
-        .containsExactly(cpu.get(0).to(), cpu.get(1).to(), 0.0);
-    assertThat(named("orders_total").get(1).value()).isPositive();
-  }
-
-  @Test
   void computesNoRateAcrossProcesses() throws Exception {
     scrape(
         page("process_start_time_seconds 100\norders_total 5"),
