@@ -5,9 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.LoadTest;
-import io.orcastrike.api.Plan;
-import io.orcastrike.core.Orca;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
@@ -37,21 +36,13 @@ class HungStepTest {
 
   @BeforeAll
   static void run() throws Exception {
-    LoadTest test =
-        parameters ->
-            Plan.named("hung")
-                .load(
-                    "buyers",
-                    iterations(20)
-                        .users(20)
-                        .maxDuration(Duration.ofSeconds(5))
-                        .grace(Duration.ofSeconds(2)))
-                .scenario("buy", HungStepTest::buy)
-                .build();
+    LoadProfile load =
+        iterations(20).users(20).maxDuration(Duration.ofSeconds(5)).grace(Duration.ofSeconds(2));
     report =
-        Orca.test(() -> test)
+        new Script()
+            .load(load, HungStepTest::buy)
+            .run()
             .drones(2)
-            .maxLag(Duration.ofMinutes(1))
             .folder(folder)
             .sink(SINK)
             .start()
