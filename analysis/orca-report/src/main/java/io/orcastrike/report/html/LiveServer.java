@@ -26,18 +26,25 @@ final class LiveServer implements AutoCloseable {
   private static final int MAX_PAGES = 20;
   private static final int MAX_COMMAND = 100;
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(5);
-  private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore pages = new Semaphore(MAX_PAGES);
   private final LiveState state;
   private final LivePage.Steering steering;
+  private final Duration handOver;
   private final LiveAccess access;
 
-  LiveServer(int port, LiveState state, LivePage.Steering steering) throws IOException {
+  /**
+   * Starts the server.
+   *
+   * @param handOver how long closing waits for open pages to receive the last update
+   */
+  LiveServer(int port, LiveState state, LivePage.Steering steering, Duration handOver)
+      throws IOException {
     this.state = state;
     this.steering = steering;
+    this.handOver = handOver;
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
@@ -153,7 +160,7 @@ final class LiveServer implements AutoCloseable {
   public void close() throws InterruptedException {
     state.close();
     try {
-      boolean allClosed = pages.tryAcquire(MAX_PAGES, HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
+      boolean allClosed = pages.tryAcquire(MAX_PAGES, handOver.toMillis(), TimeUnit.MILLISECONDS);
       if (allClosed) {
         pages.release(MAX_PAGES);
       }

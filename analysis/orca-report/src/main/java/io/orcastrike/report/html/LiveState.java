@@ -27,6 +27,9 @@ final class LiveState {
   /** The CPU budget for rendering. The same process may be generating the load. */
   static final double SHARE_OF_A_PROCESSOR = 0.05;
 
+  /** Limits the rest after a rendering, which seems costly if the JVM paused during it. */
+  private static final Duration MAX_REST = Duration.ofSeconds(10);
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final LiveHistory history = new LiveHistory(MAX_MOMENTS);
@@ -133,7 +136,7 @@ final class LiveState {
       message = write();
       written = message;
       long took = System.nanoTime() - began;
-      notBefore = began + (long) (took / share);
+      notBefore = began + Math.min((long) (took / share), took + MAX_REST.toNanos());
     }
     return message;
   }

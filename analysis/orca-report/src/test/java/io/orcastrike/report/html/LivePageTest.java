@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,18 @@ class LivePageTest {
       page.progressed(SampleReports.progress(REPORT, 2));
       assertThat(listener.nextWith("00:02 of 00:20")).contains("\"kind\":\"running\"");
       page.ended(REPORT);
-      page.close();
+      assertThat(listener.nextWith("ended")).contains("PASSED");
+    }
+  }
+
+  @Test
+  void sendsReportBeforeItCloses() throws Exception {
+    LiveState state = new LiveState(1);
+    try (LiveServer server = serve(state);
+        Listener listener = new Listener(URI.create(server.address()))) {
+      assertThat(listener.next()).contains("waiting");
+      state.ended(REPORT);
+      server.close();
       assertThat(listener.nextWith("ended")).contains("PASSED");
       assertThat(listener.next()).as("nothing more comes").isEmpty();
     }
@@ -150,7 +162,7 @@ class LivePageTest {
   void doesNotBlockOnStalledClient() throws Exception {
     RunReport large = MadeUpRun.of(60, Hostile.NAMES, 1, 2, 1);
     LiveState state = new LiveState(1);
-    try (LiveServer server = new LiveServer(0, state, command -> new LivePage.Answer(true, ""));
+    try (LiveServer server = serve(state);
         Socket silent = new Socket()) {
       URI its = URI.create(server.address());
       silent.setReceiveBufferSize(1_024);
@@ -173,6 +185,11 @@ class LivePageTest {
     page.close();
     assertThatThrownBy(() -> new Socket("127.0.0.1", address.getPort()).close())
         .isInstanceOf(IOException.class);
+  }
+
+  private static LiveServer serve(LiveState state) throws IOException {
+    return new LiveServer(
+        0, state, command -> new LivePage.Answer(true, ""), Duration.ofSeconds(30));
   }
 
   private static byte[] listening(URI address) {
