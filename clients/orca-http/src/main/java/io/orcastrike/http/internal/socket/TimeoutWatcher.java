@@ -65,8 +65,12 @@ public final class TimeoutWatcher implements AutoCloseable {
 
   private void watch() {
     while (!closed) {
-      LockSupport.parkNanos(this, every.get());
-      long now = System.nanoTime();
+      long interval = every.get();
+      long planned = System.nanoTime() + interval;
+      LockSupport.parkNanos(this, interval);
+      // A pause of the JVM counts only in the next round, so that threads first get to see what
+      // has arrived meanwhile.
+      long now = planned + Math.min(System.nanoTime() - planned, 0);
       for (Expirable one : watched) {
         one.expireIfDue(now);
       }
