@@ -302,7 +302,7 @@ class AccessTokenTest {
   void reportsTokenEndpointFailure() {
     target.on(
         "/refused", exchange -> Target.answer(exchange, 401, "{\"error\": \"invalid_client\"}"));
-    AccessToken token = http.oauth(target.url() + "/refused", "load", "").token();
+    AccessToken token = new OAuth(http, target.url() + "/refused", "load", "", nanos::get).token();
 
     assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .isInstanceOf(IOException.class)

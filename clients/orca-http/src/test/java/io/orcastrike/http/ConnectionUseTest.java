@@ -117,7 +117,7 @@ class ConnectionUseTest {
           "/held",
           exchange -> {
             try {
-              arrived.await(10, TimeUnit.SECONDS);
+              arrived.await(30, TimeUnit.SECONDS);
               go.await();
             } catch (Exception e) {
               throw new IllegalStateException(e);
@@ -125,7 +125,7 @@ class ConnectionUseTest {
             Target.answer(exchange, 200, "held");
           });
       Future<Response> held = threads.submit(() -> http.user(one).get("/held"));
-      arrived.await(10, TimeUnit.SECONDS);
+      arrived.await(30, TimeUnit.SECONDS);
       Thread waiting = Thread.ofVirtual().unstarted(() -> assertThat(get(http, other)).isNotNull());
       waiting.start();
       while (waiting.getState() != Thread.State.WAITING

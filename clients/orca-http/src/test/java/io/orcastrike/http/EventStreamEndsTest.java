@@ -249,6 +249,18 @@ class EventStreamEndsTest {
     assertThatIOException().isThrownBy(stream::hold).withMessageContaining("broke");
   }
 
+  @Test
+  void losesStreamThatFallsSilent() throws Exception {
+    serveUntilCut();
+    try (Http impatient =
+        Protocol.to(target.url()).connectionsPerUser(1).bodyTimeout(ofMillis(50)).open()) {
+      EventStream stream = impatient.user(it).step("s").events("GET", "/s");
+
+      assertThatIOException().isThrownBy(stream::hold).withMessageContaining("stalled");
+    }
+    assertThat(it.lostConnections()).singleElement().asString().startsWith("silent beyond");
+  }
+
   private HttpCall call(Iteration iteration) {
     return http.user(iteration).step("s");
   }

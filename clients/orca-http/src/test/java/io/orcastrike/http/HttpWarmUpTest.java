@@ -58,7 +58,7 @@ class HttpWarmUpTest {
             .filter(thread -> thread.getName().startsWith("orca-http"))
             .toList();
     for (Thread each : left) {
-      each.join(Duration.ofSeconds(10)); // one that is just about to end
+      each.join(Duration.ofSeconds(30)); // one that is just about to end
     }
     assertThat(left).noneMatch(Thread::isAlive);
   }

@@ -9,6 +9,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.RunReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +32,7 @@ class MissingModuleTest {
           }
         };
 
-    RunReport report = Orca.test(() -> test).start().await();
+    RunReport report = Orca.test(() -> test).clock(new FreezeProofClock()).start().await();
 
     assertThat(report.totals().started()).isZero();
     assertThat(report.reasons().toString()).contains("io.orcastrike:orca-http2");

@@ -12,6 +12,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -86,6 +87,7 @@ class ResentWriteTest {
     return Orca.test(() -> parameters -> plan)
         .jvmWarmUp(JvmWarmUp.NONE)
         .maxLag(Duration.ofHours(1))
+        .clock(new FreezeProofClock())
         .start()
         .await();
   }

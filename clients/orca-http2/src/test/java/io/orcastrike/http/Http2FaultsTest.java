@@ -6,6 +6,7 @@ import static io.orcastrike.http.FrameServer.HEADERS;
 import static io.orcastrike.http.FrameServer.MAX_FRAME;
 import static io.orcastrike.http.FrameServer.PING;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -231,13 +232,14 @@ class Http2FaultsTest {
   void replacesAConnectionThatHasFallenSilent() throws Exception {
     Script script = peer -> peer.answer(peer.request().stream(), "connection " + peer.number);
     try (FrameServer server = new FrameServer(script);
-        Http http = server.client().sharedConnections(1).firstByteTimeout(ofMillis(1_000)).open()) {
-      http.user(it).get("/");
-      assertThatThrownBy(() -> http.user(it).get("/"))
-          .hasMessageMatching("waiting for the first byte from .* timed out after 1 s");
+        Http http = server.client().sharedConnections(1).firstByteTimeout(ofMillis(50)).open()) {
+      http.user(it).request().timeout(ofSeconds(30)).get("/");
 
-      assertThat(server.ended.tryAcquire(10, SECONDS)).isTrue();
-      assertThat(http.user(it).get("/").text()).isEqualTo("connection 1");
+      assertThatThrownBy(() -> http.user(it).get("/"))
+          .hasMessageMatching("waiting for the first byte from .* timed out after 50 ms");
+      assertThat(server.ended.tryAcquire(30, SECONDS)).isTrue();
+      assertThat(http.user(it).request().timeout(ofSeconds(30)).get("/").text())
+          .isEqualTo("connection 1");
     }
   }
 

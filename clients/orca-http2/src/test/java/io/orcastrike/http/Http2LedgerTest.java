@@ -7,6 +7,7 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.http.FrameServer.Peer;
 import io.orcastrike.http.FrameServer.Request;
 import io.orcastrike.http.FrameServer.Script;
@@ -95,6 +96,7 @@ class Http2LedgerTest {
       return Orca.test(() -> parameters -> plan)
           .jvmWarmUp(JvmWarmUp.NONE)
           .maxLag(Duration.ofHours(1))
+          .clock(new FreezeProofClock())
           .start()
           .await()
           .ledgers()

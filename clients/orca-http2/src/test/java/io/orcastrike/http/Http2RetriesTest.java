@@ -10,6 +10,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.http.FrameServer.Script;
 import io.orcastrike.result.RunReport;
 import java.time.Duration;
@@ -61,6 +62,7 @@ class Http2RetriesTest {
       return Orca.test(() -> visits(server, 6 * answers))
           .jvmWarmUp(JvmWarmUp.NONE)
           .maxLag(Duration.ofHours(1))
+          .clock(new FreezeProofClock())
           .start()
           .await();
     }

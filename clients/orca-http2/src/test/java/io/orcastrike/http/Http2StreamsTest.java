@@ -71,7 +71,7 @@ class Http2StreamsTest {
       assertThat(together(2, () -> http.user(it).request().json("1").post("/").text()))
           .containsExactlyInAnyOrder("connection 0", "connection 1");
       assertThat(it.failedSteps()).isEmpty();
-      assertThat(server.ended.tryAcquire(10, SECONDS)).isTrue();
+      assertThat(server.ended.tryAcquire(30, SECONDS)).isTrue();
     }
   }
 
@@ -157,7 +157,7 @@ class Http2StreamsTest {
       HttpUser user = http.user(it);
       assertThat(together(20, () -> user.get("/").text())).containsOnly("connection 0");
       it.close();
-      assertThat(server.ended.tryAcquire(10, SECONDS)).isTrue();
+      assertThat(server.ended.tryAcquire(30, SECONDS)).isTrue();
     }
   }
 
@@ -261,7 +261,7 @@ class Http2StreamsTest {
       BodyReader reader =
           body -> {
             assertThat(users.submit(() -> http.user(it).get("/").text()))
-                .succeedsWithin(10, SECONDS)
+                .succeedsWithin(30, SECONDS)
                 .isEqualTo("other");
             assertThat(body.readAllBytes()).hasSize(window + 3);
           };

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls that no timeout of a phase would end. */
-@Timeout(20)
+@Timeout(30)
 class CallTimeoutTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 

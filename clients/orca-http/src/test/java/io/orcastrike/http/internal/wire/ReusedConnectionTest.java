@@ -37,12 +37,11 @@ class ReusedConnectionTest {
     try (ScriptedServer server = after(ScriptedServer.Line::hold);
         WireClient wire = wire(timeouts);
         Connections connections = wire.connections(1)) {
-      askUntilKept(wire, connections, server);
-      int opened = server.connections();
+      ask(connections, server, new PhaseTimings(System.nanoTime(), Timeouts.standard()));
       assertThatThrownBy(() -> ask(connections, server))
           .isInstanceOf(HttpTimeoutException.class)
           .hasMessage("waiting for the first byte from %s timed out after 60 ms", server.origin());
-      assertThat(server.connections()).isEqualTo(opened);
+      assertThat(server.connections()).isEqualTo(1);
       assertThat(wire.openConnections()).isZero();
     }
   }
@@ -262,22 +261,14 @@ class ReusedConnectionTest {
         });
   }
 
-  /** On a busy machine even the first response may come too late, and its connection is closed. */
-  private static void askUntilKept(WireClient wire, Connections connections, ScriptedServer server)
-      throws Exception {
-    for (int i = 0; i < 100 && wire.openConnections() == 0; i++) {
-      try {
-        ask(connections, server);
-      } catch (HttpTimeoutException e) {
-        // too late
-      }
-    }
-  }
-
   private static String ask(Connections connections, ScriptedServer server)
       throws IOException, InterruptedException {
-    try (WireResponse reply =
-        connections.exchange(server.origin(), Sent.get(), new PhaseTimings())) {
+    return ask(connections, server, new PhaseTimings());
+  }
+
+  private static String ask(Connections connections, ScriptedServer server, PhaseTimings timings)
+      throws IOException, InterruptedException {
+    try (WireResponse reply = connections.exchange(server.origin(), Sent.get(), timings)) {
       return new String(reply.readAll(1_000), ISO_8859_1);
     }
   }

@@ -70,6 +70,7 @@ final class ScriptedServer implements AutoCloseable {
   @Override
   public void close() throws Exception {
     server.close();
+    threads.getFirst().join(); // it may be accepting a client that has already timed out
     for (Line line : lines) {
       line.released.countDown();
       line.socket.close();

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.Expirable;
+import io.orcastrike.http.internal.socket.PlainSocket;
+import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.socket.TlsSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,8 +15,12 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What takes too long is ended, part by part, and the message says which part. */
 class TimeoutsTest {
@@ -154,7 +161,40 @@ class TimeoutsTest {
     }
   }
 
+  /** A small read goes through the buffer, and a large one past it. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100_000})
+  void leavesNoDeadlineBetweenReadsOfBody(int length) throws Exception {
+    Operation reading = new Operation();
+    try (ScriptedServer server = new ScriptedServer(line -> line.send("hello"));
+        SocketChannel channel =
+            SocketChannel.open(new InetSocketAddress("127.0.0.1", server.origin().port()))) {
+      ReceiveBuffer input = new ReceiveBuffer(new PlainSocket(channel), reading, SHORT.toNanos());
+      assertThat(input.read(new byte[length], 0, length)).isPositive();
+    }
+
+    Operation later = new Operation();
+    later.dueAt(System.nanoTime() + SHORT.toNanos());
+    try (TimeoutWatcher watcher = new TimeoutWatcher(SHORT)) {
+      watcher.add(reading);
+      watcher.add(later);
+      assertThat(later.ended).succeedsWithin(LONG);
+    }
+
+    assertThat(reading.ended).isNotDone();
+  }
+
+  private static final class Operation extends Expirable {
+    final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    @Override
+    protected void end() {
+      ended.complete(true);
+    }
+  }
+
   @Test
+  @Tag("machine") // each read must succeed within the short timeout
   void doesNotTimeOutOnSlowReader() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     CountDownLatch headIsRead = new CountDownLatch(1);
