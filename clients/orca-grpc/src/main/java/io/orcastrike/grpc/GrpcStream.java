@@ -233,7 +233,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
         halfClose();
       }
       try {
-        await(() -> !state.isOpen(), OpenCalls.STATUS_WAIT);
+        await(() -> !state.isOpen(), settings.statusWait());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls of an iteration that are running, and the last failure. Safe for many threads. */
 final class OpenCalls {
-  /** A stream's status may still be on its way when the test has read the last message. */
-  static final Duration STATUS_WAIT = Duration.ofSeconds(1);
-
   private final Queue<TimedCall<?, ?>> calls = new ConcurrentLinkedQueue<>();
   private volatile boolean ended;
   private volatile @Nullable CallFailure failure;
@@ -40,9 +37,9 @@ final class OpenCalls {
   }
 
   /** Ends all calls, and throws if any has failed. */
-  void end() throws InterruptedException, CallFailure {
+  void end(Duration statusWait) throws InterruptedException, CallFailure {
     ended = true;
-    long until = System.nanoTime() + STATUS_WAIT.toNanos();
+    long until = System.nanoTime() + statusWait.toNanos();
     try {
       for (TimedCall<?, ?> call : calls) {
         call.end(until);

@@ -331,12 +331,19 @@ class GrpcClientTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a hold", "a INTERNAL", "a b c INTERNAL"})
+  @ValueSource(strings = {"a INTERNAL", "a b c INTERNAL"})
   void failsIterationThatIgnoresHowStreamEnds(String words) {
     assertThat(stream(channel(builder()), words).next()).isEqualTo("a");
-    assertThatThrownBy(it::close)
-        .rootCause()
-        .hasMessageContaining(words.endsWith("hold") ? "still open" : "INTERNAL");
+    assertThatThrownBy(it::close).rootCause().hasMessageContaining("INTERNAL");
+    assertThat(it.failedSteps()).containsExactly("t.Echo/Down");
+  }
+
+  @Test
+  void failsIterationThatLeavesStreamOpen() {
+    GrpcChannel channel = channel(GrpcClient.to(server.target()).plaintext());
+    assertThat(stream(channel, "a hold").next()).isEqualTo("a");
+
+    assertThatThrownBy(it::close).rootCause().hasMessageContaining("still open");
     assertThat(it.failedSteps()).containsExactly("t.Echo/Down");
   }
 
@@ -392,7 +399,7 @@ class GrpcClientTest {
   }
 
   private GrpcBuilder builder() {
-    return GrpcClient.to(server.target()).plaintext();
+    return GrpcClient.to(server.target()).plaintext().statusWait(Duration.ofSeconds(30));
   }
 
   private GrpcClient open(GrpcBuilder builder) {

@@ -15,6 +15,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
@@ -35,6 +36,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -52,7 +55,7 @@ class GrpcRunTest {
   @Test
   void slowCallsDoNotStallOtherUsers() throws Exception {
     try (EchoServer server = new EchoServer();
-        Run run = start(Orca.test(EchoLoad::new), server, "hold")) {
+        Run run = start(local(EchoLoad::new), server, "hold")) {
       List<ServerCall<String, String>> waiting = new ArrayList<>();
       while (waiting.size() < EchoLoad.USERS) {
         waiting.add(server.held.take());
@@ -65,8 +68,9 @@ class GrpcRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"UNAVAILABLE", "a b UNAVAILABLE"}) // thrown, and never read
   void countsEachFailureOnce(String words) throws Exception {
+    UnaryOperator<GrpcBuilder> patient = client -> client.statusWait(Duration.ofSeconds(30));
     try (EchoServer server = new EchoServer();
-        Run run = start(Orca.test(EchoLoad::new), server, words)) {
+        Run run = start(local(() -> new EchoLoad(patient)), server, words)) {
       RunReport report = run.await();
       OrcaAssertions.assertThat(report)
           .doesNotHaveVerdict(Verdict.PASSED)
@@ -83,8 +87,7 @@ class GrpcRunTest {
   void masksSecretsInLoginsAndNames() throws Exception {
     try (EchoServer server = new EchoServer();
         Run run =
-            start(
-                Orca.test(Login::new).secrets(name -> Optional.of("s3cret-" + name)), server, "")) {
+            start(local(Login::new).secrets(name -> Optional.of("s3cret-" + name)), server, "")) {
       RunReport report = run.await();
 
       assertThat(server.headers.toString()).contains("Bearer s3cret-token");
@@ -113,6 +116,7 @@ class GrpcRunTest {
       grpc =
           GrpcClient.to(parameters.text("target"))
               .plaintext()
+              .statusWait(Duration.ofSeconds(30))
               .header("authorization", "Bearer " + secret("token"))
               .open(drone);
     }
@@ -156,6 +160,10 @@ class GrpcRunTest {
         }
       }
     }
+  }
+
+  private static Orca.Builder local(Supplier<LoadTest> test) {
+    return Orca.test(test).clock(new FreezeProofClock());
   }
 
   private static Run start(Orca.Builder test, EchoServer server, String words) throws Exception {

@@ -9,9 +9,16 @@ import static io.orcastrike.grpc.EchoServer.UNARY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.Context;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.orcastrike.api.UsageException;
@@ -24,6 +31,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +47,8 @@ class StreamsTest {
 
   private final EchoServer server = new EchoServer();
   private final FakeIteration it = new FakeIteration();
-  private final GrpcClient client = open(server, Duration.ofSeconds(30));
+  private final GrpcClient client =
+      to(server).statusWait(Duration.ofSeconds(30)).open(new FakeDrone());
   private final GrpcChannel channel = client.channel(it);
 
   StreamsTest() throws IOException {}
@@ -197,8 +206,14 @@ class StreamsTest {
 
   @Test
   void limitsOpeningAndSendingByDeadline() throws Exception {
+    Duration brief = Duration.ofMillis(200);
     try (EchoServer narrow = new EchoServer(InsecureServerCredentials.create(), 1);
-        GrpcClient hurried = open(narrow, Duration.ofSeconds(1));
+        GrpcClient hurried =
+            to(narrow)
+                .deadline(brief)
+                .statusWait(brief)
+                .configure(each -> each.intercept(new DeafCallsOpenAtOnce()))
+                .open(new FakeDrone());
         GrpcStream<String, String> only = hurried.channel(it).header("deaf", "").stream(BOTH)) {
       assertThatThrownBy(() -> hurried.channel(it).stream(BOTH))
           .hasMessageEndingWith("add channels");
@@ -236,8 +251,8 @@ class StreamsTest {
     return it.counters().getOrDefault("grpc messages " + what, 0L);
   }
 
-  private static GrpcClient open(EchoServer server, Duration deadline) {
-    return GrpcClient.to(server.target()).plaintext().deadline(deadline).open(new FakeDrone());
+  private static GrpcBuilder to(EchoServer server) {
+    return GrpcClient.to(server.target()).plaintext();
   }
 
   private static Iterator<String> stub(GrpcChannel channel, String words) {
@@ -248,6 +263,30 @@ class StreamsTest {
     while (!condition.getAsBoolean()) {
       assertThat(Thread.interrupted()).isFalse();
       Thread.yield();
+    }
+  }
+
+  /** Lets a call with the header "deaf" open while it starts, so that no deadline covers that. */
+  private static final class DeafCallsOpenAtOnce implements ClientInterceptor {
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+      return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+        @Override
+        public void start(Listener<R> listener, Metadata headers) {
+          AtomicBoolean goesOn = new AtomicBoolean(!headers.keys().contains("deaf"));
+          super.start(
+              new SimpleForwardingClientCallListener<>(listener) {
+                @Override
+                public void onReady() {
+                  super.onReady();
+                  goesOn.set(true);
+                }
+              },
+              headers);
+          until(goesOn::get);
+        }
+      };
     }
   }
 }
