@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,6 @@ class EndingsTest {
       open MUTE close+ERROR            | sockets   | succeeds    | 1 0 0 | failed
       open MUTE close+RESET            | sockets   | succeeds    | 1 0 0 | gone
       open MUTE close+ERROR_FRAME      | stomp     | close fails | 1 0 1 | failed
-      open FREEZE close                | sockets   | close fails | 1 0 1 | gone
       # The server ends it cleanly.
       open hold+NORMAL                 | not stomp | succeeds    | 1 1 0 | finished
       open hold+NORMAL                 | stomp     | hold fails  | 1 0 1 | finished
@@ -72,13 +72,27 @@ class EndingsTest {
       open send+RESET                  | not sse   | send fails  | 1 0 1 | gone
       keep hold+RESET; keep            | all       | hold fails  | 2 0 1 | gone goodbye
       keep; pause+CUT keep; keep       | all       | keep fails  | 2 0 1 | gone goodbye
-      open hold+FREEZE                 | all       | hold fails  | 1 0 1 | gone
       # The run ends it.
       keep; keep wait+MESSAGE          | all       | succeeds    | 1 0 0 | goodbye
       open hold+STOP                   | all       | succeeds    | 1 0 0 | goodbye
       open wait+STOP                   | all       | stuck       | 1 0 0 | goodbye
       open pause+STOP                  | all       | interrupted | 1 0 0 | goodbye
       """;
+
+  /** The network falls silent. The client's short limit for that also applies while it opens. */
+  private static final String SILENCES =
+      """
+      open FREEZE close                | sockets   | close fails | 1 0 1 | gone
+      open hold+FREEZE                 | all       | hold fails  | 1 0 1 | gone
+      """;
+
+  @ParameterizedTest(name = "{0} ({1})")
+  @CsvSource(delimiter = '|', textBlock = SILENCES)
+  @Tag("machine")
+  void noticesSilence(
+      String script, String protocols, String outcome, String counts, String records) {
+    endsAsTheRulesSay(script, protocols, outcome, counts, records);
+  }
 
   @ParameterizedTest(name = "{0} ({1})")
   @CsvSource(delimiter = '|', textBlock = ENDINGS)

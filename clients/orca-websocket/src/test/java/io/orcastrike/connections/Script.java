@@ -11,6 +11,7 @@ import io.orcastrike.connections.Peer.Ending;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -48,7 +49,11 @@ final class Script implements LoadTest {
   RunReport run() throws Exception {
     try (relay;
         Run started =
-            Orca.test(() -> this).jvmWarmUp(JvmWarmUp.NONE).maxLag(Duration.ofHours(1)).start()) {
+            Orca.test(() -> this)
+                .jvmWarmUp(JvmWarmUp.NONE)
+                .maxLag(Duration.ofHours(1))
+                .clock(new FreezeProofClock())
+                .start()) {
       run.complete(started);
       RunReport report = started.await();
       for (FutureTask<?> event : events) {
@@ -62,8 +67,10 @@ final class Script implements LoadTest {
   @Override
   public Plan plan(Parameters parameters) {
     LoadProfile load = LoadProfile.iterations(iterations.size()).users(1);
+    boolean outlastsGrace = text.matches(".*(wait|pause)\\+STOP");
+    Duration grace = outlastsGrace ? Duration.ofMillis(100) : Duration.ofSeconds(20);
     return Plan.named("ending")
-        .load("user", load.maxDuration(Duration.ofSeconds(20)).grace(Duration.ofMillis(100)))
+        .load("user", load.maxDuration(Duration.ofSeconds(20)).grace(grace))
         .scenario("script", this::iterate)
         .build();
   }

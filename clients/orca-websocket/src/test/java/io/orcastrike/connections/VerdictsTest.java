@@ -17,17 +17,21 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.TestSwarm;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +40,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the endings mean for a run, on two drones. */
 @Timeout(120)
 class VerdictsTest {
+  private static final List<Protocol> STREAMS =
+      List.of(Protocol.SSE, Protocol.SSE_HTTP2, Protocol.GRPC);
+
   private final Servers servers;
 
   VerdictsTest() throws Exception {
@@ -127,8 +134,25 @@ class VerdictsTest {
         .hasSize(warns ? 1 : 0);
   }
 
+  /** It runs on the system clock, since clients time their gaps by that. */
   @Test
   void countsTheSilenceBeforeTheEndAsAGap() throws Exception {
+    RunReport report =
+        Orca.test(() -> test(STREAMS, iterations(2).users(2), VerdictsTest::openOrKeep))
+            .drones(2)
+            .jvmWarmUp(JvmWarmUp.NONE)
+            .maxLag(Duration.ofHours(1))
+            .start()
+            .await();
+
+    OrcaAssertions.assertThat(report).hasNoErrors();
+    OrcaAssertions.assertThat(report).step("news > event gap").count().isEqualTo(4);
+    OrcaAssertions.assertThat(report).step("news > message gap").count().isEqualTo(2);
+  }
+
+  @Test
+  @Tag("machine") // a pause of the JVM would excuse the silence
+  void failsThresholdsOnTheSilenceBeforeTheEnd() throws Exception {
     Threshold[] gaps = {
       Metric.max("SSE").step("news > event gap").below(ofMillis(400)),
       Metric.max("SSE_HTTP2").step("news > event gap").below(ofMillis(400)),
@@ -136,10 +160,10 @@ class VerdictsTest {
     };
     RunReport report =
         run(
-            List.of(Protocol.SSE, Protocol.SSE_HTTP2, Protocol.GRPC),
+            STREAMS,
             iterations(2).users(2),
             (caller, it) -> {
-              Conversation<?> stream = it.number() == 0 ? caller.open(it) : caller.keep(it);
+              Conversation<?> stream = openOrKeep(caller, it);
               it.pause(ofSeconds(2));
               assertThat(stream.isOpen()).isTrue();
             },
@@ -153,13 +177,24 @@ class VerdictsTest {
     OrcaAssertions.assertThat(report).step("news > message gap").count().isEqualTo(2);
   }
 
+  private static Conversation<?> openOrKeep(Caller caller, Iteration it) throws Exception {
+    return it.number() == 0 ? caller.open(it) : caller.keep(it);
+  }
+
   private interface Body {
     void run(Caller caller, Iteration it) throws Exception;
   }
 
-  /** Runs one workload for each protocol, with a scenario of the same name. */
   private RunReport run(List<Protocol> protocols, LoadProfile load, Body body, Threshold... limits)
       throws Exception {
+    try (TestSwarm swarm = TestSwarm.of(2, () -> test(protocols, load, body, limits))) {
+      return swarm.test().start().await();
+    }
+  }
+
+  /** Returns a test with one workload for each protocol, and a scenario of the same name. */
+  private LoadTest test(
+      List<Protocol> protocols, LoadProfile load, Body body, Threshold... limits) {
     class Load implements LoadTest {
       private final Map<Protocol, Caller> callers = new EnumMap<>(Protocol.class);
 
@@ -180,8 +215,6 @@ class VerdictsTest {
         }
       }
     }
-    try (TestSwarm swarm = TestSwarm.of(2, () -> new Load())) {
-      return swarm.test().start().await();
-    }
+    return new Load();
   }
 }

@@ -12,14 +12,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -218,18 +220,26 @@ class BrokenServerTest {
 
   @Test
   void blamesListenerThatKeepsTheAnswerToCloseFromBeingRead() throws Exception {
-    WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(1_000));
+    WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(300));
     try (Client client = new Client(serve(""), builder)) {
       WebSocket socket = client.open("/");
-      socket.onText(any -> true, text -> new CountDownLatch(1).await());
+      Semaphore turns = new Semaphore(0);
+      socket.onText(any -> true, text -> turns.acquire());
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161"));
+      until(socket.connection().listeners::isPaused);
       FutureTask<?> close =
           new FutureTask<>(
               () ->
                   assertThatThrownBy(socket::close)
                       .hasMessageContaining("listeners did not finish"));
-      Thread.startVirtualThread(close);
+      Thread closing = Thread.ofPlatform().start(close);
+      until(() -> closing.getState() == Thread.State.TIMED_WAITING || close.isDone());
+
+      // The listener lets the close frame go out, and is then stuck on a message behind it.
+      socket.connection().onMessage("b", 1, System.nanoTime());
+      turns.release();
+
       read(0x88);
-      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161810161"));
       close.get();
       assertThat(client.iteration.lostConnections()).isEmpty();
     }
@@ -423,6 +433,14 @@ class BrokenServerTest {
       payload[i] ^= mask[i % 4];
     }
     return new String(payload, ISO_8859_1);
+  }
+
+  private static void until(BooleanSupplier condition) {
+    long begin = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(30));
+      Thread.yield();
+    }
   }
 
   private Stomp connected(Client client) throws Exception {

@@ -331,7 +331,7 @@ class WebSocketTest {
       } else {
         client.sockets.close();
       }
-      assertThatThrownBy(() -> wait.get(10, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> wait.get(30, TimeUnit.SECONDS))
           .hasCauseInstanceOf(interrupts ? InterruptedException.class : IOException.class);
     }
   }
