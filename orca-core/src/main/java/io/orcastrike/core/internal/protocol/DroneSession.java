@@ -386,7 +386,7 @@ final class DroneSession {
       begin(now);
     }
     if (state == State.RUNNING) {
-      applyUpdates(heartbeat, now);
+      applyUpdates(heartbeat);
       if (heartbeat.order().compareTo(order) > 0) {
         order = heartbeat.order();
         effects.add(order == Order.STOP ? new Effect.Stop() : new Effect.Abort(""));
@@ -395,7 +395,7 @@ final class DroneSession {
   }
 
   /** Applies new load changes and starts, unless the drone is listed as lost. */
-  private void applyUpdates(Message.LeaderHeartbeat heartbeat, ClockReading now) {
+  private void applyUpdates(Message.LeaderHeartbeat heartbeat) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
       lapse("the leader declared it lost");
       return;
