@@ -97,7 +97,7 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
         default -> {}
       }
     }
-    return super.scan(tree, unused);
+    return super.scan(tree, null);
   }
 
   private static String withoutRoot(String name) {
