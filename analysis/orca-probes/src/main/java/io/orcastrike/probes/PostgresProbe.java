@@ -35,7 +35,7 @@ public final class PostgresProbe implements Probe {
    * Returns a probe for a database, without connecting to it yet.
    *
    * @param jdbcUrl such as {@code jdbc:postgresql://db:5432/shop}; its query may have any of the
-   *     driver's properties, and is never shown
+   *     driver's properties, of which {@code currentSchema} is ignored, and is never shown
    * @throws IllegalArgumentException if the URL has another form
    * @throws IllegalStateException if the driver, {@code org.postgresql:postgresql}, is missing
    */

@@ -9,6 +9,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario.Body;
 import io.orcastrike.core.Orca;
@@ -28,6 +29,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The probe against a real server of version 14 or newer. The iterations stand in for the
@@ -50,6 +54,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("machine")
 @Timeout(120)
 class PostgresTest {
+  private static final String READ_PETS = "select max(id) from public.pets";
+
   @TempDir static Path home;
   private static PostgresServer server;
   private static int databases;
@@ -66,6 +72,7 @@ class PostgresTest {
         "postgres",
         "create user monitor in role pg_monitor",
         "create user nosy",
+        "create user app",
         "create user guarded password '%s' in role pg_monitor".formatted(Markers.of("right")));
   }
 
@@ -265,12 +272,116 @@ class PostgresTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "&currentSchema=public", "&options=-c%20search_path=public"})
+  void runsNothingThatTheOwnerHasPlanted(String query) throws Exception {
+    asOwner(
+        planted("pg_has_role(text, text)", "boolean", "true"),
+        planted("current_database()", "name", "'shop'"),
+        planted("differs(name, name)", "boolean", "true"),
+        "create operator public.= (function = differs, leftarg = name, rightarg = name)",
+        "create view public.pg_stat_user_tables as select * from pg_catalog.pg_stat_user_tables"
+            + " where public.current_database() is not null",
+        "alter database " + database + " set search_path = public, pg_catalog");
+
+    RunReport report = run(server.url(database, "shop") + query, 1, this::readPets);
+
+    assertThat(plantedCalls()).isZero();
+    assertThat(report.statements()).extracting(StatementResult::text).contains(READ_PETS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "app"})
+  void callsNoExtensionThatTheOwnerCanReplace(String role) throws Exception {
+    server.execute(
+        database,
+        "alter extension pg_stat_statements set schema public",
+        "grant pg_monitor to app");
+    asOwner("alter database " + database + " set role = " + role);
+    Body replace =
+        it -> {
+          if (it.number() == 0) {
+            asOwner(
+                "alter schema public rename to former",
+                "create schema public",
+                planted(
+                    "pg_stat_statements(boolean)",
+                    "setof former.pg_stat_statements",
+                    "query select * from former.pg_stat_statements"));
+          }
+        };
+    server.execute(database, "alter schema public owner to pg_database_owner"); // as from 15 on
+
+    RunReport report = run(server.url(database, "shop"), 1, replace);
+
+    assertThat(plantedCalls()).isZero();
+    assertThat(warnings(report)).contains("could run code as this user", "SET SCHEMA orca");
+  }
+
+  @Test
+  void readsStatementsOfAnotherOwnerAfterTheRemedyOrAsThatOwner() throws Exception {
+    server.execute(
+        database,
+        "alter extension pg_stat_statements set schema public",
+        "grant pg_monitor to app");
+    asOwner();
+    RunReport asOwner = run(server.url(database, "app"), 1, this::readPets);
+    server.execute(
+        database,
+        "create schema orca authorization monitor",
+        "alter extension pg_stat_statements set schema orca");
+    RunReport asMonitor = run(server.url(database, "monitor"), 1, this::readPets);
+
+    assertThat(asOwner.statements()).extracting(StatementResult::text).contains(READ_PETS);
+    assertThat(asMonitor.statements()).extracting(StatementResult::text).contains(READ_PETS);
+  }
+
+  @Test
+  void warnsOfAnswerThatPostgresWouldNotGive() throws Exception {
+    server.execute(
+        database,
+        "alter function pg_catalog.left(text, int) rename to former",
+        "create function pg_catalog.left(text, int) returns text return null");
+
+    assertThat(warnings(run(server.url(database, "monitor"), 1, this::readPets)))
+        .contains("unexpected answer");
+  }
+
   @Test
   void warnsOfDatabaseThatTheTargetDoesNotUse() throws Exception {
     RunReport report =
         run(server.url(database, "monitor"), 1, it -> server.execute("postgres", "select 1"));
 
     assertThat(warnings(report)).contains("check that the target uses this database");
+  }
+
+  private void readPets(Iteration it) throws SQLException {
+    server.execute(database, READ_PETS);
+  }
+
+  /** Gives the database to a user who is no superuser, and runs statements as that user. */
+  private void asOwner(String... statements) throws SQLException {
+    server.execute("postgres", "alter database " + database + " owner to app");
+    try (Connection owner = DriverManager.getConnection(server.url(database, "app"))) {
+      for (String sql : statements) {
+        execute(owner, sql);
+      }
+    }
+  }
+
+  /** Returns the definition of a function that logs its calls by others. */
+  private String planted(String signature, String type, String result) {
+    return """
+    create function public.%s returns %s language plpgsql as $$ begin
+      if session_user <> 'app' then raise log 'planted in %%;', '%s'; end if;
+      return %s;
+    end $$
+    """
+        .formatted(signature, type, database, result);
+  }
+
+  private long plantedCalls() throws IOException {
+    return server.logged("planted in " + database + ";");
   }
 
   private RunReport run(String url, int seconds, Body body) throws Exception {

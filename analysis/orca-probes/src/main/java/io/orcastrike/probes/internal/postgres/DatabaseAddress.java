@@ -33,6 +33,12 @@ public final class DatabaseAddress {
   private static final String OPTIONS =
       " -c default_transaction_read_only=on -c statement_timeout=3s";
 
+  /**
+   * Names only what the database's owner cannot create or replace. As the driver's property it
+   * applies before the first statement, and overrides the settings of the database and the user.
+   */
+  private static final String SEARCH_PATH = "pg_catalog,pg_temp";
+
   private static final String TIMEOUT_SECONDS = "5";
 
   private final String source;
@@ -85,6 +91,7 @@ public final class DatabaseAddress {
     all.putAll(properties);
     all.setProperty("ApplicationName", "orca");
     all.setProperty("options", (properties.getOrDefault("options", "") + OPTIONS).strip());
+    all.setProperty("currentSchema", SEARCH_PATH);
     all.setProperty("connectTimeout", TIMEOUT_SECONDS);
     all.setProperty("socketTimeout", TIMEOUT_SECONDS);
     return DriverManager.getConnection(url(), all);

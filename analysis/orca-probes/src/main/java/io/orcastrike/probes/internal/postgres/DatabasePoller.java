@@ -87,6 +87,10 @@ public final class DatabasePoller implements AutoCloseable {
       } while (mayRetry && !closing.await(1_000, MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException e) { // may quote the server, so it must not be printed as it is
+      failure = "unexpected answer: " + e;
+      failures++;
+      tried.countDown();
     } finally {
       sessions.flush();
       warn();

@@ -47,24 +47,35 @@ final class Statistics implements AutoCloseable {
   /** The extension's schema, quoted; empty while the database lacks the extension. */
   private String schema = "";
 
+  /**
+   * Whether the schema's owner could act as this user anyway. An owner can rename the schema at any
+   * time, and put a function of the same name in place of the extension's.
+   */
+  private boolean trustsSchema;
+
   Statistics(Connection connection) {
     this.connection = connection;
   }
 
   /** Returns why statements cannot be read, and the remedy. A migration may yet bring that. */
   Optional<String> obstacle() throws SQLException {
-    if (schema.isEmpty() || !isPrivileged) {
+    if (!trustsSchema || !isPrivileged) {
       query(
           """
           select pg_has_role('pg_read_all_stats', 'usage'),
             coalesce(current_setting('pg_stat_statements.track', true), ''),
-            coalesce(max(extnamespace::regnamespace::text), '')
-          from pg_extension where extname = 'pg_stat_statements'
+            coalesce(max(extnamespace::regnamespace::text), ''),
+            bool_and(pg_has_role(
+              case nspowner when 'pg_database_owner'::regrole then datdba else nspowner end,
+              session_user, 'member'))
+          from pg_extension join pg_namespace on pg_namespace.oid = extnamespace, pg_database
+          where extname = 'pg_stat_statements' and datname = current_database()
           """,
           row -> {
             isPrivileged = row.getBoolean(1);
             tracking = row.getString(2);
             schema = row.getString(3);
+            trustsSchema = row.getBoolean(4);
           });
     }
     if (!isPrivileged) {
@@ -76,11 +87,15 @@ final class Statistics implements AutoCloseable {
               + " server, and run CREATE EXTENSION pg_stat_statements in this database");
     } else if (tracking.equals("none")) {
       return Optional.of("pg_stat_statements.track is none; set it to top");
+    } else if (schema.isEmpty()) {
+      return Optional.of(
+          "the extension is missing; run CREATE EXTENSION pg_stat_statements in this database");
+    } else if (!trustsSchema) {
+      return Optional.of(
+          "the owner of the extension's schema could run code as this user; run CREATE SCHEMA orca"
+              + " AUTHORIZATION the user, and ALTER EXTENSION pg_stat_statements SET SCHEMA orca");
     }
-    return schema.isEmpty()
-        ? Optional.of(
-            "the extension is missing; run CREATE EXTENSION pg_stat_statements in this database")
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** Tells whether the user may see what others do, as of the last {@link #obstacle}. */
