@@ -2,12 +2,10 @@ package io.orcastrike.probes;
 
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.Experimental;
-import io.orcastrike.probes.internal.jfr.JmxFilter;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +14,9 @@ import java.util.Map;
  * and Flight Recorder its garbage collections and its use of the processors. It also measures the
  * {@linkplain Cost bytes and processor time} of an iteration, unless the target is this JVM.
  * Nothing is installed in the target.
+ *
+ * <p>Of the target's answers, it deserializes only the JDK's classes that JMX needs. That filter
+ * applies to the probe's connections alone.
  *
  * <p>If the leader dies, the recording in the target stops within two minutes.
  *
@@ -111,15 +112,6 @@ public final class JvmProbe implements Probe {
    */
   public JvmProbe withoutSampling() {
     return new JvmProbe(target, false, packages);
-  }
-
-  /**
-   * Returns a filter that lets these probes deserialize only what JMX needs, and has no effect on
-   * other threads. It applies once it is given to {@link ObjectInputFilter.Config#setSerialFilter},
-   * which the command line does and the library does not.
-   */
-  public static ObjectInputFilter serialFilter() {
-    return new JmxFilter();
   }
 
   @Override

@@ -1,15 +1,26 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.api.LoadProfile.iterations;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.Orca;
+import io.orcastrike.probes.JvmProbe;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.rmi.registry.LocateRegistry;
@@ -19,6 +30,7 @@ import java.rmi.server.UnicastRemoteObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServerFactory;
@@ -27,11 +39,12 @@ import javax.management.StandardMBean;
 import javax.management.remote.JMXAuthenticator;
 import javax.management.remote.JMXConnectorServer;
 import javax.management.remote.JMXServiceURL;
+import javax.management.remote.MBeanServerForwarder;
 import javax.management.remote.rmi.RMIConnectorServer;
 import javax.management.remote.rmi.RMIJRMPServerImpl;
-import javax.security.auth.Subject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +56,10 @@ class HostileJmxTest {
 
   @TempDir Path folder;
   private final AtomicInteger logins = new AtomicInteger();
+  private final TestConsole console = new TestConsole();
   private volatile Object answer = "";
   private volatile int port;
+  private Path out;
   private Registry registry;
   private JMXConnectorServer server;
 
@@ -75,7 +90,7 @@ class HostileJmxTest {
     JMXAuthenticator counting =
         credentials -> {
           logins.incrementAndGet();
-          return new Subject();
+          return null; // with a subject, JDK 21 fails to start a recording in this JVM
         };
     Map<String, ?> environment = Map.of(JMXConnectorServer.AUTHENTICATOR, counting);
     var beans = MBeanServerFactory.newMBeanServer();
@@ -105,9 +120,14 @@ class HostileJmxTest {
   @Test
   void rejectsForeignClassFromTargetButNotElsewhere() throws Exception {
     answer = new Gadget();
+    Plan plan = Plan.named("small").load("once", iterations(1)).scenario("idle", it -> {}).build();
+    Orca.Builder library = Orca.test(() -> parameters -> plan);
 
-    assertThat(run()).contains("REJECTED", "jdk.serialFilter");
+    assertThat(library.probe(JvmProbe.of("127.0.0.1:" + port)).start().await().warnings())
+        .anyMatch(warning -> warning.text().contains("REJECTED"));
+    assertThat(run()).contains("REJECTED", "more than JMX needs");
     assertThat(DESERIALIZED).hasValue(0);
+    assertThat(ObjectInputFilter.Config.getSerialFilter()).isNull();
 
     var bytes = new ByteArrayOutputStream();
     try (var out = new ObjectOutputStream(bytes)) {
@@ -129,6 +149,86 @@ class HostileJmxTest {
   }
 
   @Test
+  void rejectsEndlessText() throws Exception {
+    answer = "x".repeat(101 << 20);
+
+    assertThat(run()).contains("an answer exceeds 100 MB");
+  }
+
+  @Test
+  void dialsNoAddressThatAnAnswerNames() throws Exception {
+    AtomicInteger accepted = new AtomicInteger();
+    RMIServerSocketFactory counting =
+        any ->
+            new ServerSocket(0, 0, InetAddress.getLoopbackAddress()) {
+              @Override
+              public Socket accept() throws IOException {
+                Socket socket = super.accept();
+                accepted.incrementAndGet();
+                return socket;
+              }
+            };
+    var elsewhere = new RMIJRMPServerImpl(0, null, null, null);
+    answer = UnicastRemoteObject.exportObject(elsewhere, 0, null, counting);
+    try {
+      String result = run();
+
+      assertThat(accepted).hasValue(0);
+      assertThat(result).contains("REJECTED");
+    } finally {
+      UnicastRemoteObject.unexportObject(elsewhere, true);
+    }
+  }
+
+  @Test
+  void showsNoControlCharactersOfTheTarget() throws Exception {
+    answer = "<script>hostile\033]0;title\007.";
+
+    run();
+
+    assertThat(console.out() + console.err()).contains("hostile").doesNotContain("\033", "\007");
+    assertThat(out.resolve("report.html"))
+        .content(UTF_8)
+        .contains("hostile")
+        .doesNotContain("<script>hostile");
+  }
+
+  /** The JDK downloads events on a thread of its own, which does not catch such an exception. */
+  @Test
+  @Tag("machine")
+  void printsNoExceptionOfTheTarget() throws Exception {
+    AtomicInteger thrown = new AtomicInteger();
+    InvocationHandler failing =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("invoke") && arguments[1].equals("readStream")) {
+            thrown.incrementAndGet();
+            throw new IllegalStateException("\033]0;title\007");
+          }
+          try {
+            return method.getDeclaringClass() == MBeanServerForwarder.class
+                ? null
+                : method.invoke(ManagementFactory.getPlatformMBeanServer(), arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    Class<?>[] types = {MBeanServerForwarder.class};
+    server.setMBeanServerForwarder(
+        (MBeanServerForwarder) Proxy.newProxyInstance(null, types, failing));
+    List<Throwable> printed = new CopyOnWriteArrayList<>();
+    var before = Thread.getDefaultUncaughtExceptionHandler();
+    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> printed.add(e));
+    try {
+      run();
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(before);
+    }
+
+    assertThat(thrown).hasValue(1);
+    assertThat(printed).isEmpty();
+  }
+
+  @Test
   void sendsNoCredentialsIfTlsIsRequired() throws Exception {
     assertThat(run("--jvm-require-tls")).contains("TLS is required", "jmxremote.ssl=true");
     assertThat(logins).hasValue(0);
@@ -137,11 +237,11 @@ class HostileJmxTest {
   /** Returns the result of a run that watches the server. */
   private String run(String... options) throws IOException {
     Files.writeString(folder.resolve("Small.java"), Sources.body("Small", ""));
-    Path out = Files.createTempDirectory(folder, "out");
+    out = Files.createTempDirectory(folder, "out");
     List<String> words = new ArrayList<>(List.of("run", "Small.java", "--out=" + out));
     words.add("--jvm=127.0.0.1:" + port);
     words.addAll(List.of(options));
-    new TestConsole()
+    console
         .in(folder)
         .with("ORCA_JVM_USER", "me")
         .with("ORCA_JVM_PASSWORD", "s3cret")

@@ -9,7 +9,6 @@ import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,22 +105,12 @@ public final class ProbeOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
     }
-    if (!jvms.isEmpty()) {
-      limitDeserialization();
-    }
   }
 
   private JvmProbe configured(JvmProbe plain) {
     JvmProbe probe = packages.isEmpty() ? plain : plain.packages(packages.toArray(String[]::new));
     probe = noSampling ? probe.withoutSampling() : probe;
     return requireTls ? probe.requireTls() : probe;
-  }
-
-  /** A JVM's filter can be set only once. */
-  private static synchronized void limitDeserialization() {
-    if (ObjectInputFilter.Config.getSerialFilter() == null) {
-      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
-    }
   }
 
   private PrometheusProbe prometheus(String url, int number, Console console) throws CliException {

@@ -6,52 +6,56 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.rmi.RemoteException;
-import java.rmi.server.UID;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import javax.management.remote.rmi.RMIConnection;
 import javax.management.remote.rmi.RMIServer;
 import javax.rmi.ssl.SslRMIClientSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of a JMX port, at the address that the user gave.
+ * A remote object of a JMX port, at the address that the user gave.
  *
  * <p>An RMI stub holds the address that the target believes it has, which is wrong behind a
  * forwarded port. RMI dials it as soon as it has read the stub, and only a socket factory for the
- * whole JVM could prevent that. So this class makes the calls that return stubs itself, as chapter
- * 10 of the RMI specification describes. The form of a stub is that of {@link
- * java.rmi.server.RemoteObject}. All later calls are RMI's.
+ * whole JVM could prevent that. Nor can RMI filter the answers on one connection. So no stub is
+ * deserialized, and this class and {@link JmxCalls} make the calls themselves, as chapter 10 of the
+ * RMI specification describes. The form of a stub is that of {@link java.rmi.server.RemoteObject}.
  *
- * <p>Only the reply to the login is deserialized, so with TLS nothing is until the target has shown
+ * <p>Nothing is deserialized before the login, so with TLS nothing is until the target has shown
  * its certificate.
  *
  * <p>Immutable.
  */
 final class JmxPort implements RMIServer {
-  /** "JRMI", version 2, one call on this connection, and the call. */
-  private static final long CALL = 0x4a524d49_0002_4c_50L;
+  /** "JRMI", version 2, and one call on this connection. */
+  private static final byte[] ONE_CALL = {'J', 'R', 'M', 'I', 0, 2, 0x4c};
 
+  private static final int CALL = 0x50;
   private static final int RETURN = 0x51;
 
   // A method is named by a number and its interface's hash, or by -1 and its own hash.
   private static final int LOOKUP = 2;
   private static final long REGISTRY = 4905912898345647071L;
-  private static final int BY_HASH = -1;
+  static final int BY_HASH = -1;
   private static final long GET_VERSION = -8081107751519807347L;
   private static final long NEW_CLIENT = -1089742558549201240L;
 
   /** Precedes the address in a stub. A 2 follows if the stub may have a socket factory. */
   private static final String REFERENCE = "UnicastRef";
 
-  /** The headers of the stream and of a block, whether the call failed, and its UID. */
-  private static final int BYTES_BEFORE_RESULT = 4 + 2 + 1 + 14;
+  /** The headers of the stream and of a block. */
+  private static final int BYTES_BEFORE_OUTCOME = 4 + 2;
+
+  /** Then follow whether the call failed, and its UID. */
+  private static final int BYTES_BEFORE_RESULT = BYTES_BEFORE_OUTCOME + 1 + 14;
 
   private static final int ID_BYTES = 22;
   private static final int MAX_REPLY_BYTES = 100_000;
@@ -88,8 +92,18 @@ final class JmxPort implements RMIServer {
     }
   }
 
+  /** Returns the server of a process on this machine, from the URL that the process has stated. */
+  static JmxPort ofLocalAgent(String url) throws IOException {
+    String[] parts = url.split("/stub/", 2);
+    if (parts.length < 2) {
+      throw new IOException("not a JMX port");
+    }
+    String loopback = InetAddress.getLoopbackAddress().getHostAddress();
+    return stubIn(Base64.getDecoder().decode(parts[1]), loopback);
+  }
+
   private JmxPort lookUp() throws IOException {
-    JmxPort stated = stubIn(call(LOOKUP, REGISTRY, "jmxrmi"));
+    JmxPort stated = stubIn(call(LOOKUP, REGISTRY, "jmxrmi"), host);
     JmxPort here = new JmxPort(host, port, stated.usesTls, stated.id);
     try {
       here.getVersion();
@@ -99,8 +113,8 @@ final class JmxPort implements RMIServer {
     }
   }
 
-  /** Returns what a stub refers to, but on this host. */
-  private JmxPort stubIn(byte[] reply) throws IOException {
+  /** Returns what a stub refers to, but on the given host. */
+  private static JmxPort stubIn(byte[] reply, String host) throws IOException {
     int at = new String(reply, ISO_8859_1).indexOf(REFERENCE);
     if (at < 2) {
       throw new IOException("not a JMX port");
@@ -138,82 +152,65 @@ final class JmxPort implements RMIServer {
   @Override
   public RMIConnection newClient(@Nullable Object credentials) throws IOException {
     byte[] reply = call(BY_HASH, NEW_CLIENT, credentials);
-    RMIConnection connection = connectionIn(reply);
-    if (stubIn(reply).usesTls != usesTls) {
+    if (reply.length <= BYTES_BEFORE_OUTCOME || reply[BYTES_BEFORE_OUTCOME] != JmxReply.NORMAL) {
+      try {
+        JmxReply.read(new ByteArrayInputStream(reply), void.class);
+      } catch (Exception e) {
+        throw new IOException(e);
+      }
+    }
+    JmxPort stated = stubIn(reply, host);
+    if (stated.usesTls != usesTls) {
       throw new IOException("the port uses TLS for only a part of JMX");
     }
-    return connection;
+    return JmxCalls.to(new JmxPort(host, port, usesTls, stated.id));
   }
 
-  @SuppressWarnings("AddressSelection") // the address that RMI will choose
+  /** Makes a call on a connection of its own, whose end tells where the reply ends. */
   private byte[] call(int method, long hash, @Nullable Object... arguments) throws IOException {
-    try (Socket socket =
-        usesTls
-            ? new SslRMIClientSocketFactory().createSocket(host, port)
-            : new Socket(host, port)) {
-      socket.setSoTimeout(TIMEOUT_MILLIS);
-      var header = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-      header.writeLong(CALL);
-      ObjectOutputStream out =
-          new ObjectOutputStream(header) {
-            @Override
-            protected void annotateClass(Class<?> type) throws IOException {
-              writeObject(null); // RMI expects where to download the class
-            }
-          };
-      out.write(id);
-      out.writeInt(method);
-      out.writeLong(hash);
-      for (Object argument : arguments) {
-        out.writeObject(argument);
-      }
-      out.flush();
-      if (socket.getInputStream().read() != RETURN) {
-        throw new IOException("not a JMX port");
-      }
-      return socket.getInputStream().readNBytes(MAX_REPLY_BYTES);
+    try (Socket socket = connect()) {
+      OutputStream out = new BufferedOutputStream(socket.getOutputStream());
+      out.write(ONE_CALL);
+      send(out, method, hash, arguments);
+      return replyOn(socket).readNBytes(MAX_REPLY_BYTES);
     }
   }
 
-  /** Deserializes as RMI would, under the JVM's filter. */
-  private RMIConnection connectionIn(byte[] reply) throws IOException {
-    try (var in = new Redirecting(new ByteArrayInputStream(reply))) {
-      in.readByte(); // whether it is an exception
-      UID.read(in);
-      return switch (in.readObject()) {
-        case RMIConnection connection -> connection;
-        case Throwable e -> throw new IOException(e);
-        case null, default -> throw new IOException("not a JMX port");
-      };
-    } catch (ClassNotFoundException e) {
-      throw new IOException(e);
-    }
+  @SuppressWarnings("AddressSelection") // as in RMI
+  Socket connect() throws IOException {
+    Socket socket =
+        usesTls ? new SslRMIClientSocketFactory().createSocket(host, port) : new Socket(host, port);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket.setTcpNoDelay(true);
+    return socket;
   }
 
-  /** Replaces the host and port of the stubs that it reads. */
-  private final class Redirecting extends ObjectInputStream {
-    private boolean isInAddress;
-
-    Redirecting(InputStream in) throws IOException {
-      super(in);
+  /** Waits for the reply to a call, and returns the stream at its beginning. */
+  static InputStream replyOn(Socket socket) throws IOException {
+    int message = socket.getInputStream().read();
+    if (message != RETURN) {
+      throw new IOException(message < 0 ? "the connection was closed" : "not a JMX port");
     }
+    return socket.getInputStream();
+  }
 
-    @Override
-    public String readUTF() throws IOException {
-      String text = super.readUTF();
-      if (isInAddress) {
-        return host;
-      }
-      isInAddress = text.startsWith(REFERENCE);
-      return text;
+  /** Writes a call of this object, and flushes it. */
+  void send(OutputStream connection, int method, long hash, @Nullable Object... arguments)
+      throws IOException {
+    connection.write(CALL);
+    ObjectOutputStream out =
+        new ObjectOutputStream(connection) {
+          @Override
+          protected void annotateClass(Class<?> type) throws IOException {
+            writeObject(null); // RMI expects where to download the class
+          }
+        };
+    out.write(id);
+    out.writeInt(method);
+    out.writeLong(hash);
+    for (Object argument : arguments) {
+      out.writeObject(argument);
     }
-
-    @Override
-    public int readInt() throws IOException {
-      int number = super.readInt();
-      boolean isPort = isInAddress;
-      isInAddress = false;
-      return isPort ? port : number;
-    }
+    out.flush();
   }
 }

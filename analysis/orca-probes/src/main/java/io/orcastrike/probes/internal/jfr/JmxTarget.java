@@ -16,8 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
 import javax.management.remote.rmi.RMIConnector;
 
 /**
@@ -90,21 +88,22 @@ public final class JmxTarget {
    *
    * @param remedy told before each step what to do if that step fails or hangs
    */
-  @SuppressWarnings("BanJNDI") // a local agent's URL holds a stub, and names nothing to look up
   Connection connect(Consumer<String> remedy) throws IOException {
     if (isThisProcess()) {
       return new Connection(ManagementFactory.getPlatformMBeanServer(), () -> {});
     }
     Map<String, Object> environment = new HashMap<>();
     environment.put("jmx.remote.x.client.connection.check.period", 0L); // no heartbeat thread
+    if (!host.isEmpty() && !login.isEmpty()) {
+      environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));
+    }
     JMXConnector connector =
-        host.isEmpty()
-            ? JMXConnectorFactory.connect(attach(remedy), environment)
-            : logIn(environment, remedy);
+        new RMIConnector(host.isEmpty() ? attach(remedy) : find(remedy), environment);
+    connector.connect();
     return new Connection(connector.getMBeanServerConnection(), connector);
   }
 
-  private JMXServiceURL attach(Consumer<String> remedy) throws IOException {
+  private JmxPort attach(Consumer<String> remedy) throws IOException {
     remedy.accept(
         "name a running JVM of the same user that allows attaching (jcmd lists them),"
             + " or its JMX port as HOST:PORT");
@@ -116,7 +115,7 @@ public final class JmxTarget {
     try {
       VirtualMachine jvm = VirtualMachine.attach(Long.toString(portOrPid));
       try {
-        return new JMXServiceURL(jvm.startLocalManagementAgent());
+        return JmxPort.ofLocalAgent(jvm.startLocalManagementAgent());
       } finally {
         jvm.detach();
       }
@@ -146,8 +145,7 @@ public final class JmxTarget {
     }
   }
 
-  private JMXConnector logIn(Map<String, Object> environment, Consumer<String> remedy)
-      throws IOException {
+  private JmxPort find(Consumer<String> remedy) throws IOException {
     remedy.accept(
         "check that the target is running with -Dcom.sun.management.jmxremote.port="
             + portOrPid
@@ -166,11 +164,6 @@ public final class JmxTarget {
                   server.port(), server.usesTls() ? ", and set jmxremote.registry.ssl=true" : ""));
       server.getVersion(); // behind a forwarded port, another program may have that number
     }
-    if (!login.isEmpty()) {
-      environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));
-    }
-    JMXConnector connector = new RMIConnector(server, environment);
-    connector.connect();
-    return connector;
+    return server;
   }
 }

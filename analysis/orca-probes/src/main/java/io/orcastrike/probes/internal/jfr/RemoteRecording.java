@@ -86,7 +86,7 @@ final class RemoteRecording implements AutoCloseable {
     id = find(info -> info.getState().equals("NEW") && marker.equals(markerOf(info))).getId();
     extend(Duration.ZERO);
     // Not startAsync(), whose threads would keep this process alive.
-    Thread reader = Session.daemon().start(() -> read(events));
+    Thread reader = Thread.ofPlatform().daemon().name(Session.THREAD).start(() -> read(events));
     while (!find(info -> info.getId() == id).getState().equals("RUNNING")) {
       if (reader.join(Duration.ofMillis(100))) {
         throw new IOException("Flight Recorder did not start");

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * target holds cleans up when the target continues or dies.
  */
 public final class Session implements AutoCloseable {
+  static final String THREAD = "orca-jvm-probe";
+
   private static final int START_SECONDS = 13;
   private static final Duration MAX_DRAIN = Duration.ofSeconds(6);
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
@@ -51,6 +53,19 @@ public final class Session implements AutoCloseable {
   private final CompletableFuture<Boolean> started = new CompletableFuture<>();
   private final CountDownLatch sampled = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
+
+  /**
+   * Also of the JDK's thread that downloads the events. An exception that ends it may be the
+   * target's, whose text must not be printed as it is.
+   */
+  private final ThreadGroup threads =
+      new ThreadGroup(THREAD) {
+        @Override
+        public void uncaughtException(Thread thread, Throwable e) {
+          events.unreadable(e);
+        }
+      };
+
   private final Thread watcher;
   private volatile String remedy = "";
   private volatile boolean connected;
@@ -100,9 +115,9 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Platform threads, because RMI would pin the carriers that the load runs on. */
-  static Thread.Builder daemon() {
-    return Thread.ofPlatform().group(JmxFilter.THREADS).daemon().name("orca-jvm-probe");
+  /** Platform threads, because JMX would pin the carriers that the load runs on. */
+  private Thread.Builder daemon() {
+    return Thread.ofPlatform().group(threads).daemon().name(THREAD);
   }
 
   @SuppressWarnings("try") // the connector is only closed
@@ -251,7 +266,7 @@ public final class Session implements AutoCloseable {
     } else if (isCausedBy(failure, InvalidClassException.class)) {
       advice =
           "a serialization filter rejected an object: if the target has one, as Helidon does, let"
-              + " it accept JMX; otherwise, if you trust the target, give Orca -Djdk.serialFilter";
+              + " it accept JMX; otherwise the target sent more than JMX needs";
     }
     return reason(failure) + "; " + advice;
   }

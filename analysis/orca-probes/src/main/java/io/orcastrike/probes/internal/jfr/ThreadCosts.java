@@ -30,7 +30,7 @@ final class ThreadCosts {
   private static final List<String> PROBE_THREADS =
       List.of("RMI ", "JMX ", "JFR ", "Attach Listener");
 
-  /** Keeps an answer within the limits of {@link JmxFilter}. */
+  /** Keeps an answer within the limits of {@link JmxReply}. */
   private static final int NAMES_PER_CALL = 500;
 
   private static final int MAX_ATTEMPTS = 4;

@@ -8,7 +8,6 @@ import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,9 +20,10 @@ import java.rmi.server.UnicastRemoteObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
 import javax.management.remote.rmi.RMIConnection;
 import javax.management.remote.rmi.RMIServer;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +88,38 @@ class JmxPortTest {
   }
 
   @Test
+  void attachesToProcessWhateverHostItStates() throws Exception {
+    Process shop = shop("exec java -jar shop.jar", 0);
+
+    assertThat(pid(JmxTarget.parse("" + shop.pid()))).isEqualTo(shop.pid());
+  }
+
+  @Test
+  void looksUpNoUrlThatProcessStates() throws Exception {
+    String url = "service:jmx:rmi:///jndi/ldap://127.0.0.1:1/gadget";
+    String exports = "--add-exports java.base/jdk.internal.vm=ALL-UNNAMED";
+    Process shop = shop("exec java %s -Dstated=%s -jar shop.jar".formatted(exports, url), 0);
+
+    assertThatThrownBy(() -> pid(JmxTarget.parse("" + shop.pid()))).hasMessage("not a JMX port");
+  }
+
+  /** The probe takes no lease on its remote object, which RMI keeps only for the ack's timeout. */
+  @Test
+  void keepsItsConnectionThroughGarbageCollections() throws Exception {
+    int port = FreePort.find();
+    shop("exec " + OPEN + " -Dsun.rmi.dgc.ackTimeout=1 -jar shop.jar", port);
+    JmxTarget.Connection connection = JmxTarget.parse("127.0.0.1:" + port).connect(remedy -> {});
+
+    try (JMXConnector connector = (JMXConnector) connection.connector()) {
+      String id = connector.getConnectionId();
+      for (int i = 0; i < 10; i++) {
+        connection.server().invoke(new ObjectName("java.lang:type=Memory"), "gc", null, null);
+      }
+      assertThat(connector.getConnectionId()).isEqualTo(id);
+    }
+  }
+
+  @Test
   void neitherDeserializesNorLogsInUnlessSecondPortIsJmx() throws Exception {
     int port = FreePort.find();
     RMIServerSocketFactory loopback =
@@ -121,17 +153,14 @@ class JmxPortTest {
     return new ProcessBuilder("sh", "-c", "unshare -n true").start().waitFor() == 0;
   }
 
-  /** A process of its own, since a JVM has one trust store and one filter. */
+  /** A process of its own, since a JVM has one trust store. */
   static final class Leader {
     public static void main(String[] arguments) throws Exception {
-      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
       JmxTarget target =
           JmxTarget.parse(arguments[0])
               .withLogin(System.getenv("ORCA_JVM_USER"), System.getenv("ORCA_JVM_PASSWORD"))
               .withTls();
-      var pid = new FutureTask<>(() -> pid(target));
-      Session.daemon().start(pid);
-      System.out.println("pid " + pid.get());
+      System.out.println("pid " + pid(target));
     }
   }
 
@@ -161,7 +190,13 @@ class JmxPortTest {
   }
 
   static final class Idle {
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws Exception {
+      String url = System.getProperty("stated");
+      if (url != null) {
+        Class<?> support = Class.forName("jdk.internal.vm.VMSupport");
+        var agent = (Properties) support.getMethod("getAgentProperties").invoke(null);
+        agent.setProperty("com.sun.management.jmxremote.localConnectorAddress", url);
+      }
       System.out.println("started");
       System.exit(System.in.read());
     }

@@ -8,10 +8,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.orcastrike.core.internal.profile.Site;
-import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -292,10 +290,9 @@ class JvmProbeTest {
         .startsWith(isPlain ? "TLS is required" : "recorded, warnings: []");
   }
 
-  /** A process of its own, since a JVM has one trust store and one filter. */
+  /** A process of its own, since a JVM has one trust store. */
   static final class TlsLeader {
     public static void main(String[] arguments) throws Exception {
-      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
       watch(JvmProbe.of(arguments[0]).requireTls().credentials("orca", "wrong"));
       watch(JvmProbe.of(arguments[0]).credentials("orca", "w").requireTls());
     }
@@ -317,13 +314,6 @@ class JvmProbeTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> JvmProbe.of(4711).requireTls())
         .withMessageContaining("HOST:PORT");
-  }
-
-  @Test
-  void documentsPatternOfFilter() {
-    assertThat(Checkout.file("docs/diagnosis.md"))
-        .content(UTF_8)
-        .contains("-Djdk.serialFilter='" + JmxFilter.PATTERN + "'");
   }
 
   private boolean isDescribed(String start) {
