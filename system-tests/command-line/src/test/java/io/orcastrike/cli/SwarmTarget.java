@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ final class SwarmTarget implements AutoCloseable {
   record Arrival(long number, long process, long nanos) {}
 
   SwarmTarget(StubScript script) throws IOException {
-    server = StubServer.start(script);
+    server = StubServer.start(script, Clock.system());
   }
 
   /** Writes the test, compiled once for all the processes. */

@@ -3,6 +3,7 @@ package io.orcastrike.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
@@ -54,20 +55,20 @@ class StubServerTest {
   void holdsAllRepliesUntilStallEnds() throws Exception {
     Duration end = Duration.ofMillis(300);
     StubScript script = StubScript.after(Duration.ZERO).stalling(Duration.ZERO, end);
-    try (StubServer server = StubServer.start(script);
+    ManualClock clock = new ManualClock();
+    try (StubServer server = StubServer.start(script, clock);
         StubClient client = new StubClient(server);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> calls =
           List.of(threads.submit(() -> call(client)), threads.submit(() -> call(client)));
+      server.awaitRequests(2);
+      clock.advance(end);
       for (Future<?> call : calls) {
         call.get();
       }
+      client.call();
 
-      List<StubServer.Request> log = server.log();
-      long first = log.stream().mapToLong(StubServer.Request::arrivedNanos).min().orElseThrow();
-      assertThat(log)
-          .allMatch(request -> request.repliedNanos().orElseThrow() - first >= end.toNanos());
-      assertThat(script.reply(2, end).after()).isZero();
+      assertThat(Truth.serverNanos(server.log())).containsExactly(0, end.toNanos(), end.toNanos());
     }
   }
 
