@@ -3,6 +3,7 @@ package io.orcastrike.junit;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Rate.perSecond;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -61,7 +62,12 @@ class BadInputTest {
   @Test
   void interruptsHangingScenarioAfterGracePeriod() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    LoadProfile load = Truth.rate(50, Duration.ofSeconds(1)).grace(Duration.ofMillis(500));
+    // None is due shortly before the load ends: one that began after it would not count as failed.
+    LoadProfile load =
+        Truth.rate(100, Duration.ofMillis(500))
+            .rampTo(perSecond(0), Duration.ZERO)
+            .hold(Duration.ofMillis(500))
+            .grace(Duration.ofMillis(500));
 
     RunReport report =
         LoadTestRunner.run(Truth.runAnywhere(plan(load, it -> never.await()).build()));
@@ -74,7 +80,7 @@ class BadInputTest {
         report.series().stream()
             .map(SeriesStats::response)
             .reduce(Distribution.EMPTY, Distribution::plus);
-    assertThat(cut.min().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(500_000);
+    assertThat(cut.min().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_000_000);
     assertThat(cut.max().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
   }
 

@@ -11,6 +11,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,7 +50,7 @@ class ModelsTest {
             it -> {
               AtomicInteger own = active.computeIfAbsent(it.user(), key -> new AtomicInteger());
               max.accumulateAndGet(own.incrementAndGet(), Math::max);
-              it.step("wait", () -> Thread.sleep(20));
+              it.step("wait", () -> FreezeProofClock.sleep(Duration.ofMillis(20)));
               own.decrementAndGet();
               iterations.incrementAndGet();
             });
@@ -59,17 +61,26 @@ class ModelsTest {
     assertThat(report).succeeded().isEqualTo(iterations.get()).isBetween(7L + 1, 7L * 75);
   }
 
-  /** A user that starts late fits in fewer iterations. UserLoadTest checks the exact times. */
   @Test
-  void pacingLimitsIterationsOfEachUser() throws Exception {
-    Map<Long, Integer> iterations = new ConcurrentHashMap<>();
-    LoadProfile load = users(6).hold(Duration.ofMillis(1_950)).pacing(Duration.ofMillis(100));
+  void pacedUsersStartWhenDue() throws Exception {
+    Lockstep lockstep = new Lockstep();
+    Map<Long, List<Long>> starts = new ConcurrentHashMap<>();
+    Plan plan =
+        plan(
+            users(6).hold(Duration.ofMillis(1_950)).pacing(Duration.ofMillis(100)),
+            it ->
+                starts
+                    .computeIfAbsent(it.user(), user -> new CopyOnWriteArrayList<>())
+                    .add(lockstep.clock().nanos()));
 
-    RunReport report = run(load, it -> iterations.merge(it.user(), 1, Integer::sum));
+    RunReport report = lockstep.run(lockstep.builder(plan), Duration.ofMillis(1_900), 6);
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(iterations).containsOnlyKeys(firstNumbers(6));
-    assertThat(iterations.values()).allSatisfy(count -> assertThat(count).isBetween(2, 20));
+    assertThat(report).planned().isEqualTo(6 * 20);
+    long first = starts.get(0L).getFirst();
+    List<Long> due = firstNumbers(20).stream().map(turn -> first + turn * 100_000_000).toList();
+    assertThat(starts).containsOnlyKeys(firstNumbers(6));
+    assertThat(starts.values()).containsOnly(due);
   }
 
   @Test
@@ -115,28 +126,22 @@ class ModelsTest {
 
   @Test
   void reportsWarmUpWithoutEvaluatingIt() throws Exception {
-    Duration warmUp = Duration.ofSeconds(1);
-    StubScript slowAtFirst =
-        (number, elapsed) -> StubScript.Reply.after(Duration.ofMillis(number < 100 ? 500 : 5));
-    try (StubServer server = StubServer.start(slowAtFirst);
-        StubClient client = new StubClient(server)) {
-      var load = Truth.rate(100, Duration.ofSeconds(3)).warmUp(warmUp);
+    var load = Truth.rate(100, Duration.ofSeconds(3)).warmUp(Duration.ofSeconds(1));
 
-      RunReport report = LoadTestRunner.run(Truth.runAnywhere(Truth.calls(load, client).build()));
+    RunReport report =
+        new Lockstep().runCalls(load, number -> number < 100 ? 500 : 10, number -> true);
 
-      assertThat(report).passed().isBalanced().hasNoErrors();
-      assertThat(report).started().isEqualTo(300).isEqualTo(server.log().size());
-      assertThat(report).iterations().count().isEqualTo(200);
-      assertThat(report).iterations().percentile(70).isLessThan(Duration.ofMillis(500));
-      var shown = new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, true);
-      assertThat(report.find(shown))
-          .hasValueSatisfying(
-              series -> {
-                assertThat(series.count()).isEqualTo(100);
-                assertThat(series.response().percentile(50).orElseThrow())
-                    .isGreaterThanOrEqualTo(500_000);
-              });
-    }
+    assertThat(report).passed().isBalanced().hasNoErrors();
+    assertThat(report).started().isEqualTo(300);
+    assertThat(report).iterations().count().isEqualTo(200);
+    assertThat(report).iterations().max().isBetween(Duration.ofMillis(10), Duration.ofMillis(11));
+    var shown = new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, true);
+    assertThat(report.find(shown))
+        .hasValueSatisfying(
+            series -> {
+              assertThat(series.count()).isEqualTo(100);
+              assertThat(series.response().countFrom(500_000)).isEqualTo(100);
+            });
   }
 
   @Test
@@ -148,7 +153,7 @@ class ModelsTest {
             .hold(Duration.ofSeconds(2))
             .grace(Duration.ofMillis(200));
 
-    RunReport report = run(load, it -> Thread.sleep(600));
+    RunReport report = run(load, it -> FreezeProofClock.sleep(Duration.ofMillis(600)));
 
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(report).succeeded().isEqualTo(10);
@@ -184,9 +189,11 @@ class ModelsTest {
   }
 
   private static RunReport run(LoadProfile load, Scenario.Body body) throws Exception {
-    return LoadTestRunner.run(
-        Truth.runAnywhere(
-            Plan.named("model").load("load", load).scenario("scenario", body).build()));
+    return LoadTestRunner.run(Truth.runAnywhere(plan(load, body)));
+  }
+
+  private static Plan plan(LoadProfile load, Scenario.Body body) {
+    return Plan.named("model").load("load", load).scenario("scenario", body).build();
   }
 
   private static List<Long> firstNumbers(long count) {

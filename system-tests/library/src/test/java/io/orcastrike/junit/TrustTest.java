@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Plan;
-import io.orcastrike.fixtures.StubClient;
-import io.orcastrike.fixtures.StubScript;
-import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.core.Orca;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -26,37 +25,26 @@ class TrustTest {
 
   @Test
   void healthyRunOnThreeDronesIsValid() throws Exception {
-    Patience.untilUndisturbed(
-        () -> {
-          try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(5)));
-              StubClient client = new StubClient(server)) {
-            var load = Truth.rate(500, Duration.ofSeconds(4));
+    var load = Truth.rate(100, Duration.ofSeconds(4));
 
-            RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+    RunReport report = new Lockstep().runCalls(load, number -> 10, number -> true);
 
-            assertThat(report).passed().hasNoErrors();
-            assertThat(report).dropped().isZero();
-            assertThat(server.log()).hasSize(2_000);
-          }
-        });
+    assertThat(report).passed().hasNoErrors();
+    assertThat(report).dropped().isZero();
+    assertThat(report).succeeded().isEqualTo(400);
   }
 
   @Test
   void doesNotBlameGeneratorForSlowTarget() throws Exception {
-    Patience.untilUndisturbed(
-        () -> {
-          try (StubServer server = StubServer.start(StubScript.after(Duration.ofSeconds(1)));
-              StubClient client = new StubClient(server)) {
-            var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
+    var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
 
-            RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+    // The first 60 arrivals take all places, which are free again from 1.5 s on.
+    RunReport report = new Lockstep().runCalls(load, number -> 1_490, number -> number % 150 < 60);
 
-            assertThat(report).doesNotHaveVerdict(Verdict.INVALID).isBalanced();
-            assertThat(report.totals().dropped().limit()).isGreaterThan(80);
-            assertThat(report.totals().dropped().generator()).isZero();
-            assertThat(report).started().isEqualTo(server.log().size());
-          }
-        });
+    assertThat(report).hasVerdict(Verdict.FAILED).isBalanced();
+    assertThat(report.invalid()).isEmpty();
+    assertThat(report.totals().dropped()).isEqualTo(new Totals.Dropped(180, 0, 0));
+    assertThat(report).started().isEqualTo(120);
   }
 
   @Test
@@ -107,33 +95,37 @@ class TrustTest {
             .scenario("nothing", it -> {})
             .threshold(p95("nothing").below(Duration.ofMillis(100)))
             .build();
+    Lockstep lockstep = new Lockstep();
+    Orca.Builder late = lockstep.builder(plan).clock(new LateClock(lockstep.clock()));
 
-    RunReport report = LoadTestRunner.run(Truth.run(plan).clock(new LateClock()));
+    RunReport report = lockstep.run(late, Duration.ofSeconds(2), 0);
 
-    assertThat(report).hasVerdict(Verdict.INVALID).isBalanced().started().isEqualTo(400);
+    assertThat(report)
+        .hasVerdict(Verdict.INVALID)
+        .hasReason("threshold undecided: p95(nothing)")
+        .hasReason("generator lag could explain it");
+    assertThat(report).isBalanced().started().isEqualTo(400);
     assertThat(report.thresholds().getFirst())
         .extracting(ThresholdResult::state, ThresholdResult::explanation)
         .containsExactly(ThresholdResult.State.UNDECIDED, "generator lag could explain it");
   }
 
   /** Wakes those who start arrivals 0.4 s late. */
-  private static final class LateClock implements Clock {
-    private final Clock system = Clock.system();
-
+  private record LateClock(Clock clock) implements Clock {
     @Override
     public long nanos() {
-      return system.nanos();
+      return clock.nanos();
     }
 
     @Override
     public long wallNanos() {
-      return system.wallNanos();
+      return clock.wallNanos();
     }
 
     @Override
     public void sleepUntil(long nanos) throws InterruptedException {
       boolean starts = Thread.currentThread().getName().equals("orca-arrivals-load");
-      system.sleepUntil(starts ? nanos + 400_000_000 : nanos);
+      clock.sleepUntil(starts ? nanos + 400_000_000 : nanos);
     }
   }
 

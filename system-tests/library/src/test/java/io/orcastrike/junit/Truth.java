@@ -6,14 +6,11 @@ import static io.orcastrike.api.Rate.perSecond;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubServer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** What tests against a {@link StubServer} have in common. */
 final class Truth {
@@ -35,9 +32,9 @@ final class Truth {
     return Orca.test(() -> parameters -> plan).drones(3);
   }
 
-  /** As {@link #run}, for tests of something else than trust: the machine need not be quiet. */
+  /** As {@link #run}, for a run that neither a busy machine nor a frozen JVM disturbs. */
   static Orca.Builder runAnywhere(Plan plan) {
-    return run(plan).maxLag(Duration.ofMinutes(1));
+    return run(plan).maxLag(Duration.ofMinutes(1)).clock(new FreezeProofClock());
   }
 
   /** The time of each request by the server's log, sorted. */
@@ -53,35 +50,10 @@ final class Truth {
     return calls.stream().mapToLong(call -> call.endNanos() - call.beginNanos()).sorted().toArray();
   }
 
-  /** The time of each call that the server does not know of, sorted. */
-  static long[] overheadNanos(List<StubServer.Request> log, List<StubClient.Call> calls) {
-    Map<String, StubServer.Request> requests =
-        log.stream().collect(Collectors.toMap(StubServer.Request::path, Function.identity()));
-    return calls.stream()
-        .mapToLong(
-            call -> {
-              StubServer.Request request = requests.get(call.path());
-              long known = request.repliedNanos().orElseThrow() - request.arrivedNanos();
-              return call.endNanos() - call.beginNanos() - known;
-            })
-        .sorted()
-        .toArray();
-  }
-
   /** The value that a share of all does not exceed. */
   static double micros(long[] sortedNanos, double percent) {
     int rank = (int) Math.ceil(sortedNanos.length * percent / 100);
     return sortedNanos[Math.max(0, rank - 1)] / 1e3;
-  }
-
-  /** How many arrived in each whole second since the first. */
-  static List<Long> arrivalsBySecond(List<StubServer.Request> log) {
-    Map<Long, Long> counts =
-        log.stream()
-            .map(request -> (request.arrivedNanos() - log.get(0).arrivedNanos()) / 1_000_000_000L)
-            .collect(
-                Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-    return List.copyOf(counts.values());
   }
 
   /** When a request arrived, since the first. */

@@ -3,6 +3,9 @@ package io.orcastrike.junit;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
@@ -10,9 +13,12 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,8 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class TruthTest {
   private static final int RATE = 400;
-  private static final Duration LENGTH = Duration.ofSeconds(6);
-  private static final double[] PERCENTS = {10, 50, 75, 90, 95, 99};
+  private static final Duration LENGTH = Duration.ofSeconds(3);
 
   /** HdrHistogram keeps three digits; microseconds are cut off. */
   private static final double DIGITS = 0.001;
@@ -31,63 +36,64 @@ class TruthTest {
       (number, elapsed) ->
           StubScript.Reply.after(Duration.ofNanos(10_000_000 + number * 7_919 % 5_000 * 10_000));
 
+  private final Clock clock = new FreezeProofClock();
+  private final Queue<Long> aroundSteps = new ConcurrentLinkedQueue<>();
+
+  /**
+   * The server's time of a request lies within the client's, that within the step's, and that
+   * within the time around the step. So every percentile has this order too, whatever the delays.
+   */
   @Test
   void countsAndPercentilesMatchServerLog() throws Exception {
-    Patience.untilUndisturbed(() -> measure());
-  }
-
-  private static void measure() throws Exception {
-    try (StubServer server = StubServer.start(SCRIPT);
+    StubScript script = SCRIPT.stalling(Duration.ofSeconds(1), Duration.ofMillis(300));
+    try (StubServer server = StubServer.start(script, clock);
         StubClient client = new StubClient(server)) {
-      var load = Truth.rate(RATE, LENGTH).grace(Duration.ofSeconds(5));
+      Plan plan =
+          Plan.named("truth")
+              .load("load", Truth.rate(RATE, LENGTH))
+              .scenario("call", it -> call(it, client))
+              .build();
 
-      RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+      RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan).clock(clock));
 
       List<StubServer.Request> log = server.log();
       assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
       assertThat(report).planned().isEqualTo(RATE * LENGTH.toSeconds()).isEqualTo(log.size());
       assertThat(report).iterations().count().isEqualTo(log.size());
       assertThat(report).step("get").count().isEqualTo(log.size());
-      compare(report, log, client.calls());
+      compare(report, Truth.serverNanos(log), Truth.clientNanos(client.calls()));
     }
   }
 
-  private static void compare(
-      RunReport report, List<StubServer.Request> log, List<StubClient.Call> calls) {
-    long[] server = Truth.serverNanos(log);
-    long[] client = Truth.clientNanos(calls);
-    long[] overhead = Truth.overheadNanos(log, calls);
-    Figures.state(
-        "client overhead, us",
-        String.format(
-            Locale.ROOT,
-            "p50 %.0f, p90 %.0f, p99 %.0f, max %.0f",
-            Truth.micros(overhead, 50),
-            Truth.micros(overhead, 90),
-            Truth.micros(overhead, 99),
-            Truth.micros(overhead, 100)));
+  private void call(Iteration it, StubClient client) throws Exception {
+    long begin = clock.nanos();
+    it.step("get", client::call);
+    aroundSteps.add(clock.nanos() - begin);
+  }
+
+  private void compare(RunReport report, long[] server, long[] client) {
+    long[] around = aroundSteps.stream().mapToLong(Long::longValue).sorted().toArray();
     Distribution orca =
         report
             .find(new SeriesKey("load", "call", "get", IterationOutcome.SUCCEEDED, false))
             .orElseThrow()
             .judged();
-    for (double percent : PERCENTS) {
-      double truth = Truth.micros(server, percent);
-      double clients = Truth.micros(client, percent) - truth;
-      double error = orca.percentile(percent).orElseThrow() - truth - clients;
-      Figures.state(
-          String.format(Locale.ROOT, "p%.0f, us", percent),
-          String.format(
-              Locale.ROOT,
-              "server %.0f, client %.0f more, orca %.0f more: %.3f%%",
-              truth,
-              clients,
-              error,
-              100 * error / truth));
+    for (int percent = 1; percent <= 100; percent++) {
+      double inside = Truth.micros(client, percent);
+      double outside = Truth.micros(around, percent);
+      assertThat(Truth.micros(server, percent)).as("p%s", percent).isLessThanOrEqualTo(inside);
       assertThat(orca.percentile(percent).orElseThrow())
-          .as("p%s, server %.0f us, client's own %.0f us", percent, truth, clients)
-          .isBetween(
-              (long) (truth * (1 - DIGITS)) - 1, (long) ((truth + clients) * (1 + DIGITS)) + 1);
+          .as("p%s", percent)
+          .isBetween((long) inside, (long) (outside * (1 + DIGITS)) + 1);
     }
+    Figures.state(
+        "p50, us",
+        String.format(
+            Locale.ROOT,
+            "server %.0f, client %.0f, orca %d, around the step %.0f",
+            Truth.micros(server, 50),
+            Truth.micros(client, 50),
+            orca.percentile(50).orElseThrow(),
+            Truth.micros(around, 50)));
   }
 }
