@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.loader.TestFiles;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -116,7 +117,12 @@ class ContextClassLoaderTest {
   void usesTestClassLoaderInEveryCallOfRun() throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     RunReport report =
-        Orca.test(files::find, "watcher").drones(2).maxLag(Duration.ofHours(1)).start().await();
+        Orca.test(files::find, "watcher")
+            .drones(2)
+            .maxLag(Duration.ofHours(1))
+            .clock(new FreezeProofClock())
+            .start()
+            .await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(noted).containsOnlyOnceElementsOf(List.of("setUp", "tearDown"));
     assertThat(noted).hasSameElementsAs(EVERYWHERE);

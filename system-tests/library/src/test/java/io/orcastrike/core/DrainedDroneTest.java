@@ -4,13 +4,17 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -25,31 +29,41 @@ import org.junit.jupiter.api.Timeout;
 class DrainedDroneTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
+  private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm = Swarm.on(transport).timeScale(0.3);
   private final CountDownLatch loading = new CountDownLatch(1);
   private final CountDownLatch mayEnd = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
-  private final ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan());
+  private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
   private volatile AutoCloseable state = () -> {};
   private SwarmDrone drone;
 
-  private Plan plan() {
-    return Plan.named("tiny")
-        .load("load", arrivalRate(perSecond(20)).hold(length).grace(LONG))
-        .scenario(
-            "scenario",
-            it -> {
-              it.userState("state", () -> state);
-              loading.countDown();
-              mayEnd.await();
-            })
-        .build();
+  private final class Tiny implements LoadTest {
+    @Override
+    public Plan plan(Parameters parameters) {
+      return Plan.named("tiny")
+          .load("load", arrivalRate(perSecond(20)).hold(length).grace(LONG))
+          .scenario(
+              "scenario",
+              it -> {
+                it.userState("state", () -> state);
+                loading.countDown();
+                mayEnd.await();
+              })
+          .build();
+    }
+
+    /** Hangs if the state does, which alone is given up after only 10 s of real time. */
+    @Override
+    public void cleanup() throws Exception {
+      state.close();
+    }
   }
 
   @BeforeEach
   void start() throws Exception {
-    drone = Orca.drone(loader, swarm).name("a").start();
+    drone = Orca.drone(loader, swarm).clock(clock).name("a").start();
   }
 
   @AfterEach
@@ -60,7 +74,7 @@ class DrainedDroneTest {
   }
 
   private Orca.Builder lead() {
-    return Orca.test(loader, loader.name()).on(swarm).maxLag(Duration.ofHours(1));
+    return Orca.test(loader, loader.name()).on(swarm).clock(clock).maxLag(Duration.ofHours(1));
   }
 
   private FutureTask<Void> draining(Duration max) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -184,7 +185,8 @@ class EmbeddedRunTest {
         .parameter("rate", "" + rate)
         .seed(seed)
         .drones(2)
-        .maxLag(Duration.ofHours(1));
+        .maxLag(Duration.ofHours(1))
+        .clock(new FreezeProofClock());
   }
 
   @Test

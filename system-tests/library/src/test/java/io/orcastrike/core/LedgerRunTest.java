@@ -13,6 +13,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.LedgerResult;
@@ -21,6 +22,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -379,9 +381,10 @@ class LedgerRunTest {
             .build();
     ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
     try (InProcessTransport transport = new InProcessTransport()) {
-      Swarm swarm = Swarm.on(transport).timeScale(0.1);
-      try (SwarmDrone drone = Orca.drone(loader, swarm).start()) {
-        Orca.test(loader, loader.name()).on(swarm).folder(folder).start().await();
+      Swarm swarm = Swarm.on(transport).timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
+      Clock clock = new FreezeProofClock();
+      try (SwarmDrone drone = Orca.drone(loader, swarm).clock(clock).start()) {
+        Orca.test(loader, loader.name()).on(swarm).clock(clock).folder(folder).start().await();
       }
     }
     assertThat(calls).hasValue(2);

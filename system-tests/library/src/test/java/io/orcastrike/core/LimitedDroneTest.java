@@ -14,11 +14,13 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,11 +38,15 @@ class LimitedDroneTest {
   private static final DroneLimits LIMITS =
       DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
 
+  private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
       Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
-  private final CountDownLatch loading = new CountDownLatch(1);
+
+  /** A drone may begin a moment before its leader accepts commands. */
+  private final CountDownLatch loading = new CountDownLatch(10);
+
   private volatile Duration length = Duration.ofSeconds(1);
   private volatile String target = "https://shop.test.example";
   private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
@@ -69,7 +75,7 @@ class LimitedDroneTest {
   }
 
   LimitedDroneTest() throws Exception {
-    drone = Orca.drone(loader, swarm).name("d1").limits(LIMITS).start();
+    drone = Orca.drone(loader, swarm).clock(clock).name("d1").limits(LIMITS).start();
   }
 
   @AfterEach
@@ -80,11 +86,15 @@ class LimitedDroneTest {
   }
 
   private Run lead(double scale) throws Exception {
+    return builder(scale).start();
+  }
+
+  private Orca.Builder builder(double scale) {
     return Orca.test(loader, loader.name())
         .on(swarm)
+        .clock(clock)
         .scale(scale)
-        .maxLag(Duration.ofHours(1))
-        .start();
+        .maxLag(Duration.ofHours(1));
   }
 
   @Test
@@ -101,8 +111,7 @@ class LimitedDroneTest {
   @Test
   void refusesBeforePreparingAndReportsReason() throws Exception {
     target = "https://shop.example";
-    Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(5));
-    RunReport report = Orca.test(loader, loader.name()).on(hasty).scale(3).start().await();
+    RunReport report = builder(3).swarmSize(1).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .map(Notice::toString)
@@ -138,7 +147,8 @@ class LimitedDroneTest {
             .namespace(swarm.namespace())
             .timeScale(swarm.timeScale())
             .quorumWithin(swarm.quorumWithin());
-    try (SwarmDrone deceived = Orca.drone(loader, boundless).name("d2").limits(LIMITS).start()) {
+    try (SwarmDrone deceived =
+        Orca.drone(loader, boundless).clock(clock).name("d2").limits(LIMITS).start()) {
       Run run = lead(1);
       loading.await();
       SteeringResponse tooFast = run.steer(new SteeringCommand.Rate(3), "a test");

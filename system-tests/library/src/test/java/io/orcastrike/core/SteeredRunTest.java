@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -36,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SteeredRunTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  private final CountDownLatch begun = new CountDownLatch(1);
+  /** A drone may begin a moment before its leader accepts commands. */
+  private final CountDownLatch begun = new CountDownLatch(15);
 
   private Run running(LoadProfile profile) throws Exception {
     Run run = new Script().load(profile, it -> begun.countDown()).run().drones(2).start();
@@ -158,8 +160,17 @@ class SteeredRunTest {
 
   @Test
   void rejectsCommandsNearEndOfLoad() throws Exception {
-    Run run = running(arrivalRate(perSecond(50)).hold(Duration.ofMillis(900)));
-    refused(run, new SteeringCommand.Rate(2), "the load ");
+    CountDownLatch steered = new CountDownLatch(1);
+    Scenario.Body body =
+        it -> {
+          begun.countDown();
+          steered.await();
+        };
+    LoadProfile load = arrivalRate(perSecond(50)).hold(Duration.ofMillis(900));
+    Run run = new Script().load(load, body).run().drones(2).start();
+    begun.await();
+    refused(run, new SteeringCommand.Rate(2), "too late: the load ends at");
+    steered.countDown();
     assertThat(run.await().totals().planned()).isEqualTo(45);
   }
 

@@ -10,6 +10,7 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
@@ -17,6 +18,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
@@ -36,8 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Drones that wait for runs, and leaders that find them: on a bus within this process. */
 @Timeout(60)
 class SwarmRunTest {
+  private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm = Swarm.on(transport).namespace("tests").timeScale(0.1);
+  private final Swarm swarm =
+      Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final List<SwarmDrone> drones = new ArrayList<>();
   private final Queue<Long> numbers = new ConcurrentLinkedQueue<>();
   private final CountDownLatch loading = new CountDownLatch(3);
@@ -58,13 +62,17 @@ class SwarmRunTest {
   }
 
   private SwarmDrone drone(String name) throws Exception {
-    SwarmDrone drone = Orca.drone(loader, swarm).name(name).start();
+    SwarmDrone drone = Orca.drone(loader, swarm).clock(clock).name(name).start();
     drones.add(drone);
     return drone;
   }
 
   private Orca.Builder lead(int quorum) {
-    return Orca.test(loader, loader.name()).on(swarm).drones(quorum).maxLag(Duration.ofHours(1));
+    return Orca.test(loader, loader.name())
+        .on(swarm)
+        .clock(clock)
+        .drones(quorum)
+        .maxLag(Duration.ofHours(1));
   }
 
   @AfterEach
@@ -82,10 +90,11 @@ class SwarmRunTest {
     Plan plan =
         Script.plan(arrivalRate(perSecond(30)).hold(Duration.ofHours(1)), it -> it.row(rows));
     ClassPathLoader mistaken = new ClassPathLoader(() -> parameters -> plan);
-    drones.add(Orca.drone(mistaken, swarm).name("a").start());
-    drones.add(Orca.drone(mistaken, swarm).name("b").start());
+    drones.add(Orca.drone(mistaken, swarm).clock(clock).name("a").start());
+    drones.add(Orca.drone(mistaken, swarm).clock(clock).name("b").start());
 
-    RunReport report = Orca.test(mistaken, mistaken.name()).on(swarm).drones(2).start().await();
+    RunReport report =
+        Orca.test(mistaken, mistaken.name()).on(swarm).clock(clock).drones(2).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(report.losses()).isEmpty();
@@ -121,7 +130,7 @@ class SwarmRunTest {
         test -> {
           throw new TestNotFoundException("this drone may not run " + test);
         };
-    drones.add(Orca.drone(strict, swarm).name("strict").start());
+    drones.add(Orca.drone(strict, swarm).clock(clock).name("strict").start());
     Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(2));
     RunReport report = lead(1).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);

@@ -4,10 +4,12 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.junit.LoadTestRunner;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +24,7 @@ class ShopRunTest {
 
   @Test
   void runsAllShopperSteps() throws Exception {
-    RunReport report = run(Map.of("rate", "40", "duration", "6s"));
+    RunReport report = run(new FreezeProofClock(), Map.of("rate", "40", "duration", "6s"));
 
     assertThat(report).isBalanced().hasNoErrors();
     assertThat(report).checkRate("has items").isEqualTo(1);
@@ -40,6 +42,7 @@ class ShopRunTest {
   void responseTimeIncludesStallThatServiceTimeMisses() throws Exception {
     RunReport report =
         run(
+            Clock.system(),
             Map.of(
                 "rate", "60",
                 "duration", "8s",
@@ -55,8 +58,9 @@ class ShopRunTest {
     assertThat(report).scenario("browse").service().p99().isLessThan(ofMillis(1_000));
   }
 
-  private static RunReport run(Map<String, String> parameters) throws InterruptedException {
+  private static RunReport run(Clock clock, Map<String, String> parameters)
+      throws InterruptedException {
     return LoadTestRunner.run(
-        Orca.test(ShopTest::new).drones(3).parameters(parameters).maxLag(BUSY));
+        Orca.test(ShopTest::new).drones(3).parameters(parameters).maxLag(BUSY).clock(clock));
   }
 }

@@ -7,11 +7,13 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -34,8 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Drones that have nothing run a test that their leader sends. */
 @Timeout(60)
 class InlineRunTest {
+  private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm = Swarm.on(transport).namespace("tests").timeScale(0.1);
+  private final Swarm swarm =
+      Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofMinutes(1));
   private final List<SwarmDrone> drones = new ArrayList<>();
   @TempDir Path folder;
 
@@ -44,12 +48,17 @@ class InlineRunTest {
   }
 
   private void drone(String name) throws IOException {
-    drones.add(Orca.drone(InlineRunTest::nothing, swarm).name(name).acceptInline().start());
+    drones.add(
+        Orca.drone(InlineRunTest::nothing, swarm).clock(clock).name(name).acceptInline().start());
   }
 
   private void drone(String name, LibraryResolver libraries) throws IOException {
     drones.add(
-        Orca.drone(InlineRunTest::nothing, swarm).name(name).acceptInline(libraries).start());
+        Orca.drone(InlineRunTest::nothing, swarm)
+            .clock(clock)
+            .name(name)
+            .acceptInline(libraries)
+            .start());
   }
 
   @AfterEach
@@ -68,7 +77,13 @@ class InlineRunTest {
     drone("b");
     for (int run = 1; run <= 2; run++) {
       RunReport report =
-          Orca.test(bundle).on(swarm).drones(2).maxLag(Duration.ofHours(1)).start().await();
+          Orca.test(bundle)
+              .on(swarm)
+              .clock(clock)
+              .drones(2)
+              .maxLag(Duration.ofHours(1))
+              .start()
+              .await();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(report.drones()).extracting(DroneResult::name).containsExactly("a", "b");
       assertThat(report.totals().succeeded()).isEqualTo(20);
@@ -95,7 +110,8 @@ class InlineRunTest {
 
     try (Run run =
         Orca.test(bundle, same)
-            .on(swarm.quorumWithin(Duration.ofMinutes(1)))
+            .on(swarm)
+            .clock(clock)
             .drones(2)
             .maxLag(Duration.ofHours(1))
             .sink(refusals)
@@ -147,9 +163,9 @@ class InlineRunTest {
   @Test
   void endsAtOnceWhenItsOnlyDroneRejectsInlineTests() throws Exception {
     InlineBundle bundle = Packed.shop(folder, 1);
-    drones.add(Orca.drone(InlineRunTest::nothing, swarm).name("a").start());
+    drones.add(Orca.drone(InlineRunTest::nothing, swarm).clock(clock).name("a").start());
     Swarm patient = swarm.quorumWithin(Duration.ofHours(1));
-    RunReport report = Orca.test(bundle).on(patient).swarmSize(1).start().await();
+    RunReport report = Orca.test(bundle).on(patient).clock(clock).swarmSize(1).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons().toString()).contains("a refused: this drone has no test");
   }
