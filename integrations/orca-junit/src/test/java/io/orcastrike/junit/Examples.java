@@ -173,6 +173,10 @@ final class Examples {
     @Timeout(value = 500, unit = TimeUnit.MILLISECONDS)
     @OrcaTest(Endless.class)
     void ends() {}
+
+    @Timeout(value = 1, unit = TimeUnit.NANOSECONDS)
+    @OrcaTest(Endless.class)
+    void endsBeforeItsLoad() {}
   }
 
   @ExtendWith(OrcaExtension.class)

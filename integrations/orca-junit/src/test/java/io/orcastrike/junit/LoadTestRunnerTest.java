@@ -26,10 +26,12 @@ class LoadTestRunnerTest {
         parameters ->
             Plan.named("small").load("load", iterations(5)).scenario("scenario", it -> {}).build();
 
-    RunReport report = LoadTestRunner.run(() -> test);
+    RunReport byDefault = LoadTestRunner.run(() -> test);
+    RunReport lenient = LoadTestRunner.run(Orca.test(() -> test).maxLag(Duration.ofHours(1)));
 
-    assertThat(report).passed().isBalanced();
-    assertThat(report).succeeded().isEqualTo(5);
+    // By default, the verdict also depends on the machine.
+    assertThat(byDefault).isComplete().isBalanced().succeeded().isEqualTo(5);
+    assertThat(lenient).passed().isBalanced().succeeded().isEqualTo(5);
   }
 
   @Test

@@ -201,7 +201,9 @@ class OrcaTestTest {
     EngineExecutionResults results = run(Examples.Stuck.class);
 
     assertThat(failure(results, "ends")).hasMessageContaining("timed out after 500 milliseconds");
-    assertThat(published(results)).hasSize(1);
+    assertThat(failure(results, "endsBeforeItsLoad"))
+        .hasMessageContaining("timed out after 1 nano");
+    assertThat(published(results)).hasSize(2);
   }
 
   @Test
