@@ -5,7 +5,6 @@ import static io.orcastrike.samples.diagnosis.Draw.Trait.EXPORTS;
 import static io.orcastrike.samples.diagnosis.Draw.Trait.TIMEOUT;
 import static io.orcastrike.samples.diagnosis.Draw.Trait.USERS;
 import static io.orcastrike.samples.diagnosis.Draw.Trait.VIRTUAL;
-import static io.orcastrike.samples.diagnosis.Outcome.NOT_PASSED;
 import static io.orcastrike.samples.diagnosis.Outcome.QUIET;
 import static io.orcastrike.samples.diagnosis.Outcome.TRUE;
 import static java.time.Duration.ofSeconds;
@@ -39,12 +38,16 @@ class DiagnosisTest {
         List.of(
             new Draw(1, Fault.SLOW_QUERY, Site.PRICE, 0, 0.5, Set.of(DECOY)),
             new Draw(2, Fault.MONITOR, Site.ISSUE, 0, 0.5, Set.of(TIMEOUT)),
-            new Draw(3, Fault.BACKGROUND_JOB, Site.PRICE, 0, 0.5, Set.of(EXPORTS)),
-            new Draw(4, Fault.NONE, Site.PRICE, 0, 0.5, Set.of(VIRTUAL, EXPORTS, USERS)));
-    List<Outcome> outcomes = Judge.judge(draws, ofSeconds(10), 1);
-    assertThat(outcomes).startsWith(TRUE, TRUE, TRUE);
-    // On a busy machine, even the healthy target is slow.
-    assertThat(outcomes.getLast()).isIn(QUIET, NOT_PASSED);
+            new Draw(3, Fault.BACKGROUND_JOB, Site.PRICE, 0, 0.5, Set.of(EXPORTS)));
+    assertThat(Judge.judge(draws, ofSeconds(10), 1)).containsExactly(TRUE, TRUE, TRUE);
+  }
+
+  /** Needs a quiet machine: on a busy one, even the healthy target is slow. */
+  @Test
+  @Tag("long")
+  void findsNothingInHealthyTarget() throws Exception {
+    Draw draw = new Draw(4, Fault.NONE, Site.PRICE, 0, 0.5, Set.of(VIRTUAL, EXPORTS, USERS));
+    assertThat(Judge.judge(List.of(draw), ofSeconds(10), 1)).containsExactly(QUIET);
   }
 
   @Test
