@@ -1,0 +1,49 @@
+package io.orcastrike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.redis.RedisServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands {@code lead} and {@code drone} in this process, connected through a Redis. */
+@Timeout(180)
+class LeadTest {
+  @TempDir Path folder;
+  @TempDir Path elsewhere;
+
+  @Test
+  void sendsDroneOnlyTheFileThatTheTestReads() throws Exception {
+    Files.writeString(folder.resolve("names.csv"), "name\nann\n");
+    Files.writeString(folder.resolve("admin.env"), "PASSWORD=made-up\n");
+    Files.writeString(
+        folder.resolve("Small.java"),
+        "// The login is in \"admin.env\".\n" + Sources.feeding("Small", "names.csv"));
+    TestConsole leader = new TestConsole().in(folder).toleratingLag();
+    TestConsole drone = new TestConsole().in(elsewhere);
+
+    try (RedisServer redis = RedisServer.start()) {
+      String on = "--on=redis://" + redis.hostAndPort();
+      FutureTask<Integer> serving =
+          new FutureTask<>(
+              () -> drone.run("drone", on, "--accept-inline", "--runs=1", "--run-within=2m"));
+      Thread.ofPlatform().daemon().start(serving);
+
+      int exitCode = leader.run("lead", "Small.java", on, "--out=out");
+
+      assertThat(exitCode).as(leader.err() + leader.out() + drone.err()).isZero();
+      assertThat(serving.get()).as(drone.err()).isZero();
+    }
+    assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
+    assertThat(leader.out()).startsWith("PASSED").contains("planned 6  started 6  finished 6");
+    try (var sent = new ZipFile(folder.resolve("out/test.jar").toFile())) {
+      assertThat(sent.getEntry("names.csv")).isNotNull();
+      assertThat(sent.getEntry("admin.env")).isNull();
+    }
+  }
+}
