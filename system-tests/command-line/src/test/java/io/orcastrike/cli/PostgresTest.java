@@ -55,6 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class PostgresTest {
   private static final String READ_PETS = "select max(id) from public.pets";
+  private static final String CREATE_EXTENSION =
+      "CREATE SCHEMA orca AUTHORIZATION monitor; CREATE EXTENSION pg_stat_statements SCHEMA orca";
 
   @TempDir static Path home;
   private static PostgresServer server;
@@ -264,8 +266,8 @@ class PostgresTest {
       assertThat(report.totals().succeeded()).isEqualTo(10);
       assertThat(report.costs()).isEmpty();
       assertThat(warnings(report))
-          .contains("the extension is missing; run CREATE EXTENSION pg_stat_statements")
-          .contains("GRANT pg_monitor", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
+          .contains("the extension is missing; run this in the database: " + CREATE_EXTENSION)
+          .contains("GRANT pg_monitor TO nosy", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
           .contains("USAGE on the extension's schema", "/a: no data: ");
       assertThat(server.logged("FATAL:  password authentication failed")).isOne();
       Markers.assertNoneIn(Markers.files(out));
@@ -315,11 +317,25 @@ class PostgresTest {
     RunReport report = run(server.url(database, "shop"), 1, replace);
 
     assertThat(plantedCalls()).isZero();
-    assertThat(warnings(report)).contains("could run code as this user", "SET SCHEMA orca");
+    assertThat(warnings(report)).contains("could run code as this user");
   }
 
   @Test
-  void readsStatementsOfAnotherOwnerAfterTheRemedyOrAsThatOwner() throws Exception {
+  void callsNoFunctionThatAnotherUserOwnsUntilTheRemedyIsApplied() throws Exception {
+    server.execute(database, "alter function \"Stats\".pg_stat_statements(boolean) owner to app");
+    String remedy = "DROP EXTENSION pg_stat_statements; " + CREATE_EXTENSION;
+
+    RunReport before = run(server.url(database, "monitor"), 1, this::readPets);
+    server.execute(database, remedy);
+    RunReport after = run(server.url(database, "monitor"), 1, this::readPets);
+
+    assertThat(before.statements()).isEmpty();
+    assertThat(warnings(before)).contains("could run code as this user", remedy);
+    assertThat(after.statements()).extracting(StatementResult::text).contains(READ_PETS);
+  }
+
+  @Test
+  void readsStatementsAsTheOwnerOrAfterTheExtensionWasMoved() throws Exception {
     server.execute(
         database,
         "alter extension pg_stat_statements set schema public",

@@ -42,16 +42,17 @@ final class Statistics implements AutoCloseable {
 
   private final Connection connection;
   private boolean isPrivileged;
+  private String user = "";
   private String tracking = "";
 
   /** The extension's schema, quoted; empty while the database lacks the extension. */
   private String schema = "";
 
   /**
-   * Whether the schema's owner could act as this user anyway. An owner can rename the schema at any
-   * time, and put a function of the same name in place of the extension's.
+   * Whether the owners of the extension, its schema and its function could act as this user anyway.
+   * Each of them can put another function in place of the extension's at any time.
    */
-  private boolean trustsSchema;
+  private boolean trustsOwners;
 
   Statistics(Connection connection) {
     this.connection = connection;
@@ -59,41 +60,50 @@ final class Statistics implements AutoCloseable {
 
   /** Returns why statements cannot be read, and the remedy. A migration may yet bring that. */
   Optional<String> obstacle() throws SQLException {
-    if (!trustsSchema || !isPrivileged) {
+    if (!trustsOwners || !isPrivileged) {
       query(
           """
           select pg_has_role('pg_read_all_stats', 'usage'),
             coalesce(current_setting('pg_stat_statements.track', true), ''),
             coalesce(max(extnamespace::regnamespace::text), ''),
-            bool_and(pg_has_role(
-              case nspowner when 'pg_database_owner'::regrole then datdba else nspowner end,
-              session_user, 'member'))
-          from pg_extension join pg_namespace on pg_namespace.oid = extnamespace, pg_database
+            bool_and(pg_has_role(extowner, session_user, 'member')
+              and pg_has_role(proowner, session_user, 'member')
+              and pg_has_role(
+                case nspowner when to_regrole('pg_database_owner') then datdba else nspowner end,
+                session_user, 'member')),
+            quote_ident(session_user)
+          from pg_extension join pg_namespace on pg_namespace.oid = extnamespace
+            join pg_proc on pronamespace = extnamespace and proname = extname, pg_database
           where extname = 'pg_stat_statements' and datname = current_database()
           """,
           row -> {
             isPrivileged = row.getBoolean(1);
             tracking = row.getString(2);
             schema = row.getString(3);
-            trustsSchema = row.getBoolean(4);
+            trustsOwners = row.getBoolean(4);
+            user = row.getString(5);
           });
     }
+    String create =
+        "CREATE SCHEMA orca AUTHORIZATION %s; CREATE EXTENSION pg_stat_statements SCHEMA orca"
+            .formatted(user);
     if (!isPrivileged) {
       return Optional.of(
-          "the user may not see the statements of others; run GRANT pg_monitor TO the user");
+          "the user may not see the statements of others; run GRANT pg_monitor TO " + user);
     } else if (tracking.isEmpty()) {
       return Optional.of(
           "pg_stat_statements is not loaded; add it to shared_preload_libraries, restart the"
-              + " server, and run CREATE EXTENSION pg_stat_statements in this database");
+              + " server, and run this in the database: "
+              + create);
     } else if (tracking.equals("none")) {
       return Optional.of("pg_stat_statements.track is none; set it to top");
     } else if (schema.isEmpty()) {
+      return Optional.of("the extension is missing; run this in the database: " + create);
+    } else if (!trustsOwners) {
       return Optional.of(
-          "the extension is missing; run CREATE EXTENSION pg_stat_statements in this database");
-    } else if (!trustsSchema) {
-      return Optional.of(
-          "the owner of the extension's schema could run code as this user; run CREATE SCHEMA orca"
-              + " AUTHORIZATION the user, and ALTER EXTENSION pg_stat_statements SET SCHEMA orca");
+          "the owner of the extension or its schema could run code as this user; run this as a"
+              + " superuser: DROP EXTENSION pg_stat_statements; "
+              + create);
     }
     return Optional.empty();
   }
