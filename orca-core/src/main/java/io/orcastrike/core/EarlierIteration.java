@@ -116,7 +116,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
       return false;
     }
     if (schedule.profile() instanceof Users) {
-      // One user may have had all turns. Those on a lost drone may not have been counted.
+      // One user may have had all turns. Turns on a lost drone may not have been counted.
       return !schedule.hasRunOut(number)
           && (number / Math.max(1, schedule.users()) < totals.planned() || !run.losses().isEmpty());
     }

@@ -33,6 +33,8 @@ final class JmxCalls implements InvocationHandler {
   private static final byte[] MANY_CALLS = {'J', 'R', 'M', 'I', 0, 2, 0x4b};
 
   private static final int ACKNOWLEDGED = 0x4e;
+  private static final int PING = 0x52;
+  private static final int PONG = 0x53;
 
   private final JmxPort target;
 
@@ -59,7 +61,7 @@ final class JmxCalls implements InvocationHandler {
     } else if (method.getName().equals("close")) {
       isClosed = true;
     }
-    Socket kept = idle.poll();
+    Socket kept = takeIdle();
     Socket socket = kept == null ? target.connect() : kept;
     boolean hasSucceeded = false;
     try {
@@ -78,13 +80,29 @@ final class JmxCalls implements InvocationHandler {
       } else {
         socket.close();
       }
-      // After a failure the others may be broken too, and the connector may drop this object.
+      // After a failure the connector may drop this object without closing it.
       if (isClosed || !hasSucceeded) {
         for (Socket each = idle.poll(); each != null; each = idle.poll()) {
           each.close();
         }
       }
     }
+  }
+
+  /** Returns a connection that still answers, as RMI does: a proxy may close an idle one. */
+  private @Nullable Socket takeIdle() throws IOException {
+    for (Socket each = idle.poll(); each != null; each = idle.poll()) {
+      try {
+        each.getOutputStream().write(PING);
+        if (each.getInputStream().read() == PONG) {
+          return each;
+        }
+      } catch (IOException e) {
+        // try the next one, or connect again
+      }
+      each.close();
+    }
+    return null;
   }
 
   /** Both sides state the client's host and port, which JMX does not use. */

@@ -156,7 +156,8 @@ final class JmxPort implements RMIServer {
       try {
         JmxReply.read(new ByteArrayInputStream(reply), void.class);
       } catch (Exception e) {
-        throw new IOException(e);
+        // The JDK logs this message if a later login fails, so it must not quote the target.
+        throw new IOException("the login failed", e);
       }
     }
     JmxPort stated = stubIn(reply, host);
@@ -182,6 +183,7 @@ final class JmxPort implements RMIServer {
         usesTls ? new SslRMIClientSocketFactory().createSocket(host, port) : new Socket(host, port);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
+    socket.setKeepAlive(true); // ends the wait for a host that has vanished
     return socket;
   }
 

@@ -55,8 +55,8 @@ public final class Session implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /**
-   * Also of the JDK's thread that downloads the events. An exception that ends it may be the
-   * target's, whose text must not be printed as it is.
+   * The group of this session's threads, including the JDK's thread that downloads the events. An
+   * exception that ends one may be the target's, whose text must not be printed as it is.
    */
   private final ThreadGroup threads =
       new ThreadGroup(THREAD) {

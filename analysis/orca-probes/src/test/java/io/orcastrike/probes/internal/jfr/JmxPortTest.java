@@ -80,6 +80,22 @@ class JmxPortTest {
   }
 
   @Test
+  void connectsAgainIfProxyHasClosedIdleConnection() throws Exception {
+    int port = FreePort.find();
+    Process shop = shop("exec " + OPEN + JMX + "rmi.port=9010 -jar shop.jar", port);
+
+    try (Forwarder forwarder = new Forwarder(port)) {
+      var connection = JmxTarget.parse("127.0.0.1:" + forwarder.port()).connect(remedy -> {});
+      try (var connector = connection.connector()) {
+        forwarder.disconnect();
+
+        ObjectName runtime = new ObjectName("java.lang:type=Runtime");
+        assertThat(connection.server().getAttribute(runtime, "Pid")).isEqualTo(shop.pid());
+      }
+    }
+  }
+
+  @Test
   void followsSecondPortOnTheGivenHost() throws Exception {
     int port = FreePort.find();
     Process shop = shop("exec " + OPEN + " -jar shop.jar", port);
@@ -103,7 +119,7 @@ class JmxPortTest {
     assertThatThrownBy(() -> pid(JmxTarget.parse("" + shop.pid()))).hasMessage("not a JMX port");
   }
 
-  /** The probe takes no lease on its remote object, which RMI keeps only for the ack's timeout. */
+  /** The probe takes no lease on its remote object, so the JMX server itself must keep it. */
   @Test
   void keepsItsConnectionThroughGarbageCollections() throws Exception {
     int port = FreePort.find();
