@@ -81,6 +81,7 @@ class TravellingFilesTest {
         "var name = \"data/a.txt\"; Runnable later = () -> csv((name));",
         "csv(either ? computed : \"data/a.txt\");",
         "csv(p.text(\"b.csv\", \"data/a.txt\"));",
+        "final String name = \"data/\" + 'a' + \".txt\"; csv(name);",
         "call.body(path, \"b.csv\");",
         "call.body(Paths.get(\"data\", \"a.txt\"), \"text/plain\");",
         "Part.file(\"b.csv\", \"b.csv\", Path.of(\"data/a.txt\"), \"text/plain\");",
@@ -90,6 +91,16 @@ class TravellingFilesTest {
       })
   void sendsAFileThatACallReads(String statements) throws Exception {
     assertThat(files("", statements)).containsOnlyKeys("data/a.txt");
+  }
+
+  @Test
+  void evaluatesEachVariableOnce() throws Exception {
+    StringBuilder statements = new StringBuilder("String name0 = \"b.csv\";");
+    for (int i = 1; i <= 60; i++) {
+      statements.append("String name%s = either ? name%2$s : name%2$s;".formatted(i, i - 1));
+    }
+
+    assertThat(files("", statements + "csv(name60);")).containsOnlyKeys("b.csv");
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
@@ -37,6 +38,7 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
   private final Trees trees;
   private final List<TreePath> calls = new ArrayList<>();
   private final Map<Element, TreePath> initializers = new HashMap<>();
+  private final Map<Element, List<String>> known = new HashMap<>();
   private final Set<@Nullable Element> assigned = new HashSet<>();
 
   private NamedFiles(Trees trees) {
@@ -126,11 +128,11 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
     return switch (path.getLeaf()) {
       case LiteralTree literal when literal.getValue() instanceof String text -> List.of(text);
       case ParenthesizedTree inner -> values(new TreePath(path, inner.getExpression()));
-      case ConditionalExpressionTree choice -> {
-        List<String> both = new ArrayList<>(values(new TreePath(path, choice.getTrueExpression())));
-        both.addAll(values(new TreePath(path, choice.getFalseExpression())));
-        yield both;
-      }
+      case ConditionalExpressionTree choice ->
+          Stream.of(choice.getTrueExpression(), choice.getFalseExpression())
+              .flatMap(branch -> values(new TreePath(path, branch)).stream())
+              .limit(MAX_NAMES)
+              .toList();
       case BinaryTree sum -> joined(path, List.of(sum.getLeftOperand(), sum.getRightOperand()), "");
       case MethodInvocationTree call ->
           switch (method(path)) {
@@ -148,14 +150,15 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
   }
 
   private List<String> values(VariableElement variable) {
-    // Removed meanwhile, since two fields may refer to each other.
-    TreePath initializer = assigned.contains(variable) ? null : initializers.remove(variable);
-    if (initializer == null) {
-      return List.of();
+    if (variable.getConstantValue() instanceof String text) {
+      return List.of(text);
     }
-    List<String> values = values(initializer);
-    initializers.put(variable, initializer);
-    return values;
+    // Removed, since two fields may refer to each other.
+    TreePath initializer = initializers.remove(variable);
+    if (initializer != null && !assigned.contains(variable)) {
+      known.put(variable, values(initializer));
+    }
+    return known.getOrDefault(variable, List.of());
   }
 
   private List<String> joined(TreePath parent, List<? extends Tree> parts, String separator) {
