@@ -41,7 +41,7 @@ class LeadTest {
     }
     assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
     assertThat(leader.out()).startsWith("PASSED").contains("planned 6  started 6  finished 6");
-    try (var sent = new ZipFile(folder.resolve("out/test.jar").toFile())) {
+    try (var sent = new ZipFile(folder.resolve("out/private/test.jar").toFile())) {
       assertThat(sent.getEntry("names.csv")).isNotNull();
       assertThat(sent.getEntry("admin.env")).isNull();
     }

@@ -49,7 +49,7 @@ class GrpcInSingleFileTest {
   void definesTheModuleInTheTestsClassLoader(@TempDir Path folder) throws Exception {
     Path source = Files.writeString(folder.resolve("Calls.java"), SOURCE);
     InlineBundle packed =
-        new JavaSource(source, MavenLoader.builder().build()).pack(Optional.empty());
+        new JavaSource(source, MavenLoader.builder().build()).compile().pack(Optional.empty());
 
     try (TestBundle found =
             InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());

@@ -178,7 +178,7 @@ class JacksonAnnotationsTest {
   void applyInSingleFileSentToDroneAndLeaveNoClassLoaderBehind() throws Exception {
     Path source = Files.writeString(folder.resolve("Orders.java"), SOURCE);
     InlineBundle packed =
-        new JavaSource(source, MavenLoader.builder().build()).pack(Optional.empty());
+        new JavaSource(source, MavenLoader.builder().build()).compile().pack(Optional.empty());
 
     WeakReference<ClassLoader> loader = runAsDrone(packed);
 

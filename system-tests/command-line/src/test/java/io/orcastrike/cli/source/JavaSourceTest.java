@@ -122,7 +122,7 @@ class JavaSourceTest {
   }
 
   private static InlineBundle packed(Path source) throws Exception {
-    return new JavaSource(source, MavenLoader.builder().build()).pack(Optional.empty());
+    return new JavaSource(source, MavenLoader.builder().build()).compile().pack(Optional.empty());
   }
 
   private void run(String test, StubServer target) {

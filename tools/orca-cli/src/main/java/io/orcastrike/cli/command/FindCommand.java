@@ -134,7 +134,7 @@ public final class FindCommand implements Callable<Integer> {
     try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
       SwarmTestArgument led = SwarmTestArgument.of(test, console, maven);
-      led.listFiles(console);
+      led.inline().ifPresent(jar -> SwarmTestArgument.listFiles(jar, console));
       team.announce(console, swarms);
       return find(
           () -> {

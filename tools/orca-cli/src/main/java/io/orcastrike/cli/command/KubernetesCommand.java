@@ -13,7 +13,9 @@ import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.source.JavaSource;
+import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
@@ -225,11 +227,18 @@ public final class KubernetesCommand {
     /** Collects the test's files. Compiles first, to fail early. */
     private Map<String, byte[]> files(Path file) throws CliException, IOException {
       JavaSource.Compiled source = new JavaSource(file, maven.loader(console).build()).compile();
-      source.pack(Optional.empty());
+      InlineBundle jar = source.pack(Optional.empty());
       Map<String, byte[]> files = new TreeMap<>();
       files.put(file.getFileName().toString(), Files.readAllBytes(file));
       Path folder = file.toAbsolutePath().normalize().resolveSibling("");
       for (Path data : source.files().values()) { // where the leader will look for them
+        if (!data.startsWith(folder)) {
+          throw CliException.of(
+              "a cluster gets only files in or below the test's folder",
+              data,
+              "a //FILES line with .. or an absolute path",
+              "copy or link the file into " + folder);
+        }
         files.put(folder.relativize(data).toString(), Files.readAllBytes(data));
       }
       long bytes = files.values().stream().mapToLong(each -> each.length).sum();
@@ -240,6 +249,7 @@ public final class KubernetesCommand {
             "Kubernetes limits the size of objects",
             "create a project (orca new), publish it, and pass its coordinates");
       }
+      SwarmTestArgument.listFiles(jar, console);
       return files;
     }
 

@@ -166,7 +166,7 @@ public final class LeadCommand implements Callable<Integer> {
     probes.applyTo(builder, console);
     led.lock().ifPresent(builder::lock);
     team.applyTo(builder, swarm, console);
-    led.listFiles(console);
+    led.inline().ifPresent(jar -> SwarmTestArgument.listFiles(jar, console));
     team.announce(console, swarms);
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));

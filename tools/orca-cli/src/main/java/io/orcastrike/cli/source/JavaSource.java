@@ -76,11 +76,6 @@ public final class JavaSource {
     return compiled;
   }
 
-  /** Returns the test as a jar that a leader can hand out. */
-  public InlineBundle pack(Optional<String> className) throws CliException {
-    return compile().pack(className);
-  }
-
   /** A compiled source. It has the same files in a local run as on a drone. */
   public final class Compiled {
     private final Map<String, byte[]> classes;

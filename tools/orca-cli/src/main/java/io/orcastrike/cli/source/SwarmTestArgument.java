@@ -1,6 +1,5 @@
 package io.orcastrike.cli.source;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
@@ -51,25 +50,16 @@ public record SwarmTestArgument(
   /** The file name of an inline test in its run's folder. */
   static final String STORED = "test.jar";
 
-  private static final int MAX_LISTED = 50;
-
   /** Returns a builder for a run. */
   public Orca.Builder run() {
     return inline.map(jar -> Orca.test(jar, libraries)).orElseGet(() -> Orca.test(loader, name));
   }
 
-  /** Prints the data files in what the leader hands out, if there are any. */
-  public void listFiles(Console console) {
-    List<String> files = inline.map(SwarmTestArgument::files).orElse(List.of());
-    if (!files.isEmpty()) {
-      String names = String.join(", ", files.subList(0, Math.min(MAX_LISTED, files.size())));
-      int more = files.size() - MAX_LISTED;
-      console
-          .screen()
-          .line(
-              "files that travel with the test: "
-                  + TerminalText.harmless(names)
-                  + (more > 0 ? " and %s more".formatted(Formats.count(more)) : ""));
+  /** Prints the data files in a jar that a leader hands out, if there are any. */
+  public static void listFiles(InlineBundle jar, Console console) {
+    String names = TerminalText.harmless(String.join(", ", files(jar)));
+    if (!names.isEmpty()) {
+      console.screen().line("files that travel with the test: " + names);
     }
   }
 
@@ -96,7 +86,7 @@ public record SwarmTestArgument(
       Path file = console.directory().resolve(address.file());
       if (file.toString().endsWith(".java") && Files.isRegularFile(file)) {
         JavaSource source = new JavaSource(file, repositories);
-        return of(source.pack(address.className()), repositories);
+        return of(source.compile().pack(address.className()), repositories);
       }
       Optional<TestProject> project = TestProject.in(file, console);
       if (project.isPresent()) {
