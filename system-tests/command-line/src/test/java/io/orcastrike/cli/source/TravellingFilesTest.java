@@ -197,8 +197,8 @@ class TravellingFilesTest {
     TestConsole console = new TestConsole().in(folder);
 
     assertThat(console.run("check", "Rows.java")).as(console.err()).isZero();
-    SwarmTestArgument.of("Rows.java", console.console(), new MavenOptions())
-        .listFiles(console.console());
+    var led = SwarmTestArgument.of("Rows.java", console.console(), new MavenOptions());
+    SwarmTestArgument.listFiles(led.inline().orElseThrow(), console.console());
 
     assertThat(console.out().lines())
         .containsSequence("files that travel with the test", "  b.csv", "  signing.key");
