@@ -33,10 +33,10 @@ public final class HealthSampler {
 
   /** Returns the figures since the sample before. */
   public DroneHealth sample(long nowNanos) {
+    long bySystem = Clock.system().nanos();
     long elapsed = Math.max(MIN_NANOS, nowNanos - sampledAt);
     long cpu = cpu();
     long gc = gc();
-    long bySystem = Clock.system().nanos();
     // The JVM times collections by the system's clock, even if the run's clock stood still.
     long leftOut = Math.max(0, bySystem - sampledAtBySystem - (nowNanos - sampledAt));
     double quota = (double) elapsed * Runtime.getRuntime().availableProcessors();
