@@ -32,8 +32,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>The swarm's clock stands still while the JVM is frozen, for example in a debugger, so that no
- * drone is lost by accident. Its runs are therefore not suitable for measuring times.
+ * <p>The swarm's clock stands still while the whole JVM is frozen, so that no drone is lost by
+ * accident. Its runs are therefore not suitable for measuring times. The clock has one daemon
+ * thread, which stays until the JVM ends.
  *
  * <p>Used by one thread at a time.
  */

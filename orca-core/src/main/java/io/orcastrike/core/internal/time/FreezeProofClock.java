@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A clock that stands still while this JVM is frozen, for example by a debugger, a long garbage
- * collection or a busy host. A run on it loses no arrivals and no drones to a freeze. It is meant
- * for tests: a measurement must not leave out any time.
+ * A clock that stands still while this JVM is frozen, for example by a long garbage collection or a
+ * busy host. A run on it loses no arrivals and no drones to a freeze. It is meant for tests: a
+ * measurement must not leave out any time.
  *
  * <p>A daemon thread reads the clock every few milliseconds, so a longer gap between two readings
  * is a freeze. All instances have the same {@link #nanos()}. The wall time of an instance is right
@@ -34,9 +34,9 @@ public final class FreezeProofClock implements Clock {
 
   private final long wallOffset = Clock.system().wallNanos() - read();
 
-  private record Reading(long systemNanos, long nanos) {
-    Reading next() {
-      long now = Clock.system().nanos();
+  /** The time by the system's clock and by this one. */
+  record Reading(long systemNanos, long nanos) {
+    Reading next(long now) {
       return new Reading(now, nanos + Math.min(now - systemNanos, MAX_STEP_NANOS));
     }
   }
@@ -68,7 +68,7 @@ public final class FreezeProofClock implements Clock {
   }
 
   private static long read() {
-    return LAST.updateAndGet(Reading::next).nanos();
+    return LAST.updateAndGet(last -> last.next(Clock.system().nanos())).nanos();
   }
 
   private static void tick() {

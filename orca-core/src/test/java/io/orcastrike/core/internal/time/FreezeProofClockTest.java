@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.core.internal.time.FreezeProofClock.Reading;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class FreezeProofClockTest {
   private final Clock clock = new FreezeProofClock();
+
+  @Test
+  void countsAtMostTwentyMillisecondsBetweenTwoReadings() {
+    Reading first = new Reading(7_000_000_000L, 0);
+
+    assertThat(first.next(7_005_000_000L).nanos()).isEqualTo(5_000_000);
+    assertThat(first.next(9_000_000_000L).next(9_001_000_000L).nanos()).isEqualTo(21_000_000);
+  }
 
   @Test
   void sleepsUntilItsOwnTime() throws InterruptedException {
