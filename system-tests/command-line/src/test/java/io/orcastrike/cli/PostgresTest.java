@@ -267,7 +267,8 @@ class PostgresTest {
       assertThat(report.costs()).isEmpty();
       assertThat(warnings(report))
           .contains("the extension is missing; run this in the database: " + CREATE_EXTENSION)
-          .contains("GRANT pg_monitor TO nosy", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
+          .contains(
+              "GRANT pg_monitor TO nosy", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
           .contains("USAGE on the extension's schema", "/a: no data: ");
       assertThat(server.logged("FATAL:  password authentication failed")).isOne();
       Markers.assertNoneIn(Markers.files(out));
