@@ -3,10 +3,11 @@ package io.orcastrike.cli.source;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
@@ -16,30 +17,29 @@ import com.sun.source.util.Trees;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the names that a source passes to calls that read a file from the test's class path. A name
- * is written in the call, or in a variable that never changes.
+ * Finds the names that a source passes to calls that read a file from a drone's class path. A name
+ * is written in the call, or assigned to a variable that is passed to it.
  */
 final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
   /** How many names one expression may stand for. */
   private static final int MAX_NAMES = 100;
 
+  private static final Set<String> METHODS_OF_LEADER = Set.of("setUp", "tearDown");
+
   private final Trees trees;
   private final List<TreePath> calls = new ArrayList<>();
-  private final Map<Element, TreePath> initializers = new HashMap<>();
+  private final Map<Element, List<TreePath>> assignments = new HashMap<>();
   private final Map<Element, List<String>> known = new HashMap<>();
-  private final Set<@Nullable Element> assigned = new HashSet<>();
 
   private NamedFiles(Trees trees) {
     this.trees = trees;
@@ -91,15 +91,24 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
       switch (tree) {
         case MethodInvocationTree call -> calls.add(path);
         case VariableTree variable when variable.getInitializer() != null ->
-            initializers.put(trees.getElement(path), new TreePath(path, variable.getInitializer()));
+            assign(path, new TreePath(path, variable.getInitializer()));
         case AssignmentTree change ->
-            assigned.add(trees.getElement(new TreePath(path, change.getVariable())));
-        case CompoundAssignmentTree change ->
-            assigned.add(trees.getElement(new TreePath(path, change.getVariable())));
+            assign(
+                new TreePath(path, change.getVariable()),
+                new TreePath(path, change.getExpression()));
+        case MethodTree method when METHODS_OF_LEADER.contains(method.getName().toString()) -> {
+          return null;
+        }
         default -> {}
       }
     }
     return super.scan(tree, null);
+  }
+
+  private void assign(TreePath variable, TreePath value) {
+    if (trees.getElement(variable) instanceof VariableElement element) {
+      assignments.computeIfAbsent(element, any -> new ArrayList<>()).add(value);
+    }
   }
 
   private static String withoutRoot(String name) {
@@ -129,15 +138,19 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
       case LiteralTree literal when literal.getValue() instanceof String text -> List.of(text);
       case ParenthesizedTree inner -> values(new TreePath(path, inner.getExpression()));
       case ConditionalExpressionTree choice ->
-          Stream.of(choice.getTrueExpression(), choice.getFalseExpression())
-              .flatMap(branch -> values(new TreePath(path, branch)).stream())
-              .limit(MAX_NAMES)
-              .toList();
+          anyOf(
+              List.of(
+                  new TreePath(path, choice.getTrueExpression()),
+                  new TreePath(path, choice.getFalseExpression())));
       case BinaryTree sum -> joined(path, List.of(sum.getLeftOperand(), sum.getRightOperand()), "");
       case MethodInvocationTree call ->
           switch (method(path)) {
             case "java.nio.file.Path.of", "java.nio.file.Paths.get" ->
                 joined(path, call.getArguments(), "/");
+            case "java.nio.file.Path.resolve" ->
+                call.getMethodSelect() instanceof MemberSelectTree of
+                    ? joined(path, List.of(of.getExpression(), call.getArguments().getFirst()), "/")
+                    : List.of();
             case "io.orcastrike.api.Parameters.text" -> // its default
                 call.getArguments().size() == 2
                     ? values(new TreePath(path, call.getArguments().getLast()))
@@ -154,11 +167,15 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
       return List.of(text);
     }
     // Removed, since two fields may refer to each other.
-    TreePath initializer = initializers.remove(variable);
-    if (initializer != null && !assigned.contains(variable)) {
-      known.put(variable, values(initializer));
+    List<TreePath> assigned = assignments.remove(variable);
+    if (assigned != null) {
+      known.put(variable, anyOf(assigned));
     }
     return known.getOrDefault(variable, List.of());
+  }
+
+  private List<String> anyOf(List<TreePath> choices) {
+    return choices.stream().flatMap(each -> values(each).stream()).limit(MAX_NAMES).toList();
   }
 
   private List<String> joined(TreePath parent, List<? extends Tree> parts, String separator) {
