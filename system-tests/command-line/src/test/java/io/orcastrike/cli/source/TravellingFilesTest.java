@@ -141,6 +141,9 @@ class TravellingFilesTest {
   @Test
   void sendsAKeyOnlyIfItIsListed() throws Exception {
     Files.writeString(folder.resolve("account.json"), "{\"k\":\"-----BEGIN PRIVATE KEY-----\\n");
+    Files.writeString(folder.resolve("set.json"), "{\"keys\":[{\"d\": \"AA\", \"kty\":\"EC\"}]}");
+    Files.writeString(folder.resolve("public.json"), "{\"kty\":\"EC\",\"kid\":\"d\"}");
+    Files.writeString(folder.resolve("putty"), "PuTTY-User-Key-File-3: ssh-ed25519\n");
     for (String type : List.of("RSA", "Ed25519")) {
       byte[] key = KeyPairGenerator.getInstance(type).generateKeyPair().getPrivate().getEncoded();
       Files.write(folder.resolve(type), key);
@@ -153,9 +156,10 @@ class TravellingFilesTest {
       }
     }
 
-    for (String name : List.of("signing.key", "account.json", "RSA", "Ed25519", "PKCS12", "JKS")) {
+    for (String name : "signing.key account.json set.json putty RSA Ed25519 PKCS12 JKS".split(" ")) {
       assertTravelsOnlyIfListed(name, "a private key or a key store");
     }
+    assertThat(files("", "Feeder.json(\"public.json\");")).containsOnlyKeys("public.json");
   }
 
   @Test

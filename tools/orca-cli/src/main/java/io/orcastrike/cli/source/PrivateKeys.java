@@ -14,8 +14,12 @@ final class PrivateKeys {
   private static final Pattern NAME =
       Pattern.compile("(?is).*\\.(key|p8|pk8|ppk|jwk|p12|pfx|jks|jceks|keystore)");
 
-  /** PEM, OpenSSH or PGP, also within another file such as a service account's JSON. */
-  private static final Pattern TEXT = Pattern.compile("-----BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY");
+  /** PEM, OpenSSH or PGP, also within another file such as a service account's JSON; or PuTTY. */
+  private static final Pattern TEXT =
+      Pattern.compile("-----BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY|PuTTY-User-Key-File-");
+
+  /** The private or symmetric part of a JSON Web Key, which also has a "kty" (RFC 7518). */
+  private static final Pattern JWK = Pattern.compile("\"[dk]\"\\s*:");
 
   /** JKS, JCEKS, or a DER sequence that starts with a version: PKCS #1, #8, #12 and SEC 1. */
   private static final Pattern BINARY =
@@ -31,6 +35,7 @@ final class PrivateKeys {
       return NAME.matcher(file.toString()).matches()
           || NAME.matcher(file.toRealPath().toString()).matches()
           || TEXT.matcher(start).find()
+          || (start.contains("\"kty\"") && JWK.matcher(start).find())
           || BINARY.matcher(start).lookingAt();
     }
   }
