@@ -96,8 +96,8 @@ public final class FeederFiles {
       if (in == null) {
         throw new IllegalArgumentException(
             ("feeder file \"%s\" not found on the test class path; put it next to the test's"
-                    + " classes or .java file; if the name is computed or comes from --param, also"
-                    + " list the file in a //FILES line at the top of the .java file")
+                    + " classes or .java file; if it is there, list it in a //FILES line at the top of"
+                 + " the .java file")
                 .formatted(resource));
       }
       byte[] text = in.readAllBytes();

@@ -13,16 +13,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A folder on a test's class path. It exposes a fixed set of files and ignores those added later.
  */
 final class FolderClassPathEntry implements ClassPathEntry {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderClassPathEntry.class);
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
   /** A folder with more files is unlikely to be a test. */
@@ -32,14 +38,16 @@ final class FolderClassPathEntry implements ClassPathEntry {
   private final URL location;
   private final Map<String, Path> files = new HashMap<>();
   private final Map<String, Path> folders = new HashMap<>();
+  private final Consumer<String> missing;
 
-  private FolderClassPathEntry(Path path) throws IOException {
+  private FolderClassPathEntry(Path path, Consumer<String> missing) throws IOException {
+    this.missing = missing;
     this.path = path;
     this.location = path.toUri().toURL();
   }
 
   private FolderClassPathEntry(Path path, List<Path> files) throws IOException {
-    this(path);
+    this(path, name -> {});
     for (Path file : files) {
       this.files.put(name(file), file);
       Path above = file.getParent();
@@ -66,9 +74,20 @@ final class FolderClassPathEntry implements ClassPathEntry {
     }
   }
 
-  /** Returns a folder that has only these files, by name, and lists no folders. */
+  /**
+   * Returns a source's folder with only these files, by name. It lists no folders, and warns once
+   * of each other file in it that the test asks for.
+   */
   static FolderClassPathEntry of(Path path, Map<String, Path> files) throws IOException {
-    FolderClassPathEntry folder = new FolderClassPathEntry(path);
+    Set<Path> reported = ConcurrentHashMap.newKeySet();
+    Consumer<String> warn =
+        name -> {
+          Optional<Path> file = Platform.resolve(path, name).filter(Files::isRegularFile);
+          if (file.isPresent() && reported.add(file.get())) {
+            LOG.warn("{} does not travel with the test; list it in a //FILES line at the top", name);
+          }
+        };
+    FolderClassPathEntry folder = new FolderClassPathEntry(path, warn);
     folder.files.putAll(files);
     return folder;
   }
@@ -98,7 +117,11 @@ final class FolderClassPathEntry implements ClassPathEntry {
     if (file == null) {
       file = folders.get(name.endsWith("/") ? name.substring(0, name.length() - 1) : name);
     }
-    return file == null ? null : new Entry(this, name, file);
+    if (file == null) {
+      missing.accept(name);
+      return null;
+    }
+    return new Entry(this, name, file);
   }
 
   @Override

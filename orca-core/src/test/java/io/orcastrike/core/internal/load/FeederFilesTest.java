@@ -120,8 +120,8 @@ class FeederFilesTest {
         .isThrownBy(() -> FeederFiles.rows(Feeder.csv("data/users.csv"), new Resources()))
         .withMessage(
             "feeder file \"data/users.csv\" not found on the test class path; put it next to the"
-                + " test's classes or .java file; if the name is computed or comes from --param,"
-                + " also list the file in a //FILES line at the top of the .java file");
+                + " test's classes or .java file; if it is there, list it in a //FILES line at the"
+                + " top of the .java file");
   }
 
   @Test

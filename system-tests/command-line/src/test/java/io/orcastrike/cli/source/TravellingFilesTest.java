@@ -3,6 +3,9 @@ package io.orcastrike.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.cli.option.MavenOptions;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Which files travel with a test of one source file. */
 @Timeout(60)
@@ -195,6 +199,26 @@ class TravellingFilesTest {
             .containsExactly("data/a.txt", "c.csv");
       }
     }
+  }
+
+  @Test
+  void warnsOnceIfALocalRunAsksForAFileThatDoesNotTravel() throws Exception {
+    var logger = (Logger) LoggerFactory.getLogger("io.orcastrike.core.internal.loader");
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try (TestBundle found = compile("", "").loader(Optional.empty()).find("Reads.java");
+        LoadedBundle loaded = found.open()) {
+      for (String name : List.of("b.csv", "b.csv", "absent.csv")) {
+        assertThat(loaded.classLoader().getResource(name)).isNull();
+      }
+    } finally {
+      logger.detachAppender(log);
+    }
+
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly("b.csv does not travel with the test; list it in a //FILES line at the top");
   }
 
   @Test

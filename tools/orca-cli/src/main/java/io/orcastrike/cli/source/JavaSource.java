@@ -128,7 +128,7 @@ public final class JavaSource {
         throw CliException.of(
             "//FILES must name files, was \"%s\"".formatted(named),
             source,
-            "a wrong path; paths are relative to the source file",
+            "a wrong path, or a space in a name; paths are relative to the source file",
             "//FILES rows.csv, or //FILES rows.csv=data/rows-2026.csv");
       }
       files.put(normalized(parts[0]), source);
