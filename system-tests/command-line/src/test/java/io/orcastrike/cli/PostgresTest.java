@@ -278,6 +278,7 @@ class PostgresTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "&currentSchema=public", "&options=-c%20search_path=public"})
   void runsNothingThatTheOwnerHasPlanted(String query) throws Exception {
+    server.execute(database, "grant select on pets to app");
     asOwner(
         planted("pg_has_role(text, text)", "boolean", "true"),
         planted("current_database()", "name", "'shop'"),
@@ -285,6 +286,7 @@ class PostgresTest {
         "create operator public.= (function = differs, leftarg = name, rightarg = name)",
         "create view public.pg_stat_user_tables as select * from pg_catalog.pg_stat_user_tables"
             + " where public.current_database() is not null",
+        "alter database " + database + " set role = app",
         "alter database " + database + " set search_path = public, pg_catalog");
 
     RunReport report = run(server.url(database, "shop") + query, 1, this::readPets);
@@ -293,14 +295,10 @@ class PostgresTest {
     assertThat(report.statements()).extracting(StatementResult::text).contains(READ_PETS);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"none", "app"})
-  void callsNoExtensionThatTheOwnerCanReplace(String role) throws Exception {
-    server.execute(
-        database,
-        "alter extension pg_stat_statements set schema public",
-        "grant pg_monitor to app");
-    asOwner("alter database " + database + " set role = " + role);
+  @Test
+  void callsNoExtensionThatTheOwnerCanReplace() throws Exception {
+    server.execute(database, "alter extension pg_stat_statements set schema public");
+    asOwner();
     Body replace =
         it -> {
           if (it.number() == 0) {

@@ -39,6 +39,9 @@ public final class DatabaseAddress {
    */
   private static final String SEARCH_PATH = "pg_catalog,pg_temp";
 
+  /** Overrides a role that the database's owner has set for all sessions, but not the URL's. */
+  private static final String OWN_ROLE = "-c role=none ";
+
   private static final String TIMEOUT_SECONDS = "5";
 
   private final String source;
@@ -90,7 +93,7 @@ public final class DatabaseAddress {
     Properties all = new Properties();
     all.putAll(properties);
     all.setProperty("ApplicationName", "orca");
-    all.setProperty("options", (properties.getOrDefault("options", "") + OPTIONS).strip());
+    all.setProperty("options", OWN_ROLE + properties.getOrDefault("options", "") + OPTIONS);
     all.setProperty("currentSchema", SEARCH_PATH);
     all.setProperty("connectTimeout", TIMEOUT_SECONDS);
     all.setProperty("socketTimeout", TIMEOUT_SECONDS);

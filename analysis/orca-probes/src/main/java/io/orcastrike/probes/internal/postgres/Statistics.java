@@ -101,8 +101,8 @@ final class Statistics implements AutoCloseable {
       return Optional.of("the extension is missing; run this in the database: " + create);
     } else if (!trustsOwners) {
       return Optional.of(
-          "the owner of the extension or its schema could run code as this user; run this as a"
-              + " superuser: DROP EXTENSION pg_stat_statements; "
+          "the owner of the extension or its schema could run code as this user; log in as that"
+              + " owner, or run this as a superuser: DROP EXTENSION pg_stat_statements; "
               + create);
     }
     return Optional.empty();
