@@ -1,6 +1,7 @@
 package io.orcastrike.redis;
 
 import io.lettuce.core.RedisException;
+import io.orcastrike.api.internal.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -61,7 +62,7 @@ final class AsyncPublisher {
 
   private boolean awaitRoom(int bytes) throws IOException {
     try {
-      return room.tryAcquire(bytes, maxWait.toNanos(), TimeUnit.NANOSECONDS);
+      return Waits.inSlices(maxWait, nanos -> room.tryAcquire(bytes, nanos, TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw answers.interrupted(e);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
+import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.net.ConnectionError;
 import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -22,8 +24,6 @@ final class RedisReplies {
   private static final Pattern REFUSAL =
       Pattern.compile(
           "WRONGPASS|NOAUTH|NOPERM|NOPROTO|ERR (invalid password|AUTH|unknown command)");
-
-  private static final int WAITS = 10;
 
   private final String place;
 
@@ -37,26 +37,32 @@ final class RedisReplies {
   }
 
   /**
-   * Waits for a reply, in several short waits. A pause of this JVM uses up only one of them, so a
-   * reply that arrived during the pause can still be read.
+   * Waits for a reply, {@linkplain Waits#inSlices in slices}.
    *
    * @throws InterruptedIOException if interrupted; the interrupt flag stays set
    * @throws IOException on a timeout or an error reply
    */
   <T> T await(CompletionStage<T> answer, Duration max) throws IOException {
-    for (int wait = 1; ; wait++) {
-      try {
-        return answer.toCompletableFuture().get(max.toNanos() / WAITS, TimeUnit.NANOSECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw interrupted(e);
-      } catch (ExecutionException e) {
-        throw explain(e.getCause() == null ? e : e.getCause());
-      } catch (TimeoutException e) {
-        if (wait == WAITS) {
-          throw explain(e);
-        }
-      }
+    Future<T> reply = answer.toCompletableFuture();
+    try {
+      Waits.inSlices(max, nanos -> awaitDone(reply, nanos));
+      return reply.get(0, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw interrupted(e);
+    } catch (ExecutionException e) {
+      throw explain(e.getCause() == null ? e : e.getCause());
+    } catch (TimeoutException e) {
+      throw explain(e);
+    }
+  }
+
+  private static boolean awaitDone(Future<?> reply, long nanos) throws InterruptedException {
+    try {
+      reply.get(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return reply.isDone();
     }
   }
 

@@ -18,10 +18,6 @@ final class Messages {
   static final RedisTimeouts QUICK =
       new RedisTimeouts(Duration.ofMillis(800), Duration.ofMillis(200), Duration.ofMillis(200));
 
-  /** For tests that send more than can be unacknowledged, or that close right after sending. */
-  static final RedisTimeouts PATIENT =
-      new RedisTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(2), Duration.ofSeconds(2));
-
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private Messages() {}

@@ -33,6 +33,6 @@ class RedisTransportContractTest extends TransportContract {
 
   @Override
   protected Transport connect() throws Exception {
-    return RedisTransport.connect(server.address(), Messages.PATIENT);
+    return RedisTransport.connect(server.address());
   }
 }

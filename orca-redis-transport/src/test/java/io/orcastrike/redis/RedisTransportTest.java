@@ -84,7 +84,7 @@ class RedisTransportTest {
   }
 
   private Void publish(int first, int count) throws IOException {
-    try (RedisTransport drone = RedisTransport.connect(server.address(), Messages.PATIENT)) {
+    try (RedisTransport drone = RedisTransport.connect(server.address())) {
       for (int i = first; i < first + count; i++) {
         drone.publish(Messages.CHANNEL, ByteBuffer.allocate(4).putInt(i).array());
       }

@@ -6,7 +6,6 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.time.Duration;
 
 /**
  * Shows a run live in a browser on this machine. Anyone with the page's address can steer the run.
@@ -16,13 +15,11 @@ import java.time.Duration;
  */
 @Experimental
 public final class LivePage implements ResultSink {
-  private static final Duration HAND_OVER = Duration.ofSeconds(2);
-
   private final LiveState state = new LiveState(LiveState.SHARE_OF_A_PROCESSOR);
   private final LiveServer server;
 
   private LivePage(int port, Steering steering) throws IOException {
-    server = new LiveServer(port, state, steering, HAND_OVER);
+    server = new LiveServer(port, state, steering);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.orcastrike.report.html;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.api.internal.Waits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -26,25 +27,18 @@ final class LiveServer implements AutoCloseable {
   private static final int MAX_PAGES = 20;
   private static final int MAX_COMMAND = 100;
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(5);
+  private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore pages = new Semaphore(MAX_PAGES);
   private final LiveState state;
   private final LivePage.Steering steering;
-  private final Duration handOver;
   private final LiveAccess access;
 
-  /**
-   * Starts the server.
-   *
-   * @param handOver how long closing waits for open pages to receive the last update
-   */
-  LiveServer(int port, LiveState state, LivePage.Steering steering, Duration handOver)
-      throws IOException {
+  LiveServer(int port, LiveState state, LivePage.Steering steering) throws IOException {
     this.state = state;
     this.steering = steering;
-    this.handOver = handOver;
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
@@ -160,7 +154,9 @@ final class LiveServer implements AutoCloseable {
   public void close() throws InterruptedException {
     state.close();
     try {
-      boolean allClosed = pages.tryAcquire(MAX_PAGES, handOver.toMillis(), TimeUnit.MILLISECONDS);
+      boolean allClosed =
+          Waits.inSlices(
+              HAND_OVER, nanos -> pages.tryAcquire(MAX_PAGES, nanos, TimeUnit.NANOSECONDS));
       if (allClosed) {
         pages.release(MAX_PAGES);
       }

@@ -14,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -83,18 +82,7 @@ class LivePageTest {
       page.progressed(SampleReports.progress(REPORT, 2));
       assertThat(listener.nextWith("00:02 of 00:20")).contains("\"kind\":\"running\"");
       page.ended(REPORT);
-      assertThat(listener.nextWith("ended")).contains("PASSED");
-    }
-  }
-
-  @Test
-  void sendsReportBeforeItCloses() throws Exception {
-    LiveState state = new LiveState(1);
-    try (LiveServer server = serve(state);
-        Listener listener = new Listener(URI.create(server.address()))) {
-      assertThat(listener.next()).contains("waiting");
-      state.ended(REPORT);
-      server.close();
+      page.close();
       assertThat(listener.nextWith("ended")).contains("PASSED");
       assertThat(listener.next()).as("nothing more comes").isEmpty();
     }
@@ -162,7 +150,7 @@ class LivePageTest {
   void doesNotBlockOnStalledClient() throws Exception {
     RunReport large = MadeUpRun.of(60, Hostile.NAMES, 1, 2, 1);
     LiveState state = new LiveState(1);
-    try (LiveServer server = serve(state);
+    try (LiveServer server = new LiveServer(0, state, command -> new LivePage.Answer(true, ""));
         Socket silent = new Socket()) {
       URI its = URI.create(server.address());
       silent.setReceiveBufferSize(1_024);
@@ -185,11 +173,6 @@ class LivePageTest {
     page.close();
     assertThatThrownBy(() -> new Socket("127.0.0.1", address.getPort()).close())
         .isInstanceOf(IOException.class);
-  }
-
-  private static LiveServer serve(LiveState state) throws IOException {
-    return new LiveServer(
-        0, state, command -> new LivePage.Answer(true, ""), Duration.ofSeconds(30));
   }
 
   private static byte[] listening(URI address) {
