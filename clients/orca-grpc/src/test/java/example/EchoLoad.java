@@ -10,27 +10,16 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.grpc.EchoServer;
-import io.orcastrike.grpc.GrpcBuilder;
 import io.orcastrike.grpc.GrpcChannel;
 import io.orcastrike.grpc.GrpcClient;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A load test in which each of 100 users sends the given words once. */
 public final class EchoLoad implements LoadTest {
   public static final int USERS = 100;
 
-  private final UnaryOperator<GrpcBuilder> settings;
   private @Nullable GrpcClient grpc;
-
-  public EchoLoad() {
-    this(UnaryOperator.identity());
-  }
-
-  public EchoLoad(UnaryOperator<GrpcBuilder> settings) {
-    this.settings = settings;
-  }
 
   @Override
   public Plan plan(Parameters parameters) {
@@ -44,11 +33,7 @@ public final class EchoLoad implements LoadTest {
 
   @Override
   public void prepare(DroneContext drone) {
-    grpc =
-        settings
-            .apply(GrpcClient.to(drone.parameters().text("target", "")))
-            .plaintext()
-            .open(drone);
+    grpc = GrpcClient.to(drone.parameters().text("target", "")).plaintext().open(drone);
   }
 
   private void echo(Iteration it, String words) {

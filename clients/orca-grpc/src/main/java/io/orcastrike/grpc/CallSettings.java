@@ -17,15 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What applies to a call. Immutable, since the headers are only read.
  *
- * @param statusWait how long to wait for a stream's status, which may still be on its way when the
- *     test has read the last message
  * @param step the step's name; null to name it by the method
  * @param expected the codes besides OK that count as success
  */
 record CallSettings(
     Target target,
     Duration deadline,
-    Duration statusWait,
     boolean traced,
     Metadata headers,
     @Nullable String step,
@@ -48,16 +45,15 @@ record CallSettings(
   }
 
   CallSettings withHeader(String name, String value) {
-    return new CallSettings(
-        target, deadline, statusWait, traced, with(headers, name, value), step, expected);
+    return new CallSettings(target, deadline, traced, with(headers, name, value), step, expected);
   }
 
   CallSettings withStep(String name) {
-    return new CallSettings(target, deadline, statusWait, traced, headers, name, expected);
+    return new CallSettings(target, deadline, traced, headers, name, expected);
   }
 
   CallSettings withExpected(Set<Status.Code> codes) {
-    return new CallSettings(target, deadline, statusWait, traced, headers, step, codes);
+    return new CallSettings(target, deadline, traced, headers, step, codes);
   }
 
   String stepOf(MethodDescriptor<?, ?> method) {

@@ -32,7 +32,6 @@ public final class GrpcBuilder {
   private Consumer<ManagedChannelBuilder<?>> customizer = builder -> {};
   private Metadata headers = new Metadata();
   private Duration deadline = Duration.ofSeconds(30);
-  private Duration statusWait = Duration.ofSeconds(1);
   private boolean traced;
 
   /** The number of shared channels; 0 for one per user. */
@@ -93,12 +92,6 @@ public final class GrpcBuilder {
     return this;
   }
 
-  /** Sets {@link CallSettings#statusWait}, for tests that must not depend on time. */
-  GrpcBuilder statusWait(Duration value) {
-    statusWait = value;
-    return this;
-  }
-
   /**
    * Sends a metadata entry with every call, replacing an earlier one of that name.
    *
@@ -135,8 +128,7 @@ public final class GrpcBuilder {
     drone
         .forClient()
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
-    CallSettings settings =
-        new CallSettings(target, deadline, statusWait, traced, headers, null, Set.of());
+    CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
     GrpcClient client =
         drone.closeAtEnd(
             new GrpcClient(factory(target, credentials, customizer), channels, settings));

@@ -84,7 +84,7 @@ public final class GrpcClient implements AutoCloseable {
       connections = () -> own;
     }
     OpenCalls calls = new OpenCalls();
-    iteration.forClient().onEnd(() -> calls.end(settings.statusWait()));
+    iteration.forClient().onEnd(calls::end);
     return new GrpcChannel(iteration, connections, calls, settings);
   }
 

@@ -233,7 +233,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
         halfClose();
       }
       try {
-        await(() -> !state.isOpen(), settings.statusWait());
+        OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), Duration.ofNanos(nanos)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

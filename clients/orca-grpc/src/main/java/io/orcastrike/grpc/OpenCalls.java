@@ -1,5 +1,6 @@
 package io.orcastrike.grpc;
 
+import io.orcastrike.api.internal.Waits;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -7,9 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls of an iteration that are running, and the last failure. Safe for many threads. */
 final class OpenCalls {
+  /** A stream's status may still be on its way when the test has read the last message. */
+  private static final Duration STATUS_WAIT = Duration.ofSeconds(1);
+
   private final Queue<TimedCall<?, ?>> calls = new ConcurrentLinkedQueue<>();
   private volatile boolean ended;
   private volatile @Nullable CallFailure failure;
+
+  /** Gives streams that are expected to end the time to do so. */
+  static void awaitStatus(Waits.Slice ended) throws InterruptedException {
+    Waits.inSlices(STATUS_WAIT, ended);
+  }
 
   void requireRunning() {
     if (ended) {
@@ -37,12 +46,12 @@ final class OpenCalls {
   }
 
   /** Ends all calls, and throws if any has failed. */
-  void end(Duration statusWait) throws InterruptedException, CallFailure {
+  void end() throws InterruptedException, CallFailure {
     ended = true;
-    long until = System.nanoTime() + statusWait.toNanos();
     try {
+      awaitStatus(this::awaitStreams);
       for (TimedCall<?, ?> call : calls) {
-        call.end(until);
+        call.end();
       }
     } catch (InterruptedException e) {
       calls.forEach(call -> call.cancel("the iteration was interrupted", e));
@@ -52,5 +61,15 @@ final class OpenCalls {
     if (last != null) {
       throw last;
     }
+  }
+
+  private boolean awaitStreams(long nanos) throws InterruptedException {
+    long until = System.nanoTime() + nanos;
+    for (TimedCall<?, ?> call : calls) {
+      if (!call.awaitStreamEnd(until - System.nanoTime())) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -223,15 +223,14 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     }
   }
 
-  /**
-   * Ends the call with its iteration.
-   *
-   * @param until how long a stream that is expected to end may take, by {@link System#nanoTime()}
-   */
-  void end(long until) throws InterruptedException {
-    if (isStream()
-        && !isCancelledOnPurpose()
-        && !closed.await(until - System.nanoTime(), NANOSECONDS)) {
+  /** Returns false if this is a stream that is expected to end, and does not in the given time. */
+  boolean awaitStreamEnd(long nanos) throws InterruptedException {
+    return !isStream() || isCancelledOnPurpose() || closed.await(nanos, NANOSECONDS);
+  }
+
+  /** Ends the call with its iteration. */
+  void end() throws InterruptedException {
+    if (!awaitStreamEnd(0)) {
       abandoned = true;
       call.cancel("abandoned", null);
     }

@@ -331,19 +331,12 @@ class GrpcClientTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a INTERNAL", "a b c INTERNAL"})
+  @ValueSource(strings = {"a hold", "a INTERNAL", "a b c INTERNAL"})
   void failsIterationThatIgnoresHowStreamEnds(String words) {
     assertThat(stream(channel(builder()), words).next()).isEqualTo("a");
-    assertThatThrownBy(it::close).rootCause().hasMessageContaining("INTERNAL");
-    assertThat(it.failedSteps()).containsExactly("t.Echo/Down");
-  }
-
-  @Test
-  void failsIterationThatLeavesStreamOpen() {
-    GrpcChannel channel = channel(GrpcClient.to(server.target()).plaintext());
-    assertThat(stream(channel, "a hold").next()).isEqualTo("a");
-
-    assertThatThrownBy(it::close).rootCause().hasMessageContaining("still open");
+    assertThatThrownBy(it::close)
+        .rootCause()
+        .hasMessageContaining(words.endsWith("hold") ? "still open" : "INTERNAL");
     assertThat(it.failedSteps()).containsExactly("t.Echo/Down");
   }
 
@@ -399,7 +392,7 @@ class GrpcClientTest {
   }
 
   private GrpcBuilder builder() {
-    return GrpcClient.to(server.target()).plaintext().statusWait(Duration.ofSeconds(30));
+    return GrpcClient.to(server.target()).plaintext();
   }
 
   private GrpcClient open(GrpcBuilder builder) {

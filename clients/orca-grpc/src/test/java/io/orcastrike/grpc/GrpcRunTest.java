@@ -37,7 +37,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -68,9 +67,8 @@ class GrpcRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"UNAVAILABLE", "a b UNAVAILABLE"}) // thrown, and never read
   void countsEachFailureOnce(String words) throws Exception {
-    UnaryOperator<GrpcBuilder> patient = client -> client.statusWait(Duration.ofSeconds(30));
     try (EchoServer server = new EchoServer();
-        Run run = start(local(() -> new EchoLoad(patient)), server, words)) {
+        Run run = start(local(EchoLoad::new), server, words)) {
       RunReport report = run.await();
       OrcaAssertions.assertThat(report)
           .doesNotHaveVerdict(Verdict.PASSED)
@@ -116,7 +114,6 @@ class GrpcRunTest {
       grpc =
           GrpcClient.to(parameters.text("target"))
               .plaintext()
-              .statusWait(Duration.ofSeconds(30))
               .header("authorization", "Bearer " + secret("token"))
               .open(drone);
     }

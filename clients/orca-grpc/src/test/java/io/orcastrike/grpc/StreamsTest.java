@@ -3,6 +3,7 @@ package io.orcastrike.grpc;
 import static io.grpc.CallOptions.DEFAULT;
 import static io.grpc.stub.ClientCalls.blockingServerStreamingCall;
 import static io.grpc.stub.ClientCalls.blockingUnaryCall;
+import static io.orcastrike.fixtures.Polling.until;
 import static io.orcastrike.grpc.EchoServer.BOTH;
 import static io.orcastrike.grpc.EchoServer.DOWN;
 import static io.orcastrike.grpc.EchoServer.UNARY;
@@ -32,7 +33,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,8 +47,7 @@ class StreamsTest {
 
   private final EchoServer server = new EchoServer();
   private final FakeIteration it = new FakeIteration();
-  private final GrpcClient client =
-      to(server).statusWait(Duration.ofSeconds(30)).open(new FakeDrone());
+  private final GrpcClient client = to(server).open(new FakeDrone());
   private final GrpcChannel channel = client.channel(it);
 
   StreamsTest() throws IOException {}
@@ -206,12 +205,10 @@ class StreamsTest {
 
   @Test
   void limitsOpeningAndSendingByDeadline() throws Exception {
-    Duration brief = Duration.ofMillis(200);
     try (EchoServer narrow = new EchoServer(InsecureServerCredentials.create(), 1);
         GrpcClient hurried =
             to(narrow)
-                .deadline(brief)
-                .statusWait(brief)
+                .deadline(Duration.ofMillis(200))
                 .configure(each -> each.intercept(new DeafCallsOpenAtOnce()))
                 .open(new FakeDrone());
         GrpcStream<String, String> only = hurried.channel(it).header("deaf", "").stream(BOTH)) {
@@ -257,13 +254,6 @@ class StreamsTest {
 
   private static Iterator<String> stub(GrpcChannel channel, String words) {
     return blockingServerStreamingCall(channel, DOWN, DEFAULT, words);
-  }
-
-  private static void until(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertThat(Thread.interrupted()).isFalse();
-      Thread.yield();
-    }
   }
 
   /** Lets a call with the header "deaf" open while it starts, so that no deadline covers that. */
