@@ -14,24 +14,31 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class LoadTestRunnerTest {
+  private final LoadTest test =
+      parameters ->
+          Plan.named("small").load("load", iterations(5)).scenario("scenario", it -> {}).build();
 
   @Test
   void runsTestToCompletion() throws Exception {
-    LoadTest test =
-        parameters ->
-            Plan.named("small").load("load", iterations(5)).scenario("scenario", it -> {}).build();
-
     RunReport byDefault = LoadTestRunner.run(() -> test);
     RunReport lenient = LoadTestRunner.run(Orca.test(() -> test).maxLag(Duration.ofHours(1)));
 
     // By default, the verdict also depends on the machine.
     assertThat(byDefault).isComplete().isBalanced().succeeded().isEqualTo(5);
     assertThat(lenient).passed().isBalanced().succeeded().isEqualTo(5);
+  }
+
+  /** In real time. It needs a quiet machine, on which the long tests run alone. */
+  @Test
+  @Tag("long")
+  void passesWithTheDefaults() throws Exception {
+    assertThat(LoadTestRunner.run(() -> test)).passed().isBalanced().succeeded().isEqualTo(5);
   }
 
   @Test

@@ -2,21 +2,41 @@ package io.orcastrike.junit;
 
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.orcastrike.fixtures.StubClient;
+import io.orcastrike.fixtures.StubScript;
+import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A target that answers at once, but stalls 2 s once in a 20 s run at 100/s. Who arrives x s into
- * the stall waits 2 s - x; that is every tenth of the run's arrivals, evenly from 0 to 2 s. So 5%
- * of all responses are longer than 1 s, 1% than 1.8 s, and the longest is 2 s. The clock waits for
- * each arrival, so the run ends only if arrivals go on during the stall.
+ * A target that answers at once, but stalls 2 s once in a 20 s run. Who arrives x s into the stall
+ * waits 2 s - x; that is every tenth of the run's arrivals, evenly from 0 to 2 s. So 5% of all
+ * responses are longer than 1 s, 1% than 1.8 s, and the longest is 2 s.
  */
 @Timeout(120)
 class StallTest {
+  private static final int RATE = 1_000;
+  private static final int SECONDS = 20;
+  private static final StubScript SCRIPT =
+      StubScript.after(Duration.ZERO).stalling(Duration.ofSeconds(8), Duration.ofSeconds(2));
 
+  /** The clock waits for each arrival, so the run ends only if arrivals go on during the stall. */
   @Test
   void measuresFullLengthOfStall() throws Exception {
     RunReport report =
@@ -34,5 +54,93 @@ class StallTest {
     assertThat(report).iterations().p95().isBetween(ofMillis(1_000), ofMillis(1_001));
     assertThat(report).iterations().p99().isBetween(ofMillis(1_800), ofMillis(1_802));
     assertThat(report).iterations().max().isBetween(ofMillis(2_000), ofMillis(2_002));
+  }
+
+  /**
+   * With real sockets in real time. It needs a quiet machine, on which the long tests run alone. At
+   * the end of the stall 2,000 replies come at once, which two processors take some 0.1 s to deal
+   * with: those of the 95th percentile are in the midst of them, those that waited longest come
+   * first.
+   */
+  @Test
+  @Tag("long")
+  void keepsRateThroughStallInRealTime() throws Exception {
+    try (StubServer server = StubServer.start(SCRIPT, Clock.system());
+        StubClient client = new StubClient(server)) {
+      var load = Truth.rate(RATE, Duration.ofSeconds(SECONDS));
+
+      RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+
+      List<StubServer.Request> log = server.log();
+      publish(report, log);
+      assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
+      assertThat(report).dropped().isZero();
+      assertThat(report).planned().isEqualTo(RATE * SECONDS).isEqualTo(log.size());
+      assertArrivalsGoOn(log);
+      Distribution response = response(report);
+      assertThat(response.percentile(95).orElseThrow() / 1e6).as("p95, s").isBetween(0.98, 1.25);
+      assertThat(response.percentile(99).orElseThrow() / 1e6)
+          .as("p99, s")
+          .isCloseTo(1.8, withinPercentage(2));
+      assertThat(response.max().orElseThrow() / 1e6)
+          .as("max, s")
+          .isCloseTo(2.0, withinPercentage(2));
+      assertThat(report).iterations().p50().isLessThan(Duration.ofMillis(5));
+    }
+  }
+
+  /** 1,000/s planned are 1,000/s arriving, during the stall, too: nobody waits for a reply. */
+  private static void assertArrivalsGoOn(List<StubServer.Request> log) {
+    double seconds = Truth.elapsedNanos(log, log.size() - 1) / 1e9;
+    assertThat((log.size() - 1) / seconds)
+        .as("arrivals a second")
+        .isCloseTo(RATE, withinPercentage(0.1));
+    assertThat(arrivalsBySecond(log).subList(0, SECONDS))
+        .as("arrivals by second")
+        .allSatisfy(count -> assertThat(count).isCloseTo(RATE, withinPercentage(10)));
+  }
+
+  /** How many arrived in each whole second since the first. */
+  private static List<Long> arrivalsBySecond(List<StubServer.Request> log) {
+    Map<Long, Long> counts =
+        log.stream()
+            .map(request -> (request.arrivedNanos() - log.get(0).arrivedNanos()) / 1_000_000_000L)
+            .collect(
+                Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+    return List.copyOf(counts.values());
+  }
+
+  private static Distribution response(RunReport report) {
+    return report
+        .find(new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, false))
+        .orElseThrow()
+        .response();
+  }
+
+  private static void publish(RunReport report, List<StubServer.Request> log) {
+    Distribution response = response(report);
+    Figures.state(
+        "response, ms",
+        String.format(
+            Locale.ROOT,
+            "p50 %.2f, p95 %.1f, p99 %.1f, max %.1f",
+            response.percentile(50).orElseThrow() / 1e3,
+            response.percentile(95).orElseThrow() / 1e3,
+            response.percentile(99).orElseThrow() / 1e3,
+            response.max().orElseThrow() / 1e3));
+    Figures.state("arrivals by second at the server", arrivalsBySecond(log).toString());
+    report
+        .drones()
+        .forEach(
+            drone ->
+                Figures.state(
+                    "lag of %s, ms".formatted(drone.name()),
+                    String.format(
+                        Locale.ROOT,
+                        "p50 %.3f, p99 %.3f, max %.1f; processor up to %.0f%%",
+                        drone.lag().percentile(50).orElse(0) / 1e3,
+                        drone.lag().percentile(99).orElse(0) / 1e3,
+                        drone.lag().max().orElse(0) / 1e3,
+                        100 * drone.health().orElseThrow().cpuShare())));
   }
 }

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.fixtures.StubClient;
+import io.orcastrike.fixtures.StubScript;
+import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
@@ -32,6 +35,23 @@ class TrustTest {
     assertThat(report).passed().hasNoErrors();
     assertThat(report).dropped().isZero();
     assertThat(report).succeeded().isEqualTo(400);
+  }
+
+  /** With the default limit on lag. It needs a quiet machine, on which the long tests run alone. */
+  @Test
+  @Tag("long")
+  void healthyRunInRealTimeIsValid() throws Exception {
+    try (StubServer server =
+            StubServer.start(StubScript.after(Duration.ofMillis(5)), Clock.system());
+        StubClient client = new StubClient(server)) {
+      var load = Truth.rate(500, Duration.ofSeconds(4));
+
+      RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
+
+      assertThat(report).passed().hasNoErrors();
+      assertThat(report).dropped().isZero();
+      assertThat(server.log()).hasSize(2_000);
+    }
   }
 
   @Test

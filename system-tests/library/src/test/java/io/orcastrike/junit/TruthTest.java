@@ -86,6 +86,9 @@ class TruthTest {
           .as("p%s", percent)
           .isBetween((long) inside, (long) (outside * (1 + DIGITS)) + 1);
     }
+    assertThat(orca.percentile(50).orElseThrow())
+        .as("p50, of which Orca's own work is at most 1 ms")
+        .isLessThanOrEqualTo((long) Truth.micros(client, 50) + 1_000);
     Figures.state(
         "p50, us",
         String.format(
