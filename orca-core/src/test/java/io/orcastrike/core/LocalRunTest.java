@@ -314,35 +314,21 @@ class LocalRunTest {
   /** Runs by seed, all at once: whatever they do, their counts balance. */
   @Test
   void balancesCountsOfConcurrentRuns() throws Exception {
-    List<Run> runs = new ArrayList<>();
-    List<Verdict> verdicts = new ArrayList<>();
+    List<Seeded> runs = new ArrayList<>();
     for (int seed = 0; seed < 24; seed++) {
-      SplittableRandom random = new SplittableRandom(seed);
-      CountDownLatch decided = new CountDownLatch(1);
-      Script script = new Script().plan(plan(seed)).prepare(drone -> decided.await());
-      Run run = script.run().seed(seed).drones(1 + random.nextInt(4)).start();
-      runs.add(run);
-      Verdict verdict =
-          switch (random.nextInt(6)) {
-            case 0 -> Verdict.INTERRUPTED;
-            case 1 -> Verdict.TERMINATED;
-            default -> Verdict.FAILED;
-          };
-      verdicts.add(verdict);
-      switch (verdict) {
-        case INTERRUPTED -> run.stop(verdict, "by seed");
-        case TERMINATED -> run.abort(verdict, "by seed");
-        default -> {}
-      }
-      decided.countDown();
+      runs.add(new Seeded(seed));
+    }
+    for (Seeded each : runs) {
+      each.stopIfPlanned();
     }
     for (int seed = 0; seed < runs.size(); seed++) {
-      RunReport report = runs.get(seed).await();
+      RunReport report = runs.get(seed).run.await();
       assertThat(report.totals().balanced()).as("seed %d: %s", seed, report.totals()).isTrue();
+      assertThat(report.totals().started()).as("seed %d", seed).isPositive();
       assertThat(report.verdict())
           .as("seed %d: %s", seed, report.reasons())
-          .isEqualTo(verdicts.get(seed));
-      if (report.verdict() == Verdict.FAILED) {
+          .isEqualTo(runs.get(seed).verdict);
+      if (!runs.get(seed).isStopped()) {
         assertThat(report.complete()).isTrue();
       }
       Totals drones =
@@ -351,10 +337,62 @@ class LocalRunTest {
     }
   }
 
-  private static java.util.function.Function<io.orcastrike.api.Parameters, Plan> plan(int seed) {
-    return parameters -> {
+  /** A run whose seed decides its plan and its verdict. */
+  private static final class Seeded {
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Verdict verdict;
+    private final Run run;
+
+    Seeded(int seed) throws Exception {
+      verdict =
+          switch (seed % 6) {
+            case 0 -> Verdict.INTERRUPTED;
+            case 1 -> Verdict.TERMINATED;
+            case 2 -> Verdict.PASSED;
+            default -> Verdict.FAILED;
+          };
+      int drones = 1 + new SplittableRandom(seed).nextInt(4);
+      run = new Script().plan(parameters -> plan(seed)).run().seed(seed).drones(drones).start();
+    }
+
+    boolean isStopped() {
+      return verdict == Verdict.INTERRUPTED || verdict == Verdict.TERMINATED;
+    }
+
+    void stopIfPlanned() throws InterruptedException {
+      if (isStopped()) {
+        begun.await();
+        if (verdict == Verdict.INTERRUPTED) {
+          run.stop(verdict, "by seed");
+        } else {
+          run.abort(verdict, "by seed");
+        }
+        stopped.countDown();
+      }
+    }
+
+    private void hold(Iteration it) throws InterruptedException {
+      begun.countDown();
+      if (isStopped()) {
+        stopped.await();
+      }
+    }
+
+    private Plan plan(int seed) {
       SplittableRandom random = new SplittableRandom(seed);
-      Plan.Builder plan = Plan.named("plan " + seed);
+      // A run that is to be stopped must not end by itself before its leader has seen the stop.
+      Duration hour = Duration.ofHours(1);
+      LoadProfile first = isStopped() ? users(1).pacing(hour).hold(hour) : iterations(1);
+      Plan.Builder plan =
+          Plan.named("plan " + seed).load("first", first).scenario("hold", this::hold);
+      if (verdict == Verdict.PASSED) { // nothing here can fail, or be dropped or cut off
+        return plan.load("arrivals", arrivalRate(perSecond(15)).hold(Duration.ofMillis(500)))
+            .scenario("a", LocalRunTest::pause)
+            .load("fixed", iterations(1 + random.nextInt(40)).users(1 + random.nextInt(4)))
+            .scenario("b", LocalRunTest::pause)
+            .build();
+      }
       int loads = 1 + random.nextInt(2);
       for (int load = 0; load < loads; load++) {
         plan.load("load " + load, profile(random)).scenario("a", LocalRunTest::iterate);
@@ -367,7 +405,7 @@ class LocalRunTest {
       }
       // Without this, the verdict would depend on which iterations are unlucky.
       return plan.threshold(Metric.counter("never counted").above(0)).build();
-    };
+    }
   }
 
   private static LoadProfile profile(SplittableRandom random) {
@@ -386,8 +424,12 @@ class LocalRunTest {
     return random.nextInt(4) == 0 ? profile.grace(Duration.ZERO) : profile;
   }
 
-  private static void iterate(Iteration it) throws InterruptedException {
+  private static void pause(Iteration it) throws InterruptedException {
     it.pause(Duration.ofMillis(it.random().nextInt(60)));
+  }
+
+  private static void iterate(Iteration it) throws InterruptedException {
+    pause(it);
     it.require("luck", it.random().nextInt(4) != 0);
   }
 }
