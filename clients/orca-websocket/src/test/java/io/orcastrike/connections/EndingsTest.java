@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>The {@link Script}. The user acts in lower case; the server, the network and the run in
  *       upper case. In {@code wait+CUT}, the cut happens during the wait. A semicolon starts the
  *       next iteration. {@code pause} and {@code send} go on until the connection has ended, and
- *       {@code glance} is a short wait.
+ *       {@code glance} is a short wait. {@code STOP_NOW} is a stop with hardly any grace.
  *   <li>The protocols.
  *   <li>The outcome of the only iteration that does not succeed, if there is one. With {@code end
  *       fails}, no action throws, and the iteration fails when it ends.
@@ -75,8 +75,8 @@ class EndingsTest {
       # The run ends it.
       keep; keep wait+MESSAGE          | all       | succeeds    | 1 0 0 | goodbye
       open hold+STOP                   | all       | succeeds    | 1 0 0 | goodbye
-      open wait+STOP                   | all       | stuck       | 1 0 0 | goodbye
-      open pause+STOP                  | all       | interrupted | 1 0 0 | goodbye
+      open wait+STOP_NOW               | all       | stuck       | 1 0 0 | goodbye
+      open pause+STOP_NOW              | all       | interrupted | 1 0 0 | goodbye
       """;
 
   /** The network falls silent. The client's short limit for that also applies while it opens. */

@@ -67,8 +67,7 @@ final class Script implements LoadTest {
   @Override
   public Plan plan(Parameters parameters) {
     LoadProfile load = LoadProfile.iterations(iterations.size()).users(1);
-    boolean outlastsGrace = text.matches(".*(wait|pause)\\+STOP");
-    Duration grace = outlastsGrace ? Duration.ofMillis(100) : Duration.ofSeconds(20);
+    Duration grace = text.contains("STOP_NOW") ? Duration.ofMillis(100) : Duration.ofSeconds(20);
     return Plan.named("ending")
         .load("user", load.maxDuration(Duration.ofSeconds(20)).grace(grace))
         .scenario("script", this::iterate)
@@ -143,7 +142,7 @@ final class Script implements LoadTest {
       case "RESET" -> relay.cut(true);
       case "MUTE" -> relay.mute();
       case "FREEZE" -> relay.freeze();
-      case "STOP" -> run.join().stop(Verdict.INTERRUPTED, "enough");
+      case "STOP", "STOP_NOW" -> run.join().stop(Verdict.INTERRUPTED, "enough");
       default -> peer.end(Ending.valueOf(event));
     }
   }

@@ -136,7 +136,7 @@ class VerdictsTest {
 
   /** It runs on the system clock, since clients time their gaps by that. */
   @Test
-  void countsTheSilenceBeforeTheEndAsAGap() throws Exception {
+  void recordsALastGapWhenAStreamEnds() throws Exception {
     RunReport report =
         Orca.test(() -> test(STREAMS, iterations(2).users(2), VerdictsTest::openOrKeep))
             .drones(2)

@@ -1,5 +1,6 @@
 package io.orcastrike.http.websocket;
 
+import static io.orcastrike.fixtures.Polling.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,18 +13,18 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -219,7 +220,27 @@ class BrokenServerTest {
   }
 
   @Test
+  @Tag("machine") // the messages must arrive before the wait for the answer is over
   void blamesListenerThatKeepsTheAnswerToCloseFromBeingRead() throws Exception {
+    WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(1_000));
+    try (Client client = new Client(serve(""), builder)) {
+      WebSocket socket = client.open("/");
+      socket.onText(any -> true, text -> new CountDownLatch(1).await());
+      FutureTask<?> close =
+          new FutureTask<>(
+              () ->
+                  assertThatThrownBy(socket::close)
+                      .hasMessageContaining("listeners did not finish"));
+      Thread.startVirtualThread(close);
+      read(0x88);
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161810161"));
+      close.get();
+      assertThat(client.iteration.lostConnections()).isEmpty();
+    }
+  }
+
+  @Test
+  void blamesListenerThatIsStuckWhileClosing() throws Exception {
     WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(300));
     try (Client client = new Client(serve(""), builder)) {
       WebSocket socket = client.open("/");
@@ -433,14 +454,6 @@ class BrokenServerTest {
       payload[i] ^= mask[i % 4];
     }
     return new String(payload, ISO_8859_1);
-  }
-
-  private static void until(BooleanSupplier condition) {
-    long begin = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(30));
-      Thread.yield();
-    }
   }
 
   private Stomp connected(Client client) throws Exception {
