@@ -205,7 +205,9 @@ class HistoryTest {
 
   private static Path onlyFileIn(Path place) throws IOException {
     try (Stream<Path> files = Files.list(place)) {
-      return files.filter(Files::isRegularFile).findFirst().orElseThrow();
+      List<Path> all = files.filter(Files::isRegularFile).toList();
+      assertThat(all).hasSize(1);
+      return all.getFirst();
     }
   }
 

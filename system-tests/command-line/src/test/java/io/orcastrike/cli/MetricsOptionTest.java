@@ -25,7 +25,7 @@ class MetricsOptionTest {
         folder.resolve("Small.java"),
         Sources.body("Small", "it.pause(java.time.Duration.ofMillis(400));")
             .replace("errorRate()", "targetMax(\"hikaricp_connections_max\")"));
-    TestConsole console = new TestConsole().in(folder).onSystemClock();
+    TestConsole console = new TestConsole().in(folder).onSystemClock().toleratingLag();
     Behaviour behaviour = new Behaviour(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 7);
     try (ShopTarget shop = ShopTarget.start(0, behaviour)) {
       String page = shop.address() + ShopTarget.METRICS;

@@ -6,7 +6,6 @@ import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
@@ -62,7 +61,7 @@ class ClosingTest {
     for (LoadProfile profile :
         List.of(
             iterations(1),
-            users(5).pacing(ofHours(1)).hold(ofSeconds(2)),
+            users(5).pacing(ofHours(1)).hold(ofMillis(300)),
             arrivalRate(perSecond(19)).hold(ofMillis(300)))) {
       script.calls.clear();
       RunReport report = script.load(profile, this::keepState).run().start().await();

@@ -54,7 +54,10 @@ class DrainedDroneTest {
           .build();
     }
 
-    /** Hangs if the state does, which alone is given up after only 10 s of real time. */
+    /**
+     * Orca stops waiting for a user's state after 10 s of real time. Closing the state here as well
+     * keeps the drone hanging for as long as the test wants.
+     */
     @Override
     public void cleanup() throws Exception {
       state.close();

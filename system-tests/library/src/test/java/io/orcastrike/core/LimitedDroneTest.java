@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,10 +42,6 @@ class LimitedDroneTest {
   private final Swarm swarm =
       Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
   private final AtomicInteger prepared = new AtomicInteger();
-
-  /** A drone may begin a moment before its leader accepts commands. */
-  private final CountDownLatch loading = new CountDownLatch(10);
-
   private volatile Duration length = Duration.ofSeconds(1);
   private volatile String target = "https://shop.test.example";
   private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
@@ -58,7 +53,7 @@ class LimitedDroneTest {
       return Plan.named("tiny")
           .target(target)
           .load("load", arrivalRate(perSecond(30)).hold(length))
-          .scenario("scenario", it -> loading.countDown())
+          .scenario("scenario", it -> {})
           .build();
     }
 
@@ -126,7 +121,7 @@ class LimitedDroneTest {
   void rejectsSteeredRateAboveLimit() throws Exception {
     length = Duration.ofMinutes(10);
     Run run = lead(1);
-    loading.await();
+    SteeredRunTest.awaitLoad(run);
     SteeringResponse tooFast = run.steer(new SteeringCommand.Rate(2.1), "a test");
     SteeringResponse fast = run.steer(new SteeringCommand.Rate(2), "a test");
     run.steer(new SteeringCommand.Stop(), "a test");
@@ -150,7 +145,7 @@ class LimitedDroneTest {
     try (SwarmDrone deceived =
         Orca.drone(loader, boundless).clock(clock).name("d2").limits(LIMITS).start()) {
       Run run = lead(1);
-      loading.await();
+      SteeredRunTest.awaitLoad(run);
       SteeringResponse tooFast = run.steer(new SteeringCommand.Rate(3), "a test");
       RunReport report = run.await();
       assertThat(tooFast.accepted()).as("%s", tooFast).isTrue();

@@ -4,12 +4,12 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.fixtures.Polling.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Scenario;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -37,12 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SteeredRunTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  /** A drone may begin a moment before its leader accepts commands. */
-  private final CountDownLatch begun = new CountDownLatch(15);
+  /** Waits until the leader accepts commands. Its very first progress precedes the load. */
+  static void awaitLoad(Run run) {
+    until(() -> run.progress().filter(progress -> progress.elapsed().isPositive()).isPresent());
+  }
 
   private Run running(LoadProfile profile) throws Exception {
-    Run run = new Script().load(profile, it -> begun.countDown()).run().drones(2).start();
-    begun.await();
+    Run run = new Script().load(profile, it -> {}).run().drones(2).start();
+    awaitLoad(run);
     return run;
   }
 
@@ -65,7 +67,7 @@ class SteeredRunTest {
 
   @Test
   void generatesExactlyTheRequestedLoad() throws Exception {
-    Run run = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(5)));
+    Run run = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(6)));
     SteeringResponse faster = run.steer(new SteeringCommand.Rate(3), "a test");
     SteeringResponse again = run.steer(new SteeringCommand.Rate(2), "another");
     assertThat(faster.accepted() && again.accepted()).isTrue();
@@ -74,7 +76,7 @@ class SteeredRunTest {
     long until = second(faster);
     long then = second(again);
     assertThat(report.totals().planned())
-        .isEqualTo(100 * until + 300 * (then - until) + 200 * (5 - then));
+        .isEqualTo(100 * until + 300 * (then - until) + 200 * (6 - then));
     assertThat(report.totals().notReached()).isZero();
     assertThat(report.steering())
         .extracting(SteeringEvent::command, SteeringEvent::by, SteeringEvent::accepted)
@@ -88,7 +90,7 @@ class SteeredRunTest {
     Plan plan =
         Plan.named("steered")
             .load("load", arrivalRate(perSecond(50)).hold(Duration.ofSeconds(6)))
-            .scenario("a", it -> begun.countDown())
+            .scenario("a", it -> {})
             .threshold(throughput().above(perSecond(40)))
             .threshold(throughput().above(perSecond(10)).over(Duration.ofSeconds(2)))
             .finalCheck(
@@ -111,7 +113,7 @@ class SteeredRunTest {
                   .maxLag(LONG)
                   .sink(new Watching(progress -> progress.rateFactor() == 2, changed))
                   .start()) {
-        begun.await();
+        awaitLoad(run);
         run.steer(new SteeringCommand.Rate(2), "a test");
         changed.await();
         live = run.await();
@@ -161,14 +163,9 @@ class SteeredRunTest {
   @Test
   void rejectsCommandsNearEndOfLoad() throws Exception {
     CountDownLatch steered = new CountDownLatch(1);
-    Scenario.Body body =
-        it -> {
-          begun.countDown();
-          steered.await();
-        };
     LoadProfile load = arrivalRate(perSecond(50)).hold(Duration.ofMillis(900));
-    Run run = new Script().load(load, body).run().drones(2).start();
-    begun.await();
+    Run run = new Script().load(load, it -> steered.await()).run().drones(2).start();
+    awaitLoad(run);
     refused(run, new SteeringCommand.Rate(2), "too late: the load ends at");
     steered.countDown();
     assertThat(run.await().totals().planned()).isEqualTo(45);

@@ -131,8 +131,7 @@ class SwarmRunTest {
           throw new TestNotFoundException("this drone may not run " + test);
         };
     drones.add(Orca.drone(strict, swarm).clock(clock).name("strict").start());
-    Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(2));
-    RunReport report = lead(1).on(hasty).start().await();
+    RunReport report = lead(1).swarmSize(1).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .map(Notice::toString)

@@ -146,11 +146,11 @@ class ModelsTest {
 
   @Test
   void startsGracePeriodWhenWorkloadEnds() throws Exception {
-    // The last arrival is due at 0.1 s; the load ends at 2.1 s and its grace at 2.3 s.
+    // The last arrival is due at 0.1 s; the load ends at 1.1 s and its grace at 1.3 s.
     LoadProfile load =
         Truth.rate(100, Duration.ofMillis(100))
             .rampTo(perSecond(0), Duration.ZERO)
-            .hold(Duration.ofSeconds(2))
+            .hold(Duration.ofSeconds(1))
             .grace(Duration.ofMillis(200));
 
     RunReport report = run(load, it -> FreezeProofClock.sleep(Duration.ofMillis(600)));
