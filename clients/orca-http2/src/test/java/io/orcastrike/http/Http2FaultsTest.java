@@ -17,6 +17,7 @@ import io.orcastrike.http.FrameServer.Peer;
 import io.orcastrike.http.FrameServer.Script;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -150,19 +151,26 @@ class Http2FaultsTest {
     }
   }
 
+  /**
+   * The client gives up when too many of its answers are unsent. An upload fills the buffers of the
+   * sockets, which would take the answers alone too long while leaks are being detected.
+   */
   @Test
   void endsAFloodOfPings() throws Exception {
+    byte[] window = ByteBuffer.allocate(4).putInt(1 << 30).array();
     Answer flood =
         (peer, stream) -> {
+          peer.send(FrameServer.WINDOW_UPDATE, 0, 0, window);
+          peer.send(FrameServer.WINDOW_UPDATE, 0, stream, window);
           while (true) {
             peer.send(PING, 0, 0, new byte[8]);
           }
         };
     try (FrameServer server = serving(flood);
-        Http http = server.client().sharedConnections(1).firstByteTimeout(ofMillis(200)).open()) {
-      assertThatThrownBy(() -> http.user(it).get("/"))
-          .hasMessageMatching(
-              "waiting for the first byte .* (timed out|failed: HTTP/2 ENHANCE_YOUR_CALM).*");
+        Http http = server.client().sharedConnections(1).open()) {
+      HttpCall call = http.user(it).request().body(out -> out.write(new byte[32 << 20]), "a/b");
+      assertThatThrownBy(() -> call.post("/"))
+          .hasMessageContaining("failed: HTTP/2 ENHANCE_YOUR_CALM");
     }
   }
 
