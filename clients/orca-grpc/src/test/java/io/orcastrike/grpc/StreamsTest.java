@@ -3,7 +3,7 @@ package io.orcastrike.grpc;
 import static io.grpc.CallOptions.DEFAULT;
 import static io.grpc.stub.ClientCalls.blockingServerStreamingCall;
 import static io.grpc.stub.ClientCalls.blockingUnaryCall;
-import static io.orcastrike.fixtures.Polling.until;
+import static io.orcastrike.fixtures.Await.until;
 import static io.orcastrike.grpc.EchoServer.BOTH;
 import static io.orcastrike.grpc.EchoServer.DOWN;
 import static io.orcastrike.grpc.EchoServer.UNARY;

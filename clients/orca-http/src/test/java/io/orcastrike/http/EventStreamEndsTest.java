@@ -1,6 +1,6 @@
 package io.orcastrike.http;
 
-import static io.orcastrike.fixtures.Polling.until;
+import static io.orcastrike.fixtures.Await.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;

@@ -4,7 +4,7 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
-import static io.orcastrike.fixtures.Polling.until;
+import static io.orcastrike.fixtures.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 

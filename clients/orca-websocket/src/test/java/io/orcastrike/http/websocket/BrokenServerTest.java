@@ -1,6 +1,6 @@
 package io.orcastrike.http.websocket;
 
-import static io.orcastrike.fixtures.Polling.until;
+import static io.orcastrike.fixtures.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
