@@ -96,7 +96,7 @@ public final class FeederFiles {
       if (in == null) {
         throw new IllegalArgumentException(
             ("feeder file \"%s\" not found on the test class path; put it next to the test's"
-                    + " classes or .java file; if it is there, list it in a //FILES line at the top of"
+                 + " classes or .java file; if it is there, list it in a //FILES line at the top of"
                  + " the .java file")
                 .formatted(resource));
       }

@@ -84,7 +84,8 @@ final class FolderClassPathEntry implements ClassPathEntry {
         name -> {
           Optional<Path> file = Platform.resolve(path, name).filter(Files::isRegularFile);
           if (file.isPresent() && reported.add(file.get())) {
-            LOG.warn("{} does not travel with the test; list it in a //FILES line at the top", name);
+            LOG.warn(
+                "{} does not travel with the test; list it in a //FILES line at the top", name);
           }
         };
     FolderClassPathEntry folder = new FolderClassPathEntry(path, warn);

@@ -160,7 +160,8 @@ class TravellingFilesTest {
       }
     }
 
-    for (String name : "signing.key account.json set.json putty RSA Ed25519 PKCS12 JKS".split(" ")) {
+    for (String name :
+        "signing.key account.json set.json putty RSA Ed25519 PKCS12 JKS".split(" ")) {
       assertTravelsOnlyIfListed(name, "a private key or a key store");
     }
     assertThat(files("", "Feeder.json(\"public.json\");")).containsOnlyKeys("public.json");
@@ -218,7 +219,8 @@ class TravellingFilesTest {
 
     assertThat(log.list)
         .extracting(ILoggingEvent::getFormattedMessage)
-        .containsExactly("b.csv does not travel with the test; list it in a //FILES line at the top");
+        .containsExactly(
+            "b.csv does not travel with the test; list it in a //FILES line at the top");
   }
 
   @Test
