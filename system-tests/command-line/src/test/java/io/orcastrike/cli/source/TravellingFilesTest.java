@@ -86,7 +86,7 @@ class TravellingFilesTest {
         "csv(either ? computed : \"data/a.txt\");",
         "csv(p.text(\"b.csv\", \"data/a.txt\"));",
         "final String name = \"data/\" + 'a' + \".txt\"; csv(name);",
-        "String name; name = computed; name = \"data/a.txt\"; csv(name);",
+        "String name; name = \"data/a.txt\"; csv(name);",
         "call.body(Path.of(Names.FOLDER).resolve(\"a.txt\"), \"text/plain\");",
         "call.body(path, \"b.csv\");",
         "call.body(Paths.get(\"data\", \"a.txt\"), \"text/plain\");",
@@ -121,6 +121,8 @@ class TravellingFilesTest {
         "Names.json(\"b.csv\");",
         "csv(p.text(\"b.csv\"));",
         "csv(computed + \"b.csv\");",
+        "String name = \"b.csv\"; name = computed; csv(name);",
+        "String name = \"b.csv\"; name += computed; csv(name);",
         "new Object() { void setUp() { call.body(Path.of(\"b.csv\"), \"text/csv\"); } };",
         "new Object() { void tearDown() { getClass().getResource(\"b.csv\"); } };",
         "csv(Names.one);"

@@ -3,6 +3,7 @@ package io.orcastrike.cli.source;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the names that a source passes to calls that read a file from a drone's class path. A name
- * is written in the call, or assigned to a variable that is passed to it.
+ * is written in the call, or in a variable that is assigned only once.
  */
 final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
   /** How many names one expression may stand for. */
@@ -96,6 +98,8 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
             assign(
                 new TreePath(path, change.getVariable()),
                 new TreePath(path, change.getExpression()));
+        case CompoundAssignmentTree change ->
+            assign(new TreePath(path, change.getVariable()), path);
         case MethodTree method when METHODS_OF_LEADER.contains(method.getName().toString()) -> {
           return null;
         }
@@ -138,10 +142,11 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
       case LiteralTree literal when literal.getValue() instanceof String text -> List.of(text);
       case ParenthesizedTree inner -> values(new TreePath(path, inner.getExpression()));
       case ConditionalExpressionTree choice ->
-          anyOf(
-              List.of(
-                  new TreePath(path, choice.getTrueExpression()),
-                  new TreePath(path, choice.getFalseExpression())));
+          Stream.of(choice.getTrueExpression(), choice.getFalseExpression())
+              .flatMap(branch -> values(new TreePath(path, branch)).stream())
+              .distinct()
+              .limit(MAX_NAMES)
+              .toList();
       case BinaryTree sum -> joined(path, List.of(sum.getLeftOperand(), sum.getRightOperand()), "");
       case MethodInvocationTree call ->
           switch (method(path)) {
@@ -168,14 +173,10 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
     // Removed, since two fields may refer to each other.
     List<TreePath> assigned = assignments.remove(variable);
-    if (assigned != null) {
-      known.put(variable, anyOf(assigned));
+    if (assigned != null && assigned.size() == 1) {
+      known.put(variable, values(assigned.getFirst()));
     }
     return known.getOrDefault(variable, List.of());
-  }
-
-  private List<String> anyOf(List<TreePath> choices) {
-    return choices.stream().flatMap(each -> values(each).stream()).limit(MAX_NAMES).toList();
   }
 
   private List<String> joined(TreePath parent, List<? extends Tree> parts, String separator) {
