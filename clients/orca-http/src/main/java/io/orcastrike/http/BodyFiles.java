@@ -61,7 +61,7 @@ final class BodyFiles {
     URL found = test.getResource(name);
     if (found == null || isFolder(found)) {
       throw new UsageException(
-          "body file \"%s\" not found on the test class path; put it in src/main/resources or next to the .java file; if it is there, list it in a //FILES line at the top of the .java file"
+          "body file \"%s\" not found on the test class path; put it in src/main/resources or next to the .java file; if it is there, list it in a //FILES line at the top of the .java file, which sends it to all drones; in setUp, read it with Files instead"
               .formatted(name));
     }
     try (InputStream in = open(name)) {

@@ -82,10 +82,14 @@ final class FolderClassPathEntry implements ClassPathEntry {
     Set<Path> reported = ConcurrentHashMap.newKeySet();
     Consumer<String> warn =
         name -> {
-          Optional<Path> file = Platform.resolve(path, name).filter(Files::isRegularFile);
+          Optional<Path> file =
+              Platform.resolve(path, name)
+                  .filter(each -> each.startsWith(path) && Files.isRegularFile(each));
           if (file.isPresent() && reported.add(file.get())) {
             LOG.warn(
-                "{} does not travel with the test; list it in a //FILES line at the top", name);
+                "{} is not on the test's class path. If drones need it, list it in a //FILES line;"
+                    + " if only setUp does, read it with Files",
+                name);
           }
         };
     FolderClassPathEntry folder = new FolderClassPathEntry(path, warn);

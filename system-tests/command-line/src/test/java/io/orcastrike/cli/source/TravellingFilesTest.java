@@ -212,7 +212,7 @@ class TravellingFilesTest {
     logger.addAppender(log);
     try (TestBundle found = compile("", "").loader(Optional.empty()).find("Reads.java");
         LoadedBundle loaded = found.open()) {
-      for (String name : List.of("b.csv", "b.csv", "absent.csv")) {
+      for (String name : List.of("b.csv", "b.csv", "absent.csv", "../outside.csv")) {
         assertThat(loaded.classLoader().getResource(name)).isNull();
       }
     } finally {
@@ -222,7 +222,8 @@ class TravellingFilesTest {
     assertThat(log.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
-            "b.csv does not travel with the test; list it in a //FILES line at the top");
+            "b.csv is not on the test's class path. If drones need it, list it in a //FILES line;"
+ + " if only setUp does, read it with Files");
   }
 
   @Test

@@ -237,7 +237,7 @@ public final class KubernetesCommand {
               "a cluster gets only files in or below the test's folder",
               data,
               "a //FILES line with .. or an absolute path",
-              "copy or link the file into " + folder);
+              "copy or link the file into %s, and list it by its new name".formatted(folder));
         }
         files.put(folder.relativize(data).toString(), Files.readAllBytes(data));
       }
