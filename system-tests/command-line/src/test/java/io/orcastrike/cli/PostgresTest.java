@@ -55,8 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class PostgresTest {
   private static final String READ_PETS = "select max(id) from public.pets";
-  private static final String CREATE_EXTENSION =
-      "CREATE SCHEMA orca AUTHORIZATION monitor; CREATE EXTENSION pg_stat_statements SCHEMA orca";
+  private static final String OWN_SCHEMA = "CREATE SCHEMA IF NOT EXISTS orca AUTHORIZATION monitor; ";
 
   @TempDir static Path home;
   private static PostgresServer server;
@@ -266,7 +265,7 @@ class PostgresTest {
       assertThat(report.totals().succeeded()).isEqualTo(10);
       assertThat(report.costs()).isEmpty();
       assertThat(warnings(report))
-          .contains("the extension is missing; run this in the database: " + CREATE_EXTENSION)
+          .contains("the extension is missing; run this in the database: " + OWN_SCHEMA + "CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA orca")
           .contains(
               "GRANT pg_monitor TO nosy", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
           .contains("USAGE on the extension's schema", "/a: no data: ");
@@ -320,31 +319,27 @@ class PostgresTest {
   }
 
   @Test
-  void callsNoFunctionThatAnotherUserOwnsUntilTheRemedyIsApplied() throws Exception {
+  void callsNoFunctionThatAnotherUserOwns() throws Exception {
     server.execute(database, "alter function \"Stats\".pg_stat_statements(boolean) owner to app");
-    String remedy = "DROP EXTENSION pg_stat_statements; " + CREATE_EXTENSION;
 
-    RunReport before = run(server.url(database, "monitor"), 1, this::readPets);
-    server.execute(database, remedy);
-    RunReport after = run(server.url(database, "monitor"), 1, this::readPets);
+    RunReport report = run(server.url(database, "monitor"), 1, this::readPets);
 
-    assertThat(before.statements()).isEmpty();
-    assertThat(warnings(before)).contains("could run code as this user", remedy);
-    assertThat(after.statements()).extracting(StatementResult::text).contains(READ_PETS);
+    assertThat(report.statements()).isEmpty();
+    assertThat(warnings(report)).contains("could run code as this user");
   }
 
   @Test
-  void readsStatementsAsTheOwnerOrAfterTheExtensionWasMoved() throws Exception {
+  void readsStatementsAsTheOwnerOrAfterTheRemedy() throws Exception {
     server.execute(
         database,
         "alter extension pg_stat_statements set schema public",
         "grant pg_monitor to app");
     asOwner();
     RunReport asOwner = run(server.url(database, "app"), 1, this::readPets);
-    server.execute(
-        database,
-        "create schema orca authorization monitor",
-        "alter extension pg_stat_statements set schema orca");
+    String remedy = OWN_SCHEMA + "ALTER EXTENSION pg_stat_statements SET SCHEMA orca";
+    server.execute(database, "alter schema public owner to pg_database_owner"); // as from 15 on
+    assertThat(warnings(run(server.url(database, "monitor"), 1, this::readPets))).contains(remedy);
+    server.execute(database, remedy);
     RunReport asMonitor = run(server.url(database, "monitor"), 1, this::readPets);
 
     assertThat(asOwner.statements()).extracting(StatementResult::text).contains(READ_PETS);

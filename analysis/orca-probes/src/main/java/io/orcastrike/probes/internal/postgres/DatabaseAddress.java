@@ -39,7 +39,7 @@ public final class DatabaseAddress {
    */
   private static final String SEARCH_PATH = "pg_catalog,pg_temp";
 
-  /** Overrides a role that the database's owner has set for all sessions, but not the URL's. */
+  /** Ignores a default role of the database or the user. A role in the URL still applies. */
   private static final String OWN_ROLE = "-c role=none ";
 
   private static final String TIMEOUT_SECONDS = "5";

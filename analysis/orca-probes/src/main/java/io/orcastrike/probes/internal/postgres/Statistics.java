@@ -84,9 +84,8 @@ final class Statistics implements AutoCloseable {
             user = row.getString(5);
           });
     }
-    String create =
-        "CREATE SCHEMA orca AUTHORIZATION %s; CREATE EXTENSION pg_stat_statements SCHEMA orca"
-            .formatted(user);
+    String ownSchema = "CREATE SCHEMA IF NOT EXISTS orca AUTHORIZATION " + user + "; ";
+    String create = ownSchema + "CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA orca";
     if (!isPrivileged) {
       return Optional.of(
           "the user may not see the statements of others; run GRANT pg_monitor TO " + user);
@@ -101,9 +100,10 @@ final class Statistics implements AutoCloseable {
       return Optional.of("the extension is missing; run this in the database: " + create);
     } else if (!trustsOwners) {
       return Optional.of(
-          "the owner of the extension or its schema could run code as this user; log in as that"
-              + " owner, or run this as a superuser: DROP EXTENSION pg_stat_statements; "
-              + create);
+          "the owner of the extension, its function or its schema could run code as this user; log"
+              + " in as that owner, or let a superuser move the extension: "
+              + ownSchema
+              + "ALTER EXTENSION pg_stat_statements SET SCHEMA orca");
     }
     return Optional.empty();
   }
