@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The timeouts and intervals of a Redis connection.
  *
- * @param answer the longest wait for a reply, and for a connection
+ * @param answer the longest wait for a reply, and for a TCP connect
  * @param checkEvery the time between two checks of the connections
  * @param longestPause the longest pause between two attempts to reconnect
  */

@@ -34,7 +34,7 @@ class LoadTestRunnerTest {
     assertThat(lenient).passed().isBalanced().succeeded().isEqualTo(5);
   }
 
-  /** In real time. It needs a quiet machine, on which the long tests run alone. */
+  /** In real time. Needs an otherwise idle machine. */
   @Test
   @Tag("long")
   void passesWithTheDefaults() throws Exception {

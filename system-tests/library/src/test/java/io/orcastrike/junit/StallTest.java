@@ -57,10 +57,8 @@ class StallTest {
   }
 
   /**
-   * With real sockets in real time. It needs a quiet machine, on which the long tests run alone. At
-   * the end of the stall 2,000 replies come at once, which two processors take some 0.1 s to deal
-   * with: those of the 95th percentile are in the midst of them, those that waited longest come
-   * first.
+   * With real sockets in real time, so it needs an otherwise idle machine. At the end of the stall
+   * 2,000 replies come at once, and that burst delays the 95th percentile by up to 0.25 s.
    */
   @Test
   @Tag("long")

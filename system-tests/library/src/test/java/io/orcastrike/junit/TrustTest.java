@@ -37,7 +37,7 @@ class TrustTest {
     assertThat(report).succeeded().isEqualTo(400);
   }
 
-  /** With the default limit on lag. It needs a quiet machine, on which the long tests run alone. */
+  /** With the default limit on lag. Needs an otherwise idle machine. */
   @Test
   @Tag("long")
   void healthyRunInRealTimeIsValid() throws Exception {

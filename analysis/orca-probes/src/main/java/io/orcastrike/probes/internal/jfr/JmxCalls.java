@@ -89,7 +89,7 @@ final class JmxCalls implements InvocationHandler {
     }
   }
 
-  /** Returns a connection that still answers, as RMI does: a proxy may close an idle one. */
+  /** Returns a connection that still answers, since a proxy may close an idle one. */
   private @Nullable Socket takeIdle() throws IOException {
     for (Socket each = idle.poll(); each != null; each = idle.poll()) {
       try {
