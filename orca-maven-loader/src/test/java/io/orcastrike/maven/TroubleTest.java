@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import static io.orcastrike.fixtures.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -210,7 +211,7 @@ class TroubleTest {
                     thrown.complete(Thread.currentThread().isInterrupted() ? e : null);
                   }
                 });
-    await(() -> !server.requests().isEmpty());
+    until(() -> !server.requests().isEmpty());
 
     searching.interrupt();
 
@@ -298,18 +299,10 @@ class TroubleTest {
   }
 
   private static void awaitEndOfSearch() throws InterruptedException {
-    await(
+    until(
         () ->
             Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
                 .noneMatch(List.of("orca-maven")::contains));
-  }
-
-  /** The test's time limit bounds it. */
-  private static void await(java.util.function.BooleanSupplier condition)
-      throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
   }
 }

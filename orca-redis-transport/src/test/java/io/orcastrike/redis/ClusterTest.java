@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static io.orcastrike.redis.Messages.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +36,7 @@ class ClusterTest {
         }
       }
     }
-    servers.forEach(server -> Messages.await(() -> isOk(server)));
+    servers.forEach(server -> until(() -> isOk(server)));
   }
 
   private static String everyThirdFrom(int first) {

@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static io.orcastrike.redis.Messages.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -122,7 +123,7 @@ class LazyConnectionTest {
   }
 
   private static void awaitFailure(Transport transport, String text) {
-    Messages.await(
+    until(
         () -> {
           IOException failure = Messages.failure(transport, CHANNEL);
           return failure.getMessage().startsWith("not connected")

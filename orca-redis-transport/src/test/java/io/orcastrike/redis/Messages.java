@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +8,6 @@ import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** What tests of faults do: send until it comes through, as who uses a transport does. */
 final class Messages {
@@ -48,7 +47,7 @@ final class Messages {
   /** Sends until that fails, and returns how. */
   static IOException failure(Transport from, String channel) {
     IOException[] failure = new IOException[1];
-    await(
+    until(
         () -> {
           try {
             from.publish(channel, new byte[] {1});
@@ -59,14 +58,5 @@ final class Messages {
           }
         });
     return failure[0];
-  }
-
-  /** Waits for a condition, for a bounded time. */
-  static void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("not within %s", PATIENCE).isLessThan(end);
-      LockSupport.parkNanos(2_000_000);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static io.orcastrike.redis.Messages.CHANNEL;
 import static io.orcastrike.redis.Messages.QUICK;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +65,7 @@ class RedisFaultsTest {
   @Test
   void failsFastWhileRedisIsDown() throws Exception {
     server.kill();
-    Messages.await(() -> !isConnected(straight));
+    until(() -> !isConnected(straight));
 
     assertThatThrownBy(() -> straight.publish(CHANNEL, new byte[1]))
         .isInstanceOf(IOException.class)
@@ -109,7 +110,7 @@ class RedisFaultsTest {
     int before = proxy.accepted();
     proxy.blackHole(Way.values());
 
-    Messages.await(() -> proxy.accepted() >= before + 2);
+    until(() -> proxy.accepted() >= before + 2);
     assertFlowsBothWays();
   }
 
@@ -119,7 +120,7 @@ class RedisFaultsTest {
     int before = proxy.accepted();
     proxy.blackHole(way);
 
-    Messages.await(() -> proxy.accepted() >= before + 2);
+    until(() -> proxy.accepted() >= before + 2);
     assertFlowsBothWays();
   }
 
@@ -129,7 +130,7 @@ class RedisFaultsTest {
     int before = proxy.accepted();
     proxy.blackHole(connection, Way.values());
 
-    Messages.await(() -> proxy.accepted() >= before + 2);
+    until(() -> proxy.accepted() >= before + 2);
     assertFlowsBothWays();
   }
 
@@ -160,7 +161,7 @@ class RedisFaultsTest {
     int before = proxy.accepted();
     proxy.refuse(true);
     proxy.reset();
-    Messages.await(() -> proxy.accepted() >= before + 3);
+    until(() -> proxy.accepted() >= before + 3);
     proxy.refuse(false);
 
     assertFlowsBothWays();

@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -114,10 +115,10 @@ class RedisTransportTest {
       Transport.Subscription one = transport.subscribe(Messages.CHANNEL, Messages.CHANNEL + "2");
       Transport.Subscription two = transport.subscribe(Messages.CHANNEL);
       one.close();
-      Messages.await(() -> isSubscribed(console, Messages.CHANNEL + "2") == 0);
+      until(() -> isSubscribed(console, Messages.CHANNEL + "2") == 0);
       assertThat(isSubscribed(console, Messages.CHANNEL)).isEqualTo(1);
       two.close();
-      Messages.await(() -> isSubscribed(console, Messages.CHANNEL) == 0);
+      until(() -> isSubscribed(console, Messages.CHANNEL) == 0);
     }
   }
 
@@ -140,7 +141,7 @@ class RedisTransportTest {
       assertThat(threads("lettuce|netty|nio|epoll")).isEmpty();
     }
     transport.close();
-    Messages.await(() -> before.containsAll(ours()));
+    until(() -> before.containsAll(ours()));
   }
 
   @Test
@@ -150,7 +151,7 @@ class RedisTransportTest {
     assertThatThrownBy(() -> RedisTransport.connect(nobody))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot be reached");
-    Messages.await(() -> before.containsAll(ours()));
+    until(() -> before.containsAll(ours()));
   }
 
   private static Set<Thread> ours() {

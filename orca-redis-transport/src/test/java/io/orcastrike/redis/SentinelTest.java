@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import static io.orcastrike.fixtures.Await.until;
 import static io.orcastrike.redis.Messages.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,7 +40,7 @@ class SentinelTest {
     }
     for (RedisServer sentinel : sentinels) {
       try (Console console = new Console(sentinel)) {
-        Messages.await(() -> info(console).contains("slaves=1,sentinels=3"));
+        until(() -> info(console).contains("slaves=1,sentinels=3"));
       }
     }
   }
