@@ -152,8 +152,8 @@ class Http2FaultsTest {
   }
 
   /**
-   * The client gives up when too many of its answers are unsent. An upload fills the socket buffers,
-   * since the answers alone would take too long to fill them.
+   * The client gives up when too many of its answers are unsent. An upload fills the socket
+   * buffers, since the answers alone would take too long to fill them.
    */
   @Test
   void endsAFloodOfPings() throws Exception {

@@ -55,7 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class PostgresTest {
   private static final String READ_PETS = "select max(id) from public.pets";
-  private static final String OWN_SCHEMA = "CREATE SCHEMA IF NOT EXISTS orca AUTHORIZATION monitor; ";
+  private static final String OWN_SCHEMA =
+      "CREATE SCHEMA IF NOT EXISTS orca AUTHORIZATION monitor; ";
 
   @TempDir static Path home;
   private static PostgresServer server;
@@ -265,7 +266,10 @@ class PostgresTest {
       assertThat(report.totals().succeeded()).isEqualTo(10);
       assertThat(report.costs()).isEmpty();
       assertThat(warnings(report))
-          .contains("the extension is missing; run this in the database: " + OWN_SCHEMA + "CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA orca")
+          .contains(
+              "the extension is missing; run this in the database: "
+                  + OWN_SCHEMA
+                  + "CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA orca")
           .contains(
               "GRANT pg_monitor TO nosy", "shared_preload_libraries", "ORCA_DATABASE_PASSWORD")
           .contains("USAGE on the extension's schema", "/a: no data: ");

@@ -223,7 +223,7 @@ class TravellingFilesTest {
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
             "b.csv is not on the test's class path. If drones need it, list it in a //FILES line;"
- + " if only setUp does, read it with Files");
+                + " if only setUp does, read it with Files");
   }
 
   @Test
