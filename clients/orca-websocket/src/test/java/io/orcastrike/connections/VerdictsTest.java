@@ -19,12 +19,12 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
-import io.orcastrike.testkit.TestSwarm;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -187,9 +187,12 @@ class VerdictsTest {
 
   private RunReport run(List<Protocol> protocols, LoadProfile load, Body body, Threshold... limits)
       throws Exception {
-    try (TestSwarm swarm = TestSwarm.of(2, () -> test(protocols, load, body, limits))) {
-      return swarm.test().start().await();
-    }
+    return Orca.test(() -> test(protocols, load, body, limits))
+        .drones(2)
+        .maxLag(Duration.ofHours(1))
+        .clock(new FreezeProofClock())
+        .start()
+        .await();
   }
 
   /** Returns a test with one workload for each protocol, and a scenario of the same name. */
