@@ -109,7 +109,8 @@ class ProjectTemplateTest {
             .entrySet()) {
       Path path = project.resolve(file.getKey());
       Files.createDirectories(path.getParent());
-      Files.writeString(path, file.getValue());
+      // This test is not about times, and a busy machine may miss the template's limit.
+      Files.writeString(path, file.getValue().replace("ofMillis(500)", "ofMillis(60_000)"));
     }
     Machine author = Machine.in(folder.resolve("author"));
     install(author);
