@@ -60,8 +60,9 @@ class EmbeddableTest {
    * so this is no state of a run. Rows of files, which never change, for as long as a run holds
    * them: its leader and drones read them each by itself, and millions would not fit many times. A
    * counter that keeps TLS sessions apart, also in a context that clients share. The security
-   * providers of open tests, which the JVM registers globally. The others hold nothing: a way to
-   * set fields, a sink's nothing, a way to start threads.
+   * providers of open tests, which the JVM registers globally. The time of the tests' clock, since
+   * a freeze stops the whole JVM. The others hold nothing: a way to set fields, a sink's nothing, a
+   * way to start threads.
    */
   private static final List<String> KNOWN =
       List.of(
@@ -73,6 +74,7 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
+          "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
           "io.orcastrike.api.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
