@@ -89,8 +89,10 @@ class StallTest {
 
   /** 1,000/s planned are 1,000/s arriving, during the stall, too: nobody waits for a reply. */
   private static void assertArrivalsGoOn(List<StubServer.Request> log) {
-    double seconds = Truth.elapsedNanos(log, log.size() - 1) / 1e9;
-    assertThat((log.size() - 1) / seconds)
+    // From the second second on, since the first request waits while its classes are loaded.
+    int last = log.size() - 1;
+    double seconds = (Truth.elapsedNanos(log, last) - Truth.elapsedNanos(log, RATE)) / 1e9;
+    assertThat((last - RATE) / seconds)
         .as("arrivals a second")
         .isCloseTo(RATE, withinPercentage(0.1));
     assertThat(arrivalsBySecond(log).subList(0, SECONDS))
