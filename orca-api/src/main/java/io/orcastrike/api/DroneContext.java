@@ -83,10 +83,10 @@ public interface DroneContext {
    * Records a value in a custom distribution from outside an iteration, in the same period as
    * {@link #count}.
    *
-   * @throws IllegalArgumentException if the name is blank or the value is negative
-   * @see Iteration#record
+   * @throws IllegalArgumentException if the name is blank or the value is out of range
+   * @see Iteration#record(String, double)
    */
-  void record(String distribution, long value);
+  void record(String distribution, double value);
 
   /**
    * Reports a free-form result, which appears under this drone's name in the run's result. The last

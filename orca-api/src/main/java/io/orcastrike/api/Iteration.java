@@ -82,7 +82,8 @@ public interface Iteration {
   /**
    * Runs and times a named action. A step without steps inside it is a <em>request</em>, whatever
    * its protocol. A step around others is a <em>group</em>, and is not among all requests. A group
-   * that fails although no step inside it caused that counts as one failed request.
+   * fails if a request inside it does, even if the exception is caught. A group that fails without
+   * a failed request counts as one more failed request, without a name or a time.
    *
    * <p>A step on another thread is inside the step that the iteration's own thread is in, unless
    * that is the call of a client.
@@ -247,11 +248,20 @@ public interface Iteration {
   void count(String counter, long amount);
 
   /**
-   * Records a value, such as a size or an age, in a custom distribution. You choose the unit.
+   * Records a value, such as a size or a score, in a custom distribution. You choose the unit.
+   * Values keep three significant digits, down to 0.001.
    *
-   * @param value 0 or more
+   * @throws IllegalArgumentException if the value is not between 0 and 4 trillion
    */
-  void record(String distribution, long value);
+  void record(String distribution, double value);
+
+  /**
+   * Records whether something was the case, such as a cache hit, in a custom share. Unlike a {@link
+   * #check}, it is no assertion, so a share of 0 fails no run by itself.
+   *
+   * @see Metric#share
+   */
+  void record(String share, boolean isHit);
 
   /** Returns the operations that only the author of a protocol client needs. */
   @Experimental

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which series a metric looks at: iterations, a step, or requests, of one scenario or of all.
+ * What a metric looks at: requests, a step or iterations, of one scenario or of all.
  *
  * <p>Immutable.
  *
@@ -16,21 +16,20 @@ import java.util.stream.Stream;
  */
 @Experimental
 public record Selector(Optional<String> scenario, Scope scope, Optional<String> step) {
-
-  /** Every iteration. */
+  /** Every request. */
   public static final Selector ALL = new Selector(Optional.empty(), Optional.empty());
 
   /** What a metric measures. Later versions may add scopes. */
   @Experimental
   public enum Scope {
-    /** Whole iterations. */
-    ITERATIONS,
+    /** All requests together. */
+    REQUESTS,
     /** The requests, groups or phases of one name. */
     STEP,
-    /** All requests together. */
-    ALL_REQUESTS,
     /** The requests of each name separately. */
-    EACH_REQUEST
+    EACH_REQUEST,
+    /** Whole iterations. */
+    ITERATIONS
   }
 
   /**
@@ -45,21 +44,27 @@ public record Selector(Optional<String> scenario, Scope scope, Optional<String> 
     }
   }
 
-  /** Selects a step or, without one, iterations. */
+  /** Selects a step or, without one, all requests. */
   public Selector(Optional<String> scenario, Optional<String> step) {
-    this(scenario, step.isEmpty() ? Scope.ITERATIONS : Scope.STEP, step);
+    this(scenario, step.isEmpty() ? Scope.REQUESTS : Scope.STEP, step);
   }
 
-  static Selector scenario(String name) {
-    return new Selector(Optional.of(name), Optional.empty());
+  Selector inScenario(String name) {
+    if (scenario.isPresent()) {
+      throw new IllegalStateException(
+          "the metric is already narrowed to %s; add a threshold for each scenario"
+              .formatted(this));
+    }
+    return new Selector(Optional.of(name), scope, step);
   }
 
-  Selector step(String name) {
-    return new Selector(scenario, Optional.of(name));
-  }
-
-  Selector with(Scope other) {
-    return new Selector(scenario, other, Optional.empty());
+  Selector with(Scope other, Optional<String> name) {
+    if (scope != Scope.REQUESTS) {
+      throw new IllegalStateException(
+          "the metric is already narrowed to %s; use only one of step, eachRequest and iterations"
+              .formatted(this));
+    }
+    return new Selector(scenario, other, name);
   }
 
   /** Tells whether the named scenario is selected. */
@@ -73,20 +78,22 @@ public record Selector(Optional<String> scenario, Scope scope, Optional<String> 
   }
 
   /**
-   * Returns the selection as it appears after a metric's name, such as {@code (pay, step card)} or
-   * {@code (all requests)}.
+   * Returns the selection as it appears after a metric's name, such as {@code (scenario buy, step
+   * pay)} or {@code (iterations)}. It is empty for all requests.
    */
   @Override
   public String toString() {
-    List<String> parts = Stream.concat(scenario.stream(), within().stream()).toList();
+    List<String> parts =
+        Stream.concat(scenario.map(name -> "scenario " + name).stream(), within().stream())
+            .toList();
     return parts.isEmpty() ? "" : "(" + String.join(", ", parts) + ")";
   }
 
   private Optional<String> within() {
     return switch (scope) {
-      case ITERATIONS, STEP -> step.map(name -> "step " + name);
-      case ALL_REQUESTS -> Optional.of("all requests");
+      case REQUESTS, STEP -> step.map(name -> "step " + name);
       case EACH_REQUEST -> Optional.of(step.map(name -> "request " + name).orElse("each request"));
+      case ITERATIONS -> Optional.of("iterations");
     };
   }
 }

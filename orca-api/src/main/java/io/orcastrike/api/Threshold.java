@@ -3,46 +3,62 @@ package io.orcastrike.api;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pass/fail rule on the merged results. It compares a metric with a bound, over the whole run or
- * at the end of every sliding window. Create one from a {@link Metric}.
+ * a period of it, and optionally at the end of every sliding window. Create one from a {@link
+ * Metric}.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
- *
- * @param metric the metric to check
- * @param comparison on which side of the bound it passes
- * @param bound in the {@linkplain Kind#unit unit} of the metric
- * @param over the length of the sliding window; empty: the whole run
- * @param holdingFor how many seconds of breaches are tolerated
- * @param aborts whether the run ends as soon as it is breached
  */
-public record Threshold(
-    Metric metric,
-    Comparison comparison,
-    double bound,
-    Optional<Duration> over,
-    Duration holdingFor,
-    boolean aborts) {
-  @Experimental
-  public Threshold {}
+public final class Threshold {
+  private final Metric metric;
+  private final Comparison comparison;
+  private final double bound;
+  private final When when;
+
+  /** At which times a threshold applies. */
+  private record When(
+      Duration from,
+      Optional<Duration> until,
+      Optional<Duration> over,
+      Duration holdingFor,
+      boolean aborts) {
+    static final When ALWAYS =
+        new When(Duration.ZERO, Optional.empty(), Optional.empty(), Duration.ZERO, false);
+  }
+
+  Threshold(Metric metric, Comparison comparison, double bound) {
+    this(metric, comparison, bound, When.ALWAYS);
+  }
+
+  private Threshold(Metric metric, Comparison comparison, double bound, When when) {
+    this.metric = metric;
+    this.comparison = comparison;
+    this.bound = bound;
+    this.when = when;
+  }
 
   /** What a threshold checks. Later versions may add kinds. */
   public enum Kind {
-    /** A response time or a service time. */
+    /** The time of requests, steps or iterations. */
     LATENCY(Unit.MILLISECONDS),
-    /** The iterations, steps or requests per second that did not fail. */
+    /** The requests, steps or iterations per second that succeeded. */
     THROUGHPUT(Unit.PER_SECOND),
+    /** The number of requests, steps or iterations. */
+    COUNT(Unit.NONE),
     /** The factor by which a step slowed down. */
     SLOWDOWN(Unit.NONE),
     /** The share of iterations that were dropped. */
     DROPPED(Unit.SHARE),
-    /** The share of arrivals that were cut off before they had finished. */
+    /** The share of the arrivals, or of the users' time, that was cut off. */
     INTERRUPTED(Unit.SHARE),
-    /** The share of the users' time that was spent in failed iterations or stalls. */
+    /** The share of the users' time that was spent in failed requests and the waits after them. */
     FAILED_TIME(Unit.SHARE),
-    /** The share of iterations, steps or requests that failed. */
+    /** The share of requests, steps or iterations that failed. */
     ERROR_RATE(Unit.SHARE),
     /** The share of sockets and streams that were lost. */
     LOST_CONNECTIONS(Unit.SHARE),
@@ -52,6 +68,8 @@ public record Threshold(
     COUNTER(Unit.NONE),
     /** A custom distribution, whose unit Orca does not know. */
     DISTRIBUTION(Unit.NONE),
+    /** A custom share. */
+    SHARE(Unit.SHARE),
     /** A metric that a probe reads from the system under test. */
     TARGET(Unit.NONE),
     /** What an iteration costs the system under test. */
@@ -74,11 +92,20 @@ public record Threshold(
       return unit;
     }
 
-    /** Tells whether {@code over}, {@code holdingFor} and {@code abort} are available. */
+    /** Tells whether a period, {@code over}, {@code holdingFor} and {@code abort} are available. */
     @Experimental
     public boolean hasWindows() {
       return switch (this) {
-        case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
+        case LATENCY,
+            THROUGHPUT,
+            COUNT,
+            DROPPED,
+            ERROR_RATE,
+            CHECK_RATE,
+            COUNTER,
+            DISTRIBUTION,
+            SHARE ->
+            true;
         case SLOWDOWN,
             INTERRUPTED,
             FAILED_TIME,
@@ -92,12 +119,22 @@ public record Threshold(
       };
     }
 
+    boolean allows(Comparison comparison) {
+      return switch (this) {
+        case THROUGHPUT, COUNT, COUNTER, DISTRIBUTION, SHARE, TARGET -> true;
+        case CHECK_RATE -> comparison.isMinimum();
+        default -> !comparison.isMinimum();
+      };
+    }
+
     /** Tells whether a failure suggests that the target was too slow. */
     @Experimental
     public boolean measuresSpeed() {
       return switch (this) {
         case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
         case ERROR_RATE,
+            COUNT,
+            SHARE,
             INTERRUPTED,
             LOST_CONNECTIONS,
             CHECK_RATE,
@@ -175,7 +212,7 @@ public record Threshold(
   }
 
   /**
-   * Parses a threshold in the format of {@link #toString}, such as {@code p95(checkout) < 800 ms}.
+   * Parses a threshold in the format of {@link #toString}, such as {@code p95(step pay) < 800 ms}.
    *
    * @throws IllegalArgumentException if the text is not a threshold
    */
@@ -183,19 +220,50 @@ public record Threshold(
     return ThresholdParser.parse(text);
   }
 
-  static Threshold of(Metric metric, Comparison comparison, double bound) {
-    return new Threshold(metric, comparison, bound, Optional.empty(), Duration.ZERO, false);
+  /**
+   * Applies this threshold only to what ended after a time. The warm-up stays excluded.
+   *
+   * <pre>{@code
+   * p95().below(ofMillis(200)).from(ofMinutes(6))  // has it recovered by minute 6?
+   * }</pre>
+   *
+   * @param time whole seconds since the start of the run
+   */
+  @CheckReturnValue
+  public Threshold from(Duration time) {
+    return with(new When(time, until(), over(), holdingFor(), aborts()));
+  }
+
+  /** Returns when its period begins, counted from the start of the run. */
+  public Duration from() {
+    return when.from;
+  }
+
+  /** Applies this threshold only to what ended before a time; otherwise as {@link #from}. */
+  @CheckReturnValue
+  public Threshold until(Duration time) {
+    return with(new When(from(), Optional.of(time), over(), holdingFor(), aborts()));
+  }
+
+  /** Returns when its period ends; empty: with the run. */
+  public Optional<Duration> until() {
+    return when.until;
   }
 
   /**
-   * Also evaluates every sliding window of this length, and fails if any of them fails. For a
-   * counter, the bound then applies to each window instead of the total.
+   * Also evaluates every sliding window of this length, and fails if any of them fails. For a count
+   * or a counter, the bound then applies to each window instead of the total.
    *
    * @param window whole seconds
    */
   @CheckReturnValue
   public Threshold over(Duration window) {
-    return new Threshold(metric, comparison, bound, Optional.of(window), holdingFor, aborts);
+    return with(new When(from(), until(), Optional.of(window), holdingFor(), aborts()));
+  }
+
+  /** Returns the length of the sliding window, if it has one. */
+  public Optional<Duration> over() {
+    return when.over;
   }
 
   /**
@@ -206,7 +274,12 @@ public record Threshold(
    */
   @CheckReturnValue
   public Threshold holdingFor(Duration time) {
-    return new Threshold(metric, comparison, bound, over, time, aborts);
+    return with(new When(from(), until(), over(), time, aborts()));
+  }
+
+  /** Returns how many seconds of breaches are tolerated. */
+  public Duration holdingFor() {
+    return when.holdingFor;
   }
 
   /**
@@ -215,10 +288,53 @@ public record Threshold(
    */
   @CheckReturnValue
   public Threshold abort() {
-    return new Threshold(metric, comparison, bound, over, holdingFor, true);
+    return with(new When(from(), until(), over(), holdingFor(), true));
   }
 
-  /** Returns the rule as people read it, such as {@code p95(checkout) < 800 ms over 30 s}. */
+  /** Tells whether the run ends as soon as it is breached. */
+  public boolean aborts() {
+    return when.aborts;
+  }
+
+  private Threshold with(When other) {
+    return new Threshold(metric, comparison, bound, other);
+  }
+
+  /** Returns the metric that it checks. */
+  public Metric metric() {
+    return metric;
+  }
+
+  /** Returns on which side of the bound it passes. */
+  public Comparison comparison() {
+    return comparison;
+  }
+
+  /** Returns the bound, in the {@linkplain Kind#unit unit} of the metric. */
+  public double bound() {
+    return bound;
+  }
+
+  /** Tells whether it only judges the whole run at its end. */
+  boolean isOfWholeRun() {
+    return when.equals(When.ALWAYS);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Threshold that && parts().equals(that.parts());
+  }
+
+  @Override
+  public int hashCode() {
+    return parts().hashCode();
+  }
+
+  private List<Object> parts() {
+    return List.of(metric, comparison, bound, when);
+  }
+
+  /** Returns the rule as people read it, such as {@code p95(step pay) < 800 ms over 30 s}. */
   @Override
   public String toString() {
     return metric + " " + comparison.symbol() + " " + limitText();
@@ -228,9 +344,11 @@ public record Threshold(
   @Experimental
   public String limitText() {
     return boundText()
-        + over.map(window -> " over " + Formats.duration(window)).orElse("")
-        + (holdingFor.isZero() ? "" : " holding for " + Formats.duration(holdingFor))
-        + (aborts ? " or abort" : "");
+        + (from().isZero() ? "" : " from " + Formats.duration(from()))
+        + until().map(time -> " until " + Formats.duration(time)).orElse("")
+        + over().map(window -> " over " + Formats.duration(window)).orElse("")
+        + (holdingFor().isZero() ? "" : " holding for " + Formats.duration(holdingFor()))
+        + (aborts() ? " or abort" : "");
   }
 
   private String boundText() {

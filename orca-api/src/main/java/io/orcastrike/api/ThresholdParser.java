@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.AbstractMetric.Definition;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Threshold.Comparison;
 import io.orcastrike.api.internal.Formats;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses a threshold in the format of {@link Threshold#toString}. Spaces around {@code <}, {@code
  * >} and units are optional, and times may be in seconds. A bound without a unit refers to a custom
- * metric: {@code p95(size) < 800} checks a distribution, {@code p95(size) < 800 ms} a scenario.
+ * metric: {@code p95(size) < 800} checks a distribution, {@code p95(step size) < 800 ms} a step.
  */
 final class ThresholdParser {
   private static final String TIME = "\\d{1,9}(?:\\.\\d{1,9})? ?(?:ms|s|m|h)";
@@ -25,10 +27,14 @@ final class ThresholdParser {
   private static final Pattern BOUND =
       Pattern.compile(
           "\\s*(-?\\d{1,400}(?:\\.\\d{1,400})?)\\s*([^\\s\\d]*)"
-              + "(?:\\s+over (TIME))?(?:\\s+holding for (TIME))?(\\s+or abort)?\\s*"
+              + ("(?:\\s+from (TIME))?(?:\\s+until (TIME))?"
+                      + "(?:\\s+over (TIME))?(?:\\s+holding for (TIME))?(\\s+or abort)?\\s*")
                   .replace("TIME", TIME));
   private static final Pattern PERCENTILE = Pattern.compile("p(\\d{1,3}(?:\\.\\d{1,9})?)");
-  private static final String STEP = "step ";
+  private static final Pattern SELECTOR =
+      Pattern.compile(
+          "(?:scenario (.+?)(?:, (?=.)|$))?(?:step (.+)|(each request)|(iterations))?",
+          Pattern.DOTALL);
 
   private final String text;
   private final String metric;
@@ -51,7 +57,7 @@ final class ThresholdParser {
       }
     }
     if (read == null) {
-      throw wrong("expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms");
+      throw wrong("expected a metric, < or >, and a limit, such as p95(step pay) < 800 ms");
     }
     bound = read;
     boolean orEqual = text.startsWith("=", at + 1);
@@ -62,7 +68,7 @@ final class ThresholdParser {
     }
     Matcher before = METRIC.matcher(text.substring(0, at));
     if (!before.matches()) {
-      throw wrong("expected a metric first, such as p95(checkout), errorRate or throughput");
+      throw wrong("expected a metric first, such as p95(step pay), errorRate or throughput");
     }
     metric = before.group(1);
     of = before.group(2);
@@ -79,17 +85,39 @@ final class ThresholdParser {
   }
 
   private Threshold threshold() {
-    Metric parsed = metric();
+    Threshold threshold = compare(metric());
+    threshold = with(threshold, 3, Threshold::from);
+    threshold = with(threshold, 4, Threshold::until);
+    threshold = with(threshold, 5, Threshold::over);
+    threshold = with(threshold, 6, Threshold::holdingFor);
+    return bound.group(7) == null ? threshold : threshold.abort();
+  }
+
+  private Threshold with(
+      Threshold threshold, int group, BiFunction<Threshold, Duration, Threshold> setting) {
+    String time = bound.group(group);
+    return time == null ? threshold : setting.apply(threshold, time(time));
+  }
+
+  private Threshold compare(Metric parsed) {
     if (failuresToo && !(parsed instanceof Metric.Latency)) {
-      throw wrong("\"including failures\" applies only to response times");
+      throw wrong("\"including failures\" applies only to times");
     }
-    return new Threshold(
-        parsed,
-        comparison,
-        value(),
-        Optional.ofNullable(bound.group(3)).map(this::time),
-        Optional.ofNullable(bound.group(4)).map(this::time).orElse(Duration.ZERO),
-        bound.group(5) != null);
+    Threshold.Unit unit = parsed.kind().unit();
+    if (unit == Threshold.Unit.MILLISECONDS && !List.of("ms", "s").contains(unit())) {
+      throw wrong("expected a limit in ms or s for " + metric);
+    }
+    if (unit != Threshold.Unit.MILLISECONDS && !unit().equals(unit.symbol())) {
+      throw wrong(
+          unit == Threshold.Unit.NONE
+              ? "expected a limit without a unit for " + metric
+              : "expected a limit in %s for %s".formatted(unit.symbol(), metric));
+    }
+    try {
+      return parsed.compare(comparison, value());
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()));
+    }
   }
 
   private Metric metric() {
@@ -98,73 +126,39 @@ final class ThresholdParser {
       return statistic(statistic);
     }
     return switch (metric) {
-      case "errorRate" -> {
-        check("%", Comparison.BELOW);
-        yield new Metric.ErrorRate(selector());
-      }
-      case "lostConnections" -> {
-        check("%", Comparison.BELOW);
-        yield new Metric.LostConnections(selector());
-      }
-      case "interrupted" -> {
-        check("%", Comparison.BELOW);
-        yield new Metric.Interrupted(selector());
-      }
-      case "checkRate" -> {
-        check("%", Comparison.ABOVE);
-        yield new Metric.CheckRate(name());
-      }
-      case "dropped" -> {
-        check("%", Comparison.BELOW);
-        yield new Metric.Dropped(Optional.ofNullable(of));
-      }
-      case "failedTime" -> {
-        check("%", Comparison.BELOW);
-        yield new Metric.FailedTime(name());
-      }
-      case "slowdown" -> {
-        check("", Comparison.BELOW);
-        yield new Metric.Slowdown(selector());
-      }
-      case "throughput" -> {
-        check("/s", comparison);
-        yield new Metric.Throughput(selector());
-      }
-      case "counter" -> {
-        check("", comparison);
-        yield new Metric.Counter(name());
-      }
-      case "targetMax", "targetMean" -> {
-        check("", comparison);
-        yield new Metric.OfTarget(metric.equals("targetMax"), name());
-      }
-      case "perIteration" -> {
-        check("", Comparison.AT_MOST);
-        yield new Metric.PerIteration(name());
-      }
-      case "lost", "duplicated", "unexpected" -> {
-        check("", Comparison.AT_MOST);
-        yield new Metric.OfLedger(Anomaly.valueOf(metric.toUpperCase(Locale.ROOT)), name());
-      }
+      case "errorRate" -> Metric.errorRate().with(selector());
+      case "throughput" -> Metric.throughput().with(selector());
+      case "count" -> Metric.count().with(selector());
+      case "lostConnections" -> ofScenario(Metric.lostConnections());
+      case "interrupted" -> ofScenario(Metric.interrupted());
+      case "slowdown" -> ofScenario(Metric.slowdown());
+      case "checkRate" -> Metric.checkRate(name());
+      case "dropped" -> of == null ? Metric.dropped() : Metric.dropped(of);
+      case "failedTime" -> Metric.failedTime(name());
+      case "counter" -> Metric.counter(name());
+      case "share" -> Metric.share(name());
+      case "targetMax" -> Metric.targetMax(name());
+      case "targetMean" -> Metric.targetMean(name());
+      case "perIteration" -> Metric.perIteration(name());
+      case "lost", "duplicated", "unexpected" ->
+          Anomaly.valueOf(metric.toUpperCase(Locale.ROOT)).of(name());
       default ->
           throw wrong(
-              "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
-                  + " throughput, dropped, interrupted, failedTime, slowdown, counter, targetMax,"
-                  + " targetMean, perIteration,"
-                  + " lostConnections, lost, duplicated or unexpected");
+              "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, throughput, count,"
+                  + " checkRate, dropped, interrupted, failedTime, slowdown, counter, share,"
+                  + " targetMax, targetMean, perIteration, lostConnections, lost, duplicated or"
+                  + " unexpected");
     };
   }
 
-  /** Only the unit distinguishes a latency from a custom distribution. */
+  /** Only the unit distinguishes a time from a custom distribution. */
   private Metric statistic(Statistic statistic) {
-    if (unit().isEmpty() && of != null) {
-      return new Metric.Distribution(statistic, of);
+    if (unit().isEmpty() && of != null && !SELECTOR.matcher(of).matches()) {
+      return new Metric.WithBothLimits(
+          Definition.of(Threshold.Kind.DISTRIBUTION, statistic).named(of));
     }
-    if (!List.of("ms", "s").contains(unit())) {
-      throw wrong("expected a limit in ms or s for " + metric);
-    }
-    check(unit(), Comparison.BELOW);
-    return new Metric.Latency(statistic, selector(), failuresToo);
+    Definition time = Definition.of(Threshold.Kind.LATENCY, statistic).with(selector());
+    return new Metric.Latency(failuresToo ? time.includingFailures() : time);
   }
 
   private @Nullable Statistic statistic() {
@@ -179,18 +173,6 @@ final class ThresholdParser {
     };
   }
 
-  private void check(String unit, Comparison only) {
-    if (!unit().equals(unit)) {
-      throw wrong(
-          unit.isEmpty()
-              ? "expected a limit without a unit for " + metric
-              : "expected a limit in %s for %s".formatted(unit, metric));
-    }
-    if (comparison.isMinimum() != only.isMinimum()) {
-      throw wrong("%s must be compared with %s".formatted(metric, only.symbol()));
-    }
-  }
-
   private String name() {
     if (of == null) {
       throw wrong("missing name, as in %s(name)".formatted(metric));
@@ -199,25 +181,29 @@ final class ThresholdParser {
   }
 
   private Selector selector() {
-    if (of == null) {
-      return Selector.ALL;
+    Matcher parts = SELECTOR.matcher(of == null ? "" : of);
+    // In the wrong order, the scenario would be taken for a part of the step's name.
+    if (!parts.matches() || (of != null && of.startsWith("step ") && of.contains(", scenario "))) {
+      throw wrong(
+          ("expected \"scenario NAME\", \"step NAME\", \"each request\" or \"iterations\" in the"
+                  + " parentheses, as in %s(scenario buy, step pay); without them, it covers all"
+                  + " requests")
+              .formatted(metric));
     }
-    for (Selector.Scope scope : List.of(Selector.Scope.ALL_REQUESTS, Selector.Scope.EACH_REQUEST)) {
-      Selector overall = Selector.ALL.with(scope);
-      Selector ofScenario =
-          Selector.scenario(of.substring(0, Math.max(0, of.lastIndexOf(", ")))).with(scope);
-      for (Selector candidate : List.of(overall, ofScenario)) {
-        if (candidate.toString().equals("(" + of + ")")) {
-          return candidate;
-        }
-      }
+    Selector named =
+        new Selector(Optional.ofNullable(parts.group(1)), Optional.ofNullable(parts.group(2)));
+    if (parts.group(3) != null) {
+      return named.with(Selector.Scope.EACH_REQUEST, Optional.empty());
     }
-    int step = of.startsWith(STEP) ? 0 : of.indexOf(", " + STEP) + 2;
-    boolean ofStep = of.startsWith(STEP) || step >= 2;
-    String scenario = ofStep ? of.substring(0, Math.max(0, step - 2)) : of;
-    return new Selector(
-        scenario.isEmpty() && ofStep ? Optional.empty() : Optional.of(scenario),
-        ofStep ? Optional.of(of.substring(step + STEP.length())) : Optional.empty());
+    return parts.group(4) == null ? named : named.with(Selector.Scope.ITERATIONS, Optional.empty());
+  }
+
+  private Metric ofScenario(Metric.OfScenarios all) {
+    Selector selector = selector();
+    if (selector.scope() != Selector.Scope.REQUESTS) {
+      throw wrong("%s can only be narrowed to a scenario".formatted(metric));
+    }
+    return selector.scenario().map(all::scenario).orElse(all);
   }
 
   private String unit() {

@@ -41,71 +41,53 @@ final class ThresholdRules {
     mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
     threshold.over().ifPresent(window -> checkTime("window", window, 1));
     checkTime("holdingFor", threshold.holdingFor(), 0);
+    checkPeriod();
+  }
+
+  /** A period may end after the load, since requests do. */
+  private void checkPeriod() {
+    Duration from = threshold.from();
+    checkSeconds("from", from, 0);
+    threshold.until().ifPresent(until -> checkSeconds("until", until, from.toSeconds() + 1));
+    Duration run = plan.duration();
+    mistakes.rule(
+        from.compareTo(run) < 0 || !run.isPositive(),
+        "from must be before the end of the load (%s), was %s"
+            .formatted(Formats.duration(run), Formats.duration(from)));
   }
 
   /** Checks what the metric refers to, and the limits that do not follow from its unit. */
   private void checkMetric() {
-    switch (threshold.metric()) {
-      case Metric.Latency latency -> {
-        checkStatistic(latency.statistic());
-        checkSelector(latency.of());
-      }
-      case Metric.ErrorRate errorRate -> checkSelector(errorRate.of());
-      case Metric.LostConnections lost -> {
-        checkSelector(lost.of());
+    Metric metric = threshold.metric();
+    metric.statistic().ifPresent(this::checkStatistic);
+    metric.selector().scenario().ifPresent(this::checkScenario);
+    metric.subject().ifPresent(this::checkSubject);
+    switch (metric.kind()) {
+      case COUNT, LEDGER -> checkNotNegative("a count");
+      case COST -> checkNotNegative("a cost");
+      case SLOWDOWN -> checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
+      default -> {}
+    }
+  }
+
+  private void checkSubject(String name) {
+    switch (threshold.metric().kind()) {
+      case LATENCY, THROUGHPUT, COUNT, ERROR_RATE -> mistakes.checkName("step", name);
+      case CHECK_RATE -> mistakes.checkName("check", name);
+      case DISTRIBUTION -> mistakes.checkName("distribution", name);
+      case COUNTER, COST -> mistakes.checkName("counter", name);
+      case LEDGER ->
+          mistakes.rule(
+              plan.ledgers().contains(name),
+              "unknown ledger \"%s\"; the plan verifies %s".formatted(name, plan.ledgers()));
+      case DROPPED -> checkWorkload(name);
+      case FAILED_TIME -> {
+        checkWorkload(name);
         mistakes.rule(
-            lost.of().scope() == Selector.Scope.ITERATIONS,
-            "lostConnections applies to scenarios; remove the step");
-      }
-      case Metric.Interrupted interrupted -> {
-        checkSelector(interrupted.of());
-        mistakes.rule(
-            interrupted.of().scope() == Selector.Scope.ITERATIONS,
-            "interrupted applies to scenarios; remove the step");
-        List<Workload> selected =
-            plan.workloads().stream().filter(interrupted.of()::covers).toList();
-        mistakes.rule(
-            selected.isEmpty() || selected.stream().anyMatch(each -> hasArrivals(each.name())),
-            "interrupted needs a scenario with an arrival rate");
-      }
-      case Metric.Throughput throughput -> checkSelector(throughput.of());
-      case Metric.CheckRate checkRate -> mistakes.checkName("check", checkRate.check());
-      case Metric.Distribution distribution -> {
-        checkStatistic(distribution.statistic());
-        mistakes.checkName("distribution", distribution.name());
-      }
-      case Metric.Counter counter -> mistakes.checkName("counter", counter.name());
-      case Metric.OfLedger of -> {
-        mistakes.rule(
-            plan.ledgers().contains(of.ledger()),
-            "unknown ledger \"%s\"; the plan verifies %s".formatted(of.ledger(), plan.ledgers()));
-        checkNotNegative("a count");
-      }
-      case Metric.PerIteration cost -> {
-        mistakes.checkName("counter", cost.name());
-        checkNotNegative("a cost");
-      }
-      case Metric.Dropped dropped -> dropped.workload().ifPresent(this::checkWorkload);
-      case Metric.FailedTime failedTime -> {
-        checkWorkload(failedTime.workload());
-        mistakes.rule(
-            !hasArrivals(failedTime.workload()),
+            !hasArrivals(name),
             "failedTime needs a workload with users; use errorRate for an arrival rate");
       }
-      case Metric.Slowdown slowdown -> {
-        checkSelector(slowdown.of());
-        mistakes.rule(
-            slowdown.of().scope() != Selector.Scope.ALL_REQUESTS,
-            "slowdown judges each step separately; remove \"all requests\"");
-        List<Workload> selected = plan.workloads().stream().filter(slowdown.of()::covers).toList();
-        mistakes.rule(
-            selected.isEmpty()
-                || !selected.stream().allMatch(each -> each.profile() instanceof Iterations),
-            "slowdown needs a scenario with an arrival rate or users; use a percentile for fixed"
-                + " iterations");
-        checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
-      }
-      default -> threshold.metric().subject().ifPresent(name -> mistakes.checkName("metric", name));
+      default -> mistakes.checkName("metric", name);
     }
   }
 
@@ -123,21 +105,31 @@ final class ThresholdRules {
 
   private void checkWholeRun() {
     mistakes.rule(
-        threshold.over().isEmpty() && threshold.holdingFor().isZero() && !threshold.aborts(),
-        "%s applies to the whole run; remove over, holdingFor and abort"
+        threshold.isOfWholeRun(),
+        "%s applies to the whole run; remove from, until, over, holdingFor and abort"
             .formatted(threshold.metric()));
   }
 
   private void checkTime(String what, Duration time, int minSeconds) {
+    checkSeconds(what, time, minSeconds);
+    Duration run = plan.duration();
+    Duration end = threshold.until().filter(until -> until.compareTo(run) < 0).orElse(run);
+    Duration length = end.minus(threshold.from());
+    mistakes.rule(
+        time.compareTo(length) <= 0 || !length.isPositive(),
+        "%s must not be longer than the %s (%s), was %s"
+            .formatted(
+                what,
+                length.equals(run) ? "run" : "period",
+                Formats.duration(length),
+                Formats.duration(time)));
+  }
+
+  private void checkSeconds(String what, Duration time, long minSeconds) {
     mistakes.rule(
         time.toSeconds() >= minSeconds && time.toNanosPart() == 0,
         "%s must be a whole number of seconds >= %s s, was %s"
             .formatted(what, minSeconds, Formats.duration(time)));
-    Duration run = plan.duration();
-    mistakes.rule(
-        time.compareTo(run) <= 0 || !run.isPositive(),
-        "%s must not be longer than the run (%s), was %s"
-            .formatted(what, Formats.duration(run), Formats.duration(time)));
   }
 
   private void checkStatistic(Statistic statistic) {
@@ -202,16 +194,14 @@ final class ThresholdRules {
     mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + exact(bound));
   }
 
-  private void checkSelector(Selector selector) {
+  private void checkScenario(String scenario) {
     Set<String> known =
         plan.workloads().stream()
             .flatMap(workload -> workload.scenarios().stream())
             .map(WeightedScenario::name)
             .collect(Collectors.toCollection(TreeSet::new));
-    String scenario = selector.scenario().orElse("");
     mistakes.rule(
-        selector.scenario().isEmpty() || known.contains(scenario),
+        known.contains(scenario),
         "unknown scenario \"%s\"; expected one of %s".formatted(scenario, known));
-    selector.step().ifPresent(step -> mistakes.checkName("step", step));
   }
 }

@@ -246,6 +246,9 @@ class IterationTest {
     public void count(String counter, long amount) {}
 
     @Override
-    public void record(String distribution, long value) {}
+    public void record(String distribution, double value) {}
+
+    @Override
+    public void record(String share, boolean isHit) {}
   }
 }

@@ -22,7 +22,7 @@ class PlanTest {
   void preservesDeclarationOrder() {
     ArrivalRate shoppers =
         arrivalRate(perSecond(0)).rampTo(perSecond(200), ofMinutes(2)).hold(ofMinutes(10));
-    Threshold slow = p95("checkout").below(ofMillis(800));
+    Threshold slow = p95().scenario("checkout").below(ofMillis(800));
     Threshold broken = errorRate().below(0.01).over(ofSeconds(30)).abort();
 
     Plan plan =
@@ -77,7 +77,7 @@ class PlanTest {
             .scenario("browse", 0, Plans::nothing)
             .scenario("browse", Plans::nothing)
             .load("back office", users(5))
-            .threshold(p95("chekout").below(ofMillis(800)))
+            .threshold(p95().scenario("chekout").below(ofMillis(800)))
             .threshold(errorRate().below(5).over(ofMinutes(2)));
 
     assertThatExceptionOfType(InvalidPlanException.class)
@@ -91,7 +91,7 @@ class PlanTest {
               - duplicate scenario name "browse" (workload "shoppers")
               - the workload has no duration; add rampTo(...) or hold(...) (workload "back office")
               - the workload has no scenarios; add one with scenario(...) (workload "back office")
-              - unknown scenario "chekout"; expected one of [browse] (threshold p95(chekout) < 800 ms)
+              - unknown scenario "chekout"; expected one of [browse] (threshold p95(scenario chekout) < 800 ms)
               - upper limit of a ratio must be < 1, was 5; write below(0.05) for 5% (threshold errorRate < 500% over 120 s)
               - window must not be longer than the run (60 s), was 120 s (threshold errorRate < 500% over 120 s)\
             """)

@@ -36,11 +36,11 @@ class ThresholdRulesTest {
   static Stream<Threshold> fine() {
     return Stream.of(
         p95().below(TIME),
-        p95("browse").step("any step").includingFailures().below(Duration.ofNanos(1)),
+        p95().scenario("browse").step("any step").includingFailures().below(Duration.ofNanos(1)),
         percentile(100).below(TIME),
-        percentile(0.001, "browse").below(TIME),
-        mean("browse").below(TIME),
-        errorRate("browse").below(0.999),
+        percentile(0.001).scenario("browse").below(TIME),
+        mean().scenario("browse").below(TIME),
+        errorRate().scenario("browse").below(0.999),
         Threshold.parse("errorRate < 1%"),
         Threshold.parse("errorRate < 100%"),
         Threshold.parse("dropped < 100.0 %"),
@@ -49,15 +49,21 @@ class ThresholdRulesTest {
         errorRate().step("login").below(1e-9),
         checkRate("has items").above(0),
         throughput().above(perSecond(0)),
-        throughput("browse").step("login").below(perSecond(1e9)),
+        throughput().scenario("browse").step("login").below(perSecond(1e9)),
         dropped().below(0.001),
         dropped("shoppers").below(0.5),
         errorRate().atMost(0),
-        errorRate("browse").step("login").atMost(1),
+        errorRate().scenario("browse").step("login").atMost(1),
         checkRate("has items").atLeast(0),
         checkRate("has items").atLeast(1),
         slowdown().below(1.1),
-        slowdown("browse").below(10),
+        slowdown().scenario("browse").below(10),
+        Metric.count().step("login").atMost(0),
+        Metric.share("cached").atLeast(1),
+        p95().below(TIME).from(ofSeconds(59)),
+        p95().below(TIME).until(ofSeconds(1)),
+        p95().below(TIME).until(Duration.ofDays(1)),
+        p95().below(TIME).from(ofSeconds(10)).until(ofSeconds(30)).over(ofSeconds(20)),
         counter("errors").below(-5),
         meanOf("size").above(-1),
         maxOf("size").below(0),
@@ -73,11 +79,15 @@ class ThresholdRulesTest {
 
   static Stream<Arguments> broken() {
     return Stream.of(
-        arguments(p50("pay").below(TIME), "unknown scenario \"pay\"; expected one of [browse]"),
         arguments(
-            errorRate("pay").below(0.1), "unknown scenario \"pay\"; expected one of [browse]"),
+            p50().scenario("pay").below(TIME),
+            "unknown scenario \"pay\"; expected one of [browse]"),
         arguments(
-            throughput("").above(perSecond(1)), "unknown scenario \"\"; expected one of [browse]"),
+            errorRate().scenario("pay").below(0.1),
+            "unknown scenario \"pay\"; expected one of [browse]"),
+        arguments(
+            throughput().scenario("").above(perSecond(1)),
+            "unknown scenario \"\"; expected one of [browse]"),
         arguments(
             dropped("browse").below(0.1),
             "unknown workload \"browse\"; expected one of [shoppers]"),
@@ -87,13 +97,41 @@ class ThresholdRulesTest {
         arguments(
             failedTime("shoppers").below(0.1),
             "failedTime needs a workload with users; use errorRate for an arrival rate"),
+        arguments(Metric.count().below(0), "upper limit of a count must be > 0, was 0"),
+        arguments(
+            Metric.share("cached").above(80),
+            "lower limit of a ratio must be < 1, was 80; write above(0.8) for 80%"),
+        arguments(
+            p95().below(TIME).from(ofSeconds(-1)),
+            "from must be a whole number of seconds >= 0 s, was -1 s"),
+        arguments(
+            p95().below(TIME).from(ofMillis(1_500)),
+            "from must be a whole number of seconds >= 0 s, was 1.5 s"),
+        arguments(
+            p95().below(TIME).from(ofSeconds(60)),
+            "from must be before the end of the load (60 s), was 60 s"),
+        arguments(
+            p95().below(TIME).from(ofSeconds(20)).until(ofSeconds(20)),
+            "until must be a whole number of seconds >= 21 s, was 20 s"),
+        arguments(
+            p95().below(TIME).from(ofSeconds(50)).over(ofSeconds(11)),
+            "window must not be longer than the period (10 s), was 11 s"),
+        arguments(
+            p95().below(TIME).until(ofSeconds(5)).holdingFor(ofSeconds(6)),
+            "holdingFor must not be longer than the period (5 s), was 6 s"),
+        arguments(
+            p95().below(TIME).until(ofSeconds(90)).over(ofSeconds(61)),
+            "window must not be longer than the run (60 s), was 61 s"),
+        arguments(
+            slowdown().below(2).from(ofSeconds(5)),
+            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
         arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
         arguments(
             slowdown().below(2).over(ofSeconds(5)),
-            "slowdown applies to the whole run; remove over, holdingFor and abort"),
+            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
         arguments(
             slowdown().below(2).holdingFor(ofSeconds(5)),
-            "slowdown applies to the whole run; remove over, holdingFor and abort"),
+            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
         arguments(
             errorRate().atMost(1.5),
             "limit of a ratio must be <= 1, was 1.5; write atMost(0.015) for 1.5%"),
@@ -107,7 +145,7 @@ class ThresholdRulesTest {
         arguments(
             percentile(0).below(TIME), "percentile must be greater than 0 and at most 100, was 0"),
         arguments(
-            percentile(100.5, "browse").below(TIME),
+            percentile(100.5).scenario("browse").below(TIME),
             "percentile must be greater than 0 and at most 100, was 100.5"),
         arguments(
             percentileOf("size", Double.NaN).above(1),
@@ -119,7 +157,7 @@ class ThresholdRulesTest {
             errorRate().below(5),
             "upper limit of a ratio must be < 1, was 5; write below(0.05) for 5%"),
         arguments(errorRate().below(1), BELOW_ONE),
-        arguments(errorRate("browse").step("login").below(1), BELOW_ONE),
+        arguments(errorRate().scenario("browse").step("login").below(1), BELOW_ONE),
         arguments(dropped().below(1), BELOW_ONE),
         arguments(errorRate().below(101), "upper limit of a ratio must be < 1, was 101"),
         arguments(
@@ -181,28 +219,17 @@ class ThresholdRulesTest {
             .threshold(failedTime("shoppers").below(0.2))
             .threshold(failedTime("shoppers").atMost(1))
             .threshold(failedTime("shoppers").below(0.5).abort())
-            .threshold(slowdown("browse").below(2));
+            .threshold(slowdown().scenario("browse").below(2));
 
     assertThat(Plans.mistakes(plan))
         .containsExactly(
-            "failedTime(shoppers) applies to the whole run; remove over, holdingFor and abort"
-                + " (threshold failedTime(shoppers) < 50% or abort)");
-  }
-
-  @Test
-  void rejectsSlowdownForFixedIterations() {
-    Plan.Builder plan =
-        Plans.with(LoadProfile.iterations(5)).threshold(slowdown("browse").below(2));
-
-    assertThat(Plans.mistakes(plan))
-        .containsExactly(
-            "slowdown needs a scenario with an arrival rate or users; use a percentile for fixed"
-                + " iterations (threshold slowdown(browse) < 2)");
+            "failedTime(shoppers) applies to the whole run; remove from, until, over, holdingFor"
+                + " and abort (threshold failedTime(shoppers) < 50% or abort)");
   }
 
   @Test
   void reportsUnknownScenarioInSlowdown() {
-    assertThat(Plans.mistakes(Plans.with(FINE).threshold(slowdown("pay").below(2))))
+    assertThat(Plans.mistakes(Plans.with(FINE).threshold(slowdown().scenario("pay").below(2))))
         .first()
         .asString()
         .startsWith("unknown scenario");
@@ -223,12 +250,12 @@ class ThresholdRulesTest {
         Plans.with(FINE)
             .load("back office", FINE)
             .scenario("archive", Plans::nothing)
-            .threshold(p95("x").below(TIME));
+            .threshold(p95().scenario("x").below(TIME));
 
     assertThat(Plans.mistakes(plan))
         .containsExactly(
-            "unknown scenario \"x\"; expected one of [archive, browse] (threshold p95(x) < 100"
-                + " ms)");
+            "unknown scenario \"x\"; expected one of [archive, browse] (threshold p95(scenario x) <"
+                + " 100 ms)");
   }
 
   @Test

@@ -22,13 +22,14 @@ import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static java.time.temporal.ChronoUnit.FOREVER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.orcastrike.api.Threshold.Comparison;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,23 +50,37 @@ class ThresholdTest {
         arguments(Metric.slowdown().atMost(3), "slowdown <= 3"),
         arguments(Metric.perIteration("gets").below(5), "perIteration(gets) < 5"),
         arguments(Metric.lost(Ledger.named("orders")).below(5), "lost(orders) < 5"),
-        arguments(p90("pay").below(ofSeconds(2)), "p90(pay) < 2000 ms"),
-        arguments(p95("pay").step("card").below(ofMillis(800)), "p95(pay, step card) < 800 ms"),
+        arguments(p90().scenario("pay").below(ofSeconds(2)), "p90(scenario pay) < 2000 ms"),
+        arguments(
+            p95().scenario("pay").step("card").below(ofMillis(800)),
+            "p95(scenario pay, step card) < 800 ms"),
         arguments(p99().step("card").below(ofMillis(1)), "p99(step card) < 1 ms"),
         arguments(
-            p99("pay").includingFailures().below(ofNanos(1_500_000)),
-            "p99(pay) including failures < 1.5 ms"),
+            p99().scenario("pay").includingFailures().below(ofNanos(1_500_000)),
+            "p99(scenario pay) including failures < 1.5 ms"),
         arguments(percentile(99.9).below(ofMillis(5)), "p99.9 < 5 ms"),
-        arguments(percentile(50, "pay").below(ofMillis(5)), "p50(pay) < 5 ms"),
+        arguments(percentile(50).scenario("pay").below(ofMillis(5)), "p50(scenario pay) < 5 ms"),
         arguments(mean().below(ofMillis(5)), "mean < 5 ms"),
-        arguments(max("pay").below(ofMillis(5)), "max(pay) < 5 ms"),
+        arguments(max().scenario("pay").below(ofMillis(5)), "max(scenario pay) < 5 ms"),
         arguments(errorRate().below(0.01), "errorRate < 1%"),
-        arguments(errorRate("pay").step("card").below(0.07), "errorRate(pay, step card) < 7%"),
+        arguments(
+            errorRate().scenario("pay").step("card").below(0.07),
+            "errorRate(scenario pay, step card) < 7%"),
         arguments(errorRate().below(1e-9), "errorRate < 0.0000001%"),
         arguments(checkRate("has items").above(0.995), "checkRate(has items) > 99.5%"),
         arguments(throughput().above(perSecond(200)), "throughput > 200/s"),
-        arguments(throughput("pay").below(perMinute(90)), "throughput(pay) < 1.5/s"),
+        arguments(
+            throughput().scenario("pay").below(perMinute(90)), "throughput(scenario pay) < 1.5/s"),
         arguments(throughput().step("card").above(perSecond(1)), "throughput(step card) > 1/s"),
+        arguments(p95().iterations().below(ofMillis(5)), "p95(iterations) < 5 ms"),
+        arguments(
+            p95().eachRequest().scenario("pay").below(ofMillis(5)),
+            "p95(scenario pay, each request) < 5 ms"),
+        arguments(Metric.count().step("card").atLeast(100), "count(step card) >= 100"),
+        arguments(Metric.share("cached").above(0.8), "share(cached) > 80%"),
+        arguments(
+            p95().below(ofMillis(5)).over(ofSeconds(10)).until(ofSeconds(45)).from(ofSeconds(30)),
+            "p95 < 5 ms from 30 s until 45 s over 10 s"),
         arguments(dropped().below(0.001), "dropped < 0.1%"),
         arguments(counter("orders").above(1_000_000), "counter(orders) > 1000000"),
         arguments(counter("orders").below(Double.NaN), "counter(orders) < NaN"),
@@ -103,11 +118,51 @@ class ThresholdTest {
 
   @Test
   void evaluatesWholeRunByDefault() {
-    Metric metric = p95("pay");
+    Threshold threshold = p95().below(ofMillis(800));
 
-    assertThat(p95("pay").below(ofMillis(800)))
-        .isEqualTo(
-            new Threshold(metric, Comparison.BELOW, 800, Optional.empty(), Duration.ZERO, false));
+    assertThat(threshold.metric().selector()).isEqualTo(Selector.ALL);
+    assertThat(threshold.from()).isZero();
+    assertThat(threshold.until()).isEmpty();
+    assertThat(threshold.over()).isEmpty();
+    assertThat(threshold.holdingFor()).isZero();
+    assertThat(threshold.aborts()).isFalse();
+  }
+
+  @Test
+  void narrowsInAnyOrder() {
+    Metric metric = p95().scenario("buy").step("pay").includingFailures();
+
+    assertThat(metric)
+        .isEqualTo(p95().includingFailures().step("pay").scenario("buy"))
+        .hasSameHashCodeAs(p95().includingFailures().step("pay").scenario("buy"))
+        .isNotEqualTo(p95().scenario("buy").step("pay"));
+    assertThat(metric.selector()).isEqualTo(new Selector(Optional.of("buy"), Optional.of("pay")));
+    assertThat(metric.subject()).contains("pay");
+  }
+
+  @Test
+  void rejectsNarrowingTwice() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> p95().scenario("buy").scenario("browse"))
+        .withMessage(
+            "the metric is already narrowed to (scenario buy); add a threshold for each scenario");
+    List<UnaryOperator<Metric.Count>> scopes =
+        List.of(all -> all.step("pay"), Metric.Count::eachRequest, Metric.Count::iterations);
+    for (UnaryOperator<Metric.Count> first : scopes) {
+      for (UnaryOperator<Metric.Count> second : scopes) {
+        assertThatIllegalStateException()
+            .isThrownBy(() -> second.apply(first.apply(Metric.count())))
+            .withMessageEndingWith("use only one of step, eachRequest and iterations");
+      }
+    }
+  }
+
+  @Test
+  void hasNoPublicConstructors() {
+    assertThat(Threshold.class.getConstructors()).isEmpty();
+    assertThat(Metric.class.getDeclaredClasses())
+        .isNotEmpty()
+        .allSatisfy(type -> assertThat(type.getConstructors()).isEmpty());
   }
 
   @Test
@@ -120,7 +175,7 @@ class ThresholdTest {
     "p95, 200 ms, <", "errorRate, 1%, <", "lostConnections, 1%, <", "interrupted, 1%, <",
     "dropped, 1%, <", "failedTime(a), 1%, <", "slowdown, 2, <", "perIteration(a), 2, <",
     "lost(a), 2, <", "checkRate(a), 1%, >", "throughput, 2/s, <>", "counter(a), 2, <>",
-    "targetMax(a), 2, <>", "p95(a), 2, <>"
+    "targetMax(a), 2, <>", "p95(a), 2, <>", "count, 2, <>", "share(a), 1%, <>"
   })
   void offersEachBoundStrictAndInclusive(String metric, String bound, String sides) {
     Map<String, String> methods =

@@ -61,7 +61,20 @@ public interface ClientIteration {
    * @param failure why the step failed, or null if it succeeded
    * @throws IllegalArgumentException if the end is before the beginning
    */
-  void recordRequest(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+  default void recordRequest(
+      String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    recordRequest(name, beginNanos, endNanos, failure, "", 0, 0);
+  }
+
+  /** Records such a request with its response, which is described as for {@link #responded}. */
+  void recordRequest(
+      String name,
+      long beginNanos,
+      long endNanos,
+      @Nullable Throwable failure,
+      String status,
+      long sentBytes,
+      long receivedBytes);
 
   /**
    * Records a {@linkplain Iteration#recordPhase phase} that began and ended at the given instants.
@@ -78,6 +91,24 @@ public interface ClientIteration {
    * @param ago how long ago the response arrived; a negative value counts as zero
    */
   void stepEnded(Duration ago);
+
+  /**
+   * Returns by how much the calling thread's current request began late, or else its next one will.
+   * That is part of the request's time, and is zero except for an arrival's first request. A client
+   * adds it to a time that users wait for, such as that to a stream's first event.
+   */
+  Duration stepDelay();
+
+  /**
+   * Reports the response to the calling thread's current step, whether or not the step accepts it.
+   * Results count the statuses and add the sizes. The last call counts. Outside of a step, it does
+   * nothing.
+   *
+   * @param status such as {@code 200} or {@code NOT_FOUND}; empty if there was no response
+   * @param sentBytes of the request's body
+   * @param receivedBytes of the response's body
+   */
+  void responded(String status, long sentBytes, long receivedBytes);
 
   /**
    * Sets the trace id that the system under test uses for the current work. The id is attached to

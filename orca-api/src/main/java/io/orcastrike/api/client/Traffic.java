@@ -13,12 +13,7 @@ public enum Traffic {
    * HTTP requests that were retried because the server refused them, or ended their connection
    * without an answer. Those that only missed a connection's graceful end are not included.
    */
-  UNANSWERED("http requests unanswered"),
-  /**
-   * Bytes of HTTP response bodies that were read, before decompression. Event streams and upgraded
-   * connections are not included.
-   */
-  BYTES_RECEIVED("http bytes received");
+  UNANSWERED("http requests unanswered");
 
   private final String counter;
 

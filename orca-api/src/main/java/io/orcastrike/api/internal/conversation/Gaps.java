@@ -19,7 +19,7 @@ public final class Gaps {
   /**
    * Creates the phases {@code first <noun>} and {@code <noun> gap} of a step.
    *
-   * @param begin when the call began
+   * @param begin when the call was due
    */
   public Gaps(String step, String noun, long begin) {
     this.step = step;

@@ -1,0 +1,102 @@
+package io.orcastrike.api;
+
+import io.orcastrike.api.Threshold.Comparison;
+import io.orcastrike.api.Threshold.Kind;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What all metrics have in common. Its subclasses only choose which methods an author sees. */
+abstract sealed class AbstractMetric implements Metric
+    permits Metric.OfRequests, Metric.WithMaximum, Metric.WithMinimum {
+  final Definition definition;
+
+  /**
+   * What a metric measures.
+   *
+   * @param function what thresholds call it, such as {@code p95} or {@code errorRate}
+   * @param name its argument, such as the name of a check
+   */
+  record Definition(
+      Kind kind,
+      String function,
+      Optional<Statistic> statistic,
+      Optional<String> name,
+      Selector of,
+      boolean failuresToo) {
+    static Definition of(Kind kind, String function) {
+      return new Definition(
+          kind, function, Optional.empty(), Optional.empty(), Selector.ALL, false);
+    }
+
+    static Definition of(Kind kind, Statistic statistic) {
+      return of(kind, statistic.toString()).with(statistic);
+    }
+
+    Definition named(String other) {
+      return new Definition(kind, function, statistic, Optional.of(other), of, failuresToo);
+    }
+
+    Definition with(Statistic other) {
+      return new Definition(kind, function, Optional.of(other), name, of, failuresToo);
+    }
+
+    Definition with(Selector other) {
+      return new Definition(kind, function, statistic, name, other, failuresToo);
+    }
+
+    Definition includingFailures() {
+      return new Definition(kind, function, statistic, name, of, true);
+    }
+  }
+
+  AbstractMetric(Definition definition) {
+    this.definition = definition;
+  }
+
+  @Override
+  public Kind kind() {
+    return definition.kind;
+  }
+
+  @Override
+  public Optional<String> subject() {
+    return definition.name.or(definition.of::step);
+  }
+
+  @Override
+  public Selector selector() {
+    return definition.of;
+  }
+
+  @Override
+  public Optional<Statistic> statistic() {
+    return definition.statistic;
+  }
+
+  @Override
+  public Threshold compare(Comparison comparison, double bound) {
+    if (!kind().allows(comparison)) {
+      throw new IllegalArgumentException(
+          "%s must be compared with %s"
+              .formatted(definition.function, comparison.isMinimum() ? "<" : ">"));
+    }
+    return new Threshold(this, comparison, bound);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof AbstractMetric metric && definition.equals(metric.definition);
+  }
+
+  @Override
+  public int hashCode() {
+    return definition.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return definition.function
+        + definition.name.map(name -> "(" + name + ")").orElseGet(definition.of::toString)
+        + (definition.failuresToo ? " including failures" : "");
+  }
+}
