@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.CheckResult;
 import java.util.Optional;
@@ -12,22 +13,36 @@ record CheckRateReader(String check) implements MetricReader {
     if (breaches.isPresent() && result.failed() > 0) {
       breaches.get().add(lag.second().number(), Sample.of(result.failed(), result.failed()));
     }
+    return sample(result);
+  }
+
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    return sample(run.whole().check(check));
+  }
+
+  private static Sample sample(CheckResult result) {
     return Sample.of(result.failed(), result.passed() + result.failed());
   }
 
   @Override
   public Optional<MetricReading> read(Sample sample, long missing) {
-    double passed = sample.total - sample.count;
-    double all = sample.total + missing;
-    return sample.total == 0
-        ? Optional.empty()
-        : Optional.of(
-            new MetricReading(
-                passed / sample.total, passed / all, (passed + missing) / all, sample.count));
+    Sample passed = sample.withShare(sample.total - sample.count, sample.total);
+    double known = sample.total / (sample.total + missing);
+    return MetricReading.ofShare(passed, sample.total)
+        .map(share -> share.ofKnown(known).of((long) sample.count));
   }
 
   @Override
   public boolean failsAtOnce(double bound) {
     return bound == 1;
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    return passed
+        ? ""
+        : "it failed %s of %s times"
+            .formatted(Formats.count((long) whole.count), Formats.count((long) whole.total));
   }
 }

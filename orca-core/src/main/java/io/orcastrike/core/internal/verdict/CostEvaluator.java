@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CostResult;
@@ -12,27 +11,25 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
 import java.util.OptionalDouble;
 
 /** Evaluates a threshold on what an iteration costs the system under test. */
-record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration metric)
-    implements ThresholdEvaluator {
+record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
 
   @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
-    return List.of(
-        run.costs().stream()
-            .filter(cost -> cost.name().equals(metric.name()) && cost.perIteration().isPresent())
-            .findFirst()
-            .map(cost -> result(cost, missing, run.plan().measuredFrom() > 0))
-            .orElseGet(
-                () ->
-                    result(
-                            State.NO_DATA,
-                            "this cost was not measured; check its name, the probes and any"
-                                + " warnings. Some counters appear only with their first event")
-                        .build()));
+  public ThresholdResult result(Measurements run, long missing) {
+    String name = threshold.metric().subject().orElseThrow();
+    return run.costs().stream()
+        .filter(cost -> cost.name().equals(name) && cost.perIteration().isPresent())
+        .findFirst()
+        .map(cost -> result(cost, missing, run.plan().measuredFrom() > 0))
+        .orElseGet(
+            () ->
+                result(
+                        State.NO_DATA,
+                        "this cost was not measured; check its name, the probes and any"
+                            + " warnings. Some counters appear only with their first event")
+                    .build());
   }
 
   /** Judges a cost. After a warm-up, the iterations between the readings are an estimate. */
@@ -67,6 +64,6 @@ record CostEvaluator(Threshold threshold, Origin origin, Metric.PerIteration met
   }
 
   private ThresholdResultDataBuilder result(State state, String explanation) {
-    return ThresholdResultData.builder(threshold, origin, state).explanation(explanation);
+    return ThresholdResultData.builder(threshold, Origin.PLAN, state).explanation(explanation);
   }
 }

@@ -1,279 +1,289 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
-import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Users;
+import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.verdict.StepHistory.Allowance;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The thresholds that apply unless the plan replaces them. The table in docs/measuring.md lists
- * them.
+ * The thresholds on the load that apply without being in the plan; docs/verdict.md has them as a
+ * table. Each has a constant limit. It only asks whether the plan has a threshold on some subject,
+ * never what that allows, and it knows nothing of the other defaults.
+ *
+ * <p>Used by one thread at a time.
  */
-record DefaultThresholds(Plan plan) {
-  /**
-   * The share of a scenario's iterations or requests that may fail, of connections that may be
-   * lost, or of arrivals that may be dropped or cut off.
-   */
-  static final double MAX_SHARE = 0.05;
+final class DefaultThresholds {
+  /** The share of a scenario's requests, iterations or connections that may fail. */
+  static final double MAX_ERRORS = 0.05;
 
-  /** The limit for a scenario or step whose failures a limit on more of them can miss. */
-  private static final double MAX_UNSEEN = 0.3;
+  /** The share of the requests of one name that may fail. */
+  static final double MAX_ERRORS_OF_NAME = 0.3;
 
-  /** The share of the users' time that may go to failures. */
-  private static final double MAX_LOST_TIME = 0.2;
+  private static final double MAX_FAILED_TIME = 0.2;
+  private static final double MAX_FAILED_TIME_AT_ALL = 0.5;
+  private static final double MAX_DROPPED = 0.01;
+  private static final double MAX_ARRIVALS_CUT_OFF = 0.05;
+  private static final double MAX_ARRIVALS_CUT_OFF_BY_GRACE = 0.5;
+  private static final double MAX_USER_TIME_CUT_OFF = 0.75;
+  private static final double MAX_SLOWDOWN = 2;
+  private static final double MAX_STALL = 0.3;
 
-  /** The share of arrivals that may be cut off where the plan has chosen a grace period. */
-  private static final double MAX_INTERRUPTED_AS_PLANNED = 0.5;
+  private static final Set<Kind> ON_ERRORS =
+      Set.of(Kind.ERROR_RATE, Kind.FAILED_TIME, Kind.LOST_CONNECTIONS);
+  static final Set<Kind> ON_TIME = Set.of(Kind.LATENCY, Kind.SLOWDOWN);
 
-  /** A step or check that fails this often practically never succeeds. */
-  private static final double NEARLY_ALWAYS = 0.98;
+  private final Plan plan;
+  private final ThresholdEvaluators evaluators;
+  private final StallDetector stalls;
+  private final List<Rule> rules = new ArrayList<>();
 
-  private static final double HARDLY_EVER = 0.02;
-
-  /** The default for a run that turns out to open sockets or streams. */
-  static final Threshold LOST_CONNECTIONS = Metric.lostConnections().below(MAX_SHARE);
-
-  /** Returns the defaults that are known before the run. */
-  List<Threshold> all() {
-    List<Threshold> defaults = new ArrayList<>();
-    scenarios().forEach(scenario -> errorRate(scenario).ifPresent(defaults::add));
-    for (Workload workload : plan.workloads()) {
-      failedTime(workload).ifPresent(defaults::add);
-      dropped(workload).ifPresent(defaults::add);
-    }
-    scenarios().forEach(scenario -> interrupted(scenario).ifPresent(defaults::add));
-    defaults.add(Metric.slowdown().below(StepHistory.BEHIND));
-    return defaults;
-  }
-
-  /** Tells whether a default is breached by too few failures to count. */
-  static boolean isChance(Threshold threshold, MetricReading reading, RunPlan plan) {
-    return reading.beyond() < ThresholdTracker.MIN_BEYOND
-        && switch (threshold.metric()) {
-          // Fixed iterations last until the last one ends, so one straggler can fill the time.
-          case Metric.FailedTime time ->
-              plan.schedule(time.workload()).profile() instanceof Iterations;
-          case Metric.ErrorRate rate -> threshold.bound() >= MAX_UNSEEN && reading.value() < 1;
-          case Metric.LostConnections lost -> true;
-          default -> false;
-        };
-  }
-
-  /** Tells whether the default on lost connections applies to a scenario. */
-  boolean limitsLosses(String scenario) {
-    return bound(
-            metric -> metric instanceof Metric.LostConnections lost && lost.of().covers(scenario))
-        .isEmpty();
-  }
-
-  /** Tells whether the plan limits the error rate of a step by its name. */
-  boolean hasErrorLimit(String scenario, String step) {
-    return hasErrorLimit(of -> of.covers(scenario) && of.step().equals(Optional.of(step)));
-  }
+  /** The requests and checks that have failed, and so have their rules. */
+  private final Set<Object> watched = new HashSet<>();
 
   /**
-   * Tells whether the plan limits the error rate of a scenario's requests, as a whole or of each.
+   * A default threshold.
+   *
+   * @param scenarios those that it is about
+   * @param softenedBy it is only a warning if the plan has such a threshold on those scenarios
    */
-  boolean limitsFailedRequests(String scenario) {
-    return hasErrorLimit(
-        of ->
-            of.covers(scenario) && of.step().isEmpty() && of.scope() != Selector.Scope.ITERATIONS);
-  }
-
-  /** Tells whether the plan lets a request fail so often that its failures may fill the time. */
-  boolean allowsErrors(SeriesKey request) {
-    return bound(
-                metric ->
-                    metric instanceof Metric.ErrorRate rate && Selection.covers(rate.of(), request))
-            .orElse(0)
-        >= MAX_LOST_TIME;
-  }
-
-  private boolean hasErrorLimit(Predicate<Selector> selected) {
-    return plan.thresholds().stream()
-        .anyMatch(
-            each -> each.metric() instanceof Metric.ErrorRate rate && selected.test(rate.of()));
-  }
-
-  private Optional<Threshold> interrupted(String scenario) {
-    Metric.Interrupted metric = Metric.interrupted(scenario);
-    List<Workload> arrivals =
-        plan.workloads().stream()
-            .filter(each -> each.profile() instanceof ArrivalRate && metric.of().covers(each))
-            .toList();
-    if (arrivals.isEmpty()
-        || bound(each -> each instanceof Metric.Interrupted own && own.of().covers(scenario))
-            .isPresent()) {
-      return Optional.empty();
-    }
-    boolean isPlanned =
-        arrivals.stream().anyMatch(each -> each.profile().bounds().grace().isPresent());
-    return Optional.of(metric.atMost(isPlanned ? MAX_INTERRUPTED_AS_PLANNED : MAX_SHARE));
-  }
-
-  private Optional<Threshold> errorRate(String scenario) {
-    Metric.ErrorRate metric = Metric.errorRate(scenario);
-    OptionalDouble overall = bound(Metric.errorRate()::equals);
-    if (bound(metric::equals).isPresent() || (overall.isPresent() && scenarios().size() == 1)) {
-      return Optional.empty();
-    }
-    return below(
-        metric, overall.isEmpty() ? MAX_SHARE : Math.max(MAX_UNSEEN, overall.getAsDouble()));
-  }
-
-  private Optional<Threshold> failedTime(Workload workload) {
-    Metric.FailedTime metric = Metric.failedTime(workload.name());
-    if (workload.profile() instanceof ArrivalRate || bound(metric::equals).isPresent()) {
-      return Optional.empty();
-    }
-    return below(
-        metric,
-        Math.max(
-            MAX_LOST_TIME,
-            allowedErrors(of -> of.scope() == Selector.Scope.ITERATIONS && of.covers(workload))));
-  }
-
-  private Optional<Threshold> dropped(Workload workload) {
-    Metric.Dropped metric = Metric.dropped(workload.name());
-    OptionalDouble overall = bound(Metric.dropped()::equals);
-    if (bound(metric::equals).isPresent()
-        || (overall.isPresent() && plan.workloads().size() == 1)) {
-      return Optional.empty();
-    }
-    return workload.profile() instanceof ArrivalRate rate && rate.maxInFlight() > 0
-        ? below(metric, Math.max(MAX_SHARE, overall.orElse(0)))
-        : Optional.empty();
-  }
+  private record Rule(ThresholdTracker tracker, List<String> scenarios, Set<Kind> softenedBy) {}
 
   /**
-   * Returns what the default on slowdown allows a step; empty if the plan replaces that default. A
-   * threshold on time that can miss a slowdown only excuses what it allows itself. Of several, the
-   * most specific counts, and then the tightest, so that a generous maximum does not hide a p95.
+   * A default that did not pass.
+   *
+   * @param warning what stands in its place if the plan has a limit of its own on that subject
    */
-  Optional<Allowance> slowdownAllowance(SeriesKey step) {
-    List<OnTime> onTime = new ArrayList<>();
-    for (Threshold threshold : plan.thresholds()) {
-      if (threshold.metric() instanceof Metric.Slowdown slowdown
-          && Selection.covers(slowdown.of(), step)) {
-        return Optional.empty();
-      }
-      if (threshold.metric() instanceof Metric.Latency latency
-          && isLimited(latency.of(), step)
-          && Selection.covers(latency.of(), step)) {
-        if (!canMissSlowdown(threshold, latency.of(), step)) {
-          return Optional.empty();
-        }
-        onTime.add(new OnTime(threshold, latency.of()));
-      }
-    }
-    return Optional.of(
-        onTime.stream().min(OnTime.PRECEDENCE).map(OnTime::allowance).orElse(Allowance.NONE));
-  }
+  record Breach(ThresholdResult result, Optional<Notice> warning) {}
 
-  /** A limit on all requests says little about any one step. */
-  private static boolean isLimited(Selector onTime, SeriesKey step) {
-    return switch (onTime.scope()) {
-      case ITERATIONS, STEP -> true;
-      case ALL_REQUESTS -> false;
-      case EACH_REQUEST -> step.kind() == SeriesKey.Kind.REQUEST;
-    };
-  }
-
-  private record OnTime(Threshold threshold, Selector of) {
-    static final Comparator<OnTime> PRECEDENCE =
-        Comparator.comparing((OnTime each) -> each.of.step().isEmpty())
-            .thenComparing(each -> each.of.scenario().isEmpty())
-            .thenComparingDouble(each -> each.threshold.bound());
-
-    Allowance allowance() {
-      return new Allowance(
-          (long) (threshold.bound() * 1_000 / StepHistory.BEHIND),
-          threshold.holdingFor().toSeconds());
-    }
-  }
-
-  /** Slow calls can be too few to show: those of users, and those of a rare scenario. */
-  private boolean canMissSlowdown(Threshold onTime, Selector of, SeriesKey step) {
-    boolean hasUsers =
-        plan.workloads().stream()
-            .anyMatch(
-                each -> each.name().equals(step.workload()) && each.profile() instanceof Users);
-    return hasUsers
-        || (of.equals(Selector.ALL) && scenarios().size() > 1 && onTime.holdingFor().isZero());
-  }
-
-  /**
-   * Returns the default on a step's error rate. It counts from three failures on. In a plan that
-   * expects more errors than usual, it only catches a step that never works.
-   */
-  Optional<Threshold> step(String scenario, String step) {
-    double allowed = allowedErrors(of -> of.covers(scenario));
-    return hasErrorLimit(scenario, step)
-        ? Optional.empty()
-        : below(
-            Metric.errorRate(scenario).step(step),
-            allowed > MAX_SHARE ? Math.max(NEARLY_ALWAYS, allowed) : MAX_UNSEEN);
-  }
-
-  /**
-   * Returns the default on a check's pass rate in one scenario. It counts from three failures on.
-   */
-  Optional<Threshold> check(String scenario, String check) {
-    Metric.CheckRate metric = Metric.checkRate(check);
-    return bound(metric::equals).isPresent()
-            || allowedErrors(of -> of.scope() == Selector.Scope.ITERATIONS && of.covers(scenario))
-                >= 1
-        ? Optional.empty()
-        : Optional.of(metric.above(HARDLY_EVER));
-  }
-
-  /** Returns the highest error rate that the plan allows the selected iterations or requests. */
-  private double allowedErrors(Predicate<Selector> selected) {
-    return bound(
-            metric ->
-                metric instanceof Metric.ErrorRate rate
-                    && rate.of().step().isEmpty()
-                    && selected.test(rate.of()))
-        .orElse(0);
-  }
-
-  /** Returns the highest bound that the plan has for the selected metrics. */
-  private OptionalDouble bound(Predicate<Metric> selected) {
-    return plan.thresholds().stream()
-        .filter(each -> selected.test(each.metric()))
-        .mapToDouble(Threshold::bound)
-        .max();
-  }
-
-  /** Returns a threshold on a share, unless the plan allows everything. */
-  private static Optional<Threshold> below(Metric metric, double share) {
-    return share >= 1
-        ? Optional.empty()
-        : Optional.of(
-            new Threshold(
-                metric, Threshold.Comparison.BELOW, share, Optional.empty(), Duration.ZERO, false));
-  }
-
-  private List<String> scenarios() {
-    return plan.workloads().stream()
-        .flatMap(workload -> workload.scenarios().stream())
-        .map(WeightedScenario::name)
+  DefaultThresholds(Plan plan, ThresholdEvaluators evaluators, StallDetector stalls) {
+    this.plan = plan;
+    this.evaluators = evaluators;
+    this.stalls = stalls;
+    plan.workloads().stream()
+        .flatMap(workload -> scenarios(workload).stream())
         .distinct()
-        .toList();
+        .forEach(this::addScenario);
+    plan.workloads().forEach(this::addWorkload);
+  }
+
+  private void addScenario(String name) {
+    List<String> its = List.of(name);
+    Metric.ErrorRate errors = Metric.errorRate().scenario(name);
+    add(Metric.lostConnections().scenario(name).atMost(MAX_ERRORS), its, ON_ERRORS);
+    add(errors.atMost(MAX_ERRORS), its, ON_ERRORS);
+    add(errors.iterations().atMost(MAX_ERRORS), its, ON_ERRORS);
+    add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), its, ON_TIME);
+    if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
+      Metric.ErrorRate whole = errors.iterations();
+      add(whole.below(1), new ErrorRateReader(whole.selector(), true), its, Set.of());
+    }
+  }
+
+  private void addWorkload(Workload workload) {
+    List<String> its = scenarios(workload);
+    Metric.WithMaximum dropped = Metric.dropped(workload.name());
+    Metric.WithMaximum failedTime = Metric.failedTime(workload.name());
+    double maxCutOff = MAX_USER_TIME_CUT_OFF;
+    if (workload.profile() instanceof ArrivalRate rate) {
+      boolean hasGrace = rate.bounds().grace().isPresent();
+      maxCutOff = hasGrace ? MAX_ARRIVALS_CUT_OFF_BY_GRACE : MAX_ARRIVALS_CUT_OFF;
+      if (rate.maxInFlight() > 0 && !limits(dropped::equals) && !limits(Metric.dropped()::equals)) {
+        add(dropped.atMost(MAX_DROPPED), its, Set.of());
+      }
+    } else {
+      add(failedTime.atMost(MAX_FAILED_TIME), its, ON_ERRORS);
+      if (!limits(failedTime::equals)) {
+        add(failedTime.atMost(MAX_FAILED_TIME_AT_ALL), its, Set.of());
+      }
+    }
+    for (String scenario : its) {
+      Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
+      if (!limits(cutOff::equals) && !limits(Metric.interrupted()::equals)) {
+        MetricReader reader = new InterruptedReader(cutOff.selector(), workload::equals);
+        add(cutOff.atMost(maxCutOff), reader, its, Set.of());
+      }
+    }
+  }
+
+  private void addRequest(String scenario, String name) {
+    Metric.ErrorRate errors = Metric.errorRate().scenario(scenario).step(name);
+    Selector of =
+        new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
+    List<String> its = List.of(scenario);
+    add(errors.atMost(MAX_ERRORS_OF_NAME), new ErrorRateReader(of, false), its, ON_ERRORS);
+    if (!limits(errors::equals) && !limits(Metric.errorRate().step(name)::equals)) {
+      add(errors.below(1), new ErrorRateReader(of, true), its, Set.of());
+    }
+  }
+
+  private void add(Threshold threshold, List<String> scenarios, Set<Kind> softenedBy) {
+    add(threshold, evaluators.reader(threshold), scenarios, softenedBy);
+  }
+
+  private void add(
+      Threshold threshold, MetricReader reader, List<String> scenarios, Set<Kind> softenedBy) {
+    rules.add(
+        new Rule(new ThresholdTracker(threshold, Origin.DEFAULT, reader), scenarios, softenedBy));
+  }
+
+  /** Tells whether the plan has a threshold on such a metric. */
+  private boolean limits(Predicate<Metric> metric) {
+    return plan.thresholds().stream().map(Threshold::metric).anyMatch(metric);
+  }
+
+  /** Adds a second. Call once for each, in order. */
+  void add(RunPlan steered, GeneratorLag lag) {
+    for (Stats scenario : lag.second().measured().children()) {
+      for (Stats request : scenario.failed() == 0 ? List.<Stats>of() : scenario.requests()) {
+        if (request.failed() > 0 && watched.add(List.of(scenario.name(), request.name()))) {
+          addRequest(scenario.name(), request.name());
+        }
+      }
+    }
+    for (CheckResult check : lag.second().counts().checks()) {
+      Metric.WithMinimum rate = Metric.checkRate(check.name());
+      if (check.failed() > 0 && watched.add(rate) && !limits(rate::equals)) {
+        add(rate.above(0), List.of(), Set.of());
+      }
+    }
+    rules.forEach(rule -> rule.tracker.add(steered, lag));
+  }
+
+  /**
+   * Returns the defaults that did not pass, with at least three bad cases each. The same failures
+   * often break several, so only the first of those is returned.
+   *
+   * @param missing iterations that may have ended without being reported
+   */
+  List<Breach> breaches(Measurements run, long missing) {
+    Map<Object, Breach> breaches = new LinkedHashMap<>();
+    for (Rule rule : rules) {
+      Threshold threshold = rule.tracker.threshold();
+      double cases = rule.tracker.reading(run).map(MetricReading::beyond).orElse(0.0);
+      if (cases >= ThresholdTracker.MIN_BEYOND) {
+        ThresholdResult result = rule.tracker.result(run, missing);
+        Object failures = failures(threshold.metric(), cases, run);
+        breach(threshold, result, isSoftened(rule.scenarios, rule.softenedBy, run), run)
+            .ifPresent(breach -> breaches.merge(failures, breach, DefaultThresholds::worse));
+      }
+    }
+    for (StallDetector.Stall stall : stalls.longest()) {
+      if (isTooLong(stall, run)) {
+        ofStall(stall, run).ifPresent(breach -> breaches.put(stall, breach));
+      }
+    }
+    return List.copyOf(breaches.values());
+  }
+
+  /** Returns a key that is equal for the defaults that the same failures have broken. */
+  private static Object failures(Metric metric, double cases, Measurements run) {
+    Selector scenario = new Selector(metric.selector().scenario(), Optional.empty());
+    boolean isAll = metric.kind() == Kind.ERROR_RATE && cases == run.select(scenario).failed();
+    return isAll ? scenario : metric;
+  }
+
+  /**
+   * Tells whether a stall breaks the default. Its seconds are rounded, and its request's time is
+   * not.
+   */
+  static boolean isTooLong(StallDetector.Stall stall, Measurements run) {
+    return stall.share(run) >= MAX_STALL
+        && stall.micros() > 1e6 * MAX_STALL * run.periods().seconds(stall.step().workload())
+        && stall.waiting() >= ThresholdTracker.MIN_BEYOND;
+  }
+
+  private static Breach worse(Breach first, Breach later) {
+    Comparator<Breach> order =
+        Comparator.comparing((Breach each) -> each.warning.isPresent())
+            .thenComparing(each -> each.result.state() != State.FAILED);
+    return order.compare(first, later) <= 0 ? first : later;
+  }
+
+  /** A stall has no metric of its own, but a request has lasted at least as long. */
+  private Optional<Breach> ofStall(StallDetector.Stall stall, Measurements run) {
+    String scenario = stall.step().scenario();
+    long limit = (long) Math.max(1, MAX_STALL * run.periods().seconds(stall.step().workload()));
+    Threshold threshold =
+        Metric.max().scenario(scenario).includingFailures().atMost(Duration.ofSeconds(limit));
+    ThresholdResult result =
+        ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
+            .observed(OptionalDouble.of(stall.micros() / 1e3))
+            .firstBreach(OptionalLong.of(stall.from() + 1L))
+            .explanation(stall.text())
+            .build();
+    Workload stalled = run.plan().schedule(stall.step().workload()).workload();
+    return breach(threshold, result, isSoftened(scenarios(stalled), ON_TIME, run), run);
+  }
+
+  private static Optional<Breach> breach(
+      Threshold threshold, ThresholdResult result, boolean isSoftened, Measurements run) {
+    if (isSoftened) {
+      return result.state() == State.FAILED
+          ? Optional.of(
+              new Breach(result, Optional.of(Warnings.ofDefault(threshold, result, run.plan()))))
+          : Optional.empty();
+    }
+    return result.state() == State.PASSED
+        ? Optional.empty()
+        : Optional.of(new Breach(result, Optional.empty()));
+  }
+
+  /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */
+  private boolean isSoftened(List<String> scenarios, Set<Kind> kinds, Measurements run) {
+    return plan.thresholds().stream()
+        .filter(each -> kinds.contains(each.metric().kind()))
+        .anyMatch(
+            each ->
+                scenarios.stream()
+                    .anyMatch(
+                        name -> covers(each.metric(), name, run) && runsDuring(each, name, run)));
+  }
+
+  private static boolean runsDuring(Threshold threshold, String scenario, Measurements run) {
+    List<Schedule> workloads =
+        Selection.workloads(run.plan(), new Selector(Optional.of(scenario), Optional.empty()));
+    return !ThresholdTracker.hasPeriod(threshold)
+        || run.periods().seconds(workloads, threshold) > 0;
+  }
+
+  private static boolean covers(Metric metric, String scenario, Measurements run) {
+    if (metric.kind() == Kind.FAILED_TIME) {
+      return scenarios(run.plan().schedule(metric.subject().orElseThrow()).workload())
+          .contains(scenario);
+    }
+    Selector of = metric.selector();
+    return of.covers(scenario)
+        && of.step()
+            .map(step -> run.measured().scenario(scenario).step(step).count() > 0)
+            .orElse(true);
+  }
+
+  static List<String> scenarios(Workload workload) {
+    return workload.scenarios().stream().map(WeightedScenario::name).toList();
   }
 }

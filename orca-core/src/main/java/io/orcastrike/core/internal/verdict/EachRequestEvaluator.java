@@ -1,20 +1,20 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.metrics.SeriesCount;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,36 +26,47 @@ import java.util.stream.Collectors;
 final class EachRequestEvaluator implements ThresholdEvaluator {
   private static final int MAX_NAMED = 5;
 
+  /** A name without data comes last, since the others have judged the run. */
+  private static final List<State> WORST_FIRST =
+      List.of(State.FAILED, State.UNDECIDED, State.INCONCLUSIVE, State.PASSED, State.NO_DATA);
+
+  private static final Comparator<ThresholdResult> ORDER =
+      Comparator.comparingInt((ThresholdResult each) -> WORST_FIRST.indexOf(each.state()))
+          .thenComparingDouble(
+              each -> each.observed().orElse(0) * (each.comparison().isMinimum() ? 1 : -1));
+
   private final Threshold threshold;
-  private final Predicate<SeriesKey> selected;
-  private final Function<String, MetricReader> readers;
+  private final Function<Selector, MetricReader> readers;
   private final Map<String, ThresholdTracker> trackers = new TreeMap<>();
 
   /**
    * Creates an evaluator.
    *
-   * @param selected matches the series whose names are judged
-   * @param readers returns the reader for a name
+   * @param readers returns the reader for the requests of one name
    */
-  EachRequestEvaluator(
-      Threshold threshold, Predicate<SeriesKey> selected, Function<String, MetricReader> readers) {
+  EachRequestEvaluator(Threshold threshold, Function<Selector, MetricReader> readers) {
     this.threshold = threshold;
-    this.selected = selected;
     this.readers = readers;
   }
 
   @Override
   public void add(RunPlan plan, GeneratorLag lag) {
-    for (SeriesCount series : lag.second().counts().counts()) {
-      if (selected.test(series.key())) {
-        trackers.computeIfAbsent(series.key().step(), name -> tracker(name, lag.second()));
+    Stats run = lag.second().measured();
+    for (Stats request : scenario().map(run::scenario).orElse(run).requests()) {
+      if (request.count() > 0) {
+        trackers.computeIfAbsent(request.name(), name -> tracker(name, lag.second()));
       }
     }
     trackers.values().forEach(each -> each.add(plan, lag));
   }
 
+  private Optional<String> scenario() {
+    return threshold.metric().selector().scenario();
+  }
+
   private ThresholdTracker tracker(String name, Second first) {
-    ThresholdTracker tracker = new ThresholdTracker(threshold, Origin.PLAN, readers.apply(name));
+    Selector of = new Selector(scenario(), Selector.Scope.EACH_REQUEST, Optional.of(name));
+    ThresholdTracker tracker = new ThresholdTracker(threshold, Origin.PLAN, readers.apply(of));
     tracker.skip(first.number());
     return tracker;
   }
@@ -66,20 +77,16 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   }
 
   @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+  public ThresholdResult result(Measurements run, long missing) {
     List<Map.Entry<String, ThresholdResult>> all =
         trackers.entrySet().stream()
-            .map(
-                each ->
-                    Map.entry(
-                        each.getKey(), each.getValue().results(run, missing, verified).getFirst()))
-            .sorted(Map.Entry.comparingByValue(WorstResult.ORDER))
+            .map(each -> Map.entry(each.getKey(), each.getValue().result(run, missing)))
+            .sorted(Map.Entry.comparingByValue(ORDER))
             .toList();
     if (all.isEmpty()) {
-      return List.of(
-          ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-              .explanation("no request was measured")
-              .build());
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .explanation("no named request was measured")
+          .build();
     }
     ThresholdResult worst = all.getFirst().getValue();
     String explanation =
@@ -87,7 +94,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             + others(all, State.FAILED, "; also failed: ")
             + others(all, State.NO_DATA, "; no data: ")
             + (worst.explanation().isEmpty() ? "" : "; " + worst.explanation());
-    return List.of(ThresholdResultData.toBuilder(worst).explanation(explanation).build());
+    return ThresholdResultData.toBuilder(worst).explanation(explanation).build();
   }
 
   /** Lists the names after the worst that have a state. */

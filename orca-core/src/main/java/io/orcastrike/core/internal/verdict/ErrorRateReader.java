@@ -1,194 +1,86 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.internal.SelectedSeries;
-import java.util.Comparator;
-import java.util.Map;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Reads the share of iterations, steps or requests that failed.
+ * Reads the share of requests, steps or iterations that failed.
  *
- * @param isLeftOut matches the steps that do not count among all requests
+ * @param needsSuccess whether the only question is if any succeeded. What was cut off or dropped
+ *     lowers the share, but is no success
  */
-record ErrorRateReader(Selector of, Predicate<SeriesKey> isLeftOut) implements MetricReader {
+record ErrorRateReader(Selector of, boolean needsSuccess) implements MetricReader {
   private static final int MAX_MESSAGE_LENGTH = 80;
-
-  ErrorRateReader(Selector of) {
-    this(of, key -> false);
-  }
 
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    MetricsAggregator counts = second.counts();
-    Predicate<SeriesKey> selected =
-        of.step().isPresent() ? Selection.calls(of, second.whole()) : this::counts;
-    long failed = counts.count(selected.and(key -> key.outcome() == IterationOutcome.FAILED));
-    Sample sample = Sample.of(failed, counts.count(selected.and(key -> !isIgnored(key, plan))));
-    sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
-    if (failed > 0) {
-      sample.excused = Math.min(failed, lag.timeouts(of));
-      // Journeys that fail end before those that succeed, so at first only their requests count.
-      sample.premature =
-          of.scope() == Selector.Scope.ITERATIONS
-                  && Selection.mostAreStillRunning(Selection.workloads(plan, of), second)
-              ? Math.clamp(
-                  failed - counts.errorsOutsideOfSteps(of::covers),
-                  0L,
-                  second.whole().failedRequests(of::covers))
-              : 0;
-      // Requests that never got an answer are not a passing breach, although they end together.
-      if (breaches.isPresent() && !counts.hasStuck()) {
-        breaches.get().add(second.number(), Sample.of(failed, failed));
-      }
+    Stats figures = StatsData.select(second.measured(), of);
+    Sample sample = Sample.of(figures.failed(), figures.count());
+    sample.load(Selection.workloads(plan, of), lag);
+    // A connection that the target drops for a missed heartbeat fails whatever uses it next.
+    sample.excused = (double) lag.timeouts(of, figures.timeouts()) + lag.lostAfterFreeze(of);
+    // Requests that never got an answer are not a passing breach, although they end together.
+    if (figures.failed() > 0 && breaches.isPresent() && !second.counts().hasStuck()) {
+      breaches.get().add(second.number(), Sample.of(figures.failed(), figures.failed()));
     }
     return sample;
   }
 
   @Override
   public Sample whole(Sample seconds, Measurements run) {
-    Sample whole = new Sample().add(seconds);
-    whole.premature = 0;
-    for (SeriesCount series : run.whole().counts()) {
-      SeriesKey key = series.key();
-      if (key.isIteration() && key.outcome() == IterationOutcome.FAILED && counts(key)) {
-        whole.premature +=
-            (double)
-                Math.min(series.count(), run.failedOnlyAsRequests(key.workload(), key.scenario()));
-      }
-    }
+    Stats figures = run.select(of);
+    Sample whole = seconds.withShare((double) figures.failed(), (double) figures.count());
+    whole.size = figures.succeeded();
     return whole;
   }
 
   @Override
-  public Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
-    return read(Sample.of((long) sample.count, sample.total), 0);
-  }
-
-  private static boolean isIgnored(SeriesKey key, RunPlan plan) {
-    return key.outcome() == IterationOutcome.INTERRUPTED
-        && plan.schedule(key.workload()).ignoresInterrupted();
-  }
-
-  /** An iteration that lasted until it was interrupted counts, even if it began in the warm-up. */
-  private boolean counts(SeriesKey key) {
-    if (key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
-      return false;
-    }
-    return of.scope() == Selector.Scope.ALL_REQUESTS
-        ? key.kind() == SeriesKey.Kind.REQUEST && of.covers(key.scenario()) && !isLeftOut.test(key)
-        : SelectedSeries.matches(of, key);
-  }
-
-  @Override
   public Optional<MetricReading> read(Sample sample, long missing) {
-    if (sample.total == 0) {
-      return Optional.empty();
+    Optional<MetricReading> read = MetricReading.ofShare(sample, sample.total);
+    if (!needsSuccess) {
+      return read.map(share -> share.ofKnown(1 - sample.unknown(missing)));
     }
-    double known = 1 - sample.unknown(missing);
-    double failed = Math.max(0, sample.count - sample.premature);
-    double rate = failed / sample.total;
-    double low = Math.max(0, failed - sample.excused) / sample.total * known;
-    return Optional.of(new MetricReading(rate, low, rate * known + (1 - known), failed));
+    double low = missing > 0 ? 0 : 1;
+    return read.map(
+        it -> sample.size > 0 ? it : new MetricReading(it.value(), low, 1, it.beyond()));
   }
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    if (passed) {
-      return "";
-    }
-    return switch (of.scope()) {
-      case ITERATIONS ->
-          Stream.of(
-                  count(whole, "iterations"),
-                  mostCommonError(run, key -> of.covers(key.scenario())))
-              .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining(", "));
-      case ALL_REQUESTS -> count(whole, "requests") + worstRequest(run);
-      case STEP, EACH_REQUEST ->
-          mostCommonError(
-              run, key -> of.covers(key.scenario()) && of.step().orElseThrow().equals(key.step()));
-    };
+    String what = of.scope() == Selector.Scope.ITERATIONS ? "iterations" : "requests";
+    Predicate<ErrorKey> its =
+        key -> of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true);
+    return passed
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "%,.0f of %,.0f %s failed%s",
+            whole.count,
+            whole.total,
+            of.step().isPresent() ? "calls" : what,
+            mostCommonError(run, its));
   }
 
-  private static String count(Sample whole, String what) {
-    return "%s of the run's %s %s failed"
-        .formatted(Formats.count((long) whole.count), Formats.count((long) whole.total), what);
-  }
-
-  /** Names the request that failed most often, and says how to allow that if the test caught it. */
-  private String worstRequest(Measurements run) {
-    Map<Selector, Long> failures = new TreeMap<>(Comparator.comparing(Selector::toString));
-    for (SeriesCount series : run.whole().counts()) {
-      if (series.key().outcome() == IterationOutcome.FAILED && counts(series.key())) {
-        failures.merge(Selection.of(series.key()), series.count(), Long::sum);
-      }
-    }
-    return failures.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .map(worst -> describe(run, worst.getKey(), worst.getValue()))
-        .orElse("");
-  }
-
-  private static String describe(Measurements run, Selector request, long failed) {
-    String scenario = request.scenario().orElseThrow();
-    String step = request.step().orElseThrow();
-    String error =
-        mostCommonError(run, key -> key.scenario().equals(scenario) && key.step().equals(step));
-    long iterations =
-        run.whole()
-            .count(
-                key ->
-                    key.isIteration()
-                        && key.outcome() == IterationOutcome.FAILED
-                        && key.scenario().equals(scenario));
-    return ", "
-        + (error.isEmpty() ? "most often in " + Selection.name(scenario, step) : error)
-        + (failed > iterations
-            ? "; if the test retries it, give the step its own limit: errorRate().step(\"%s\").atMost(...)"
-                .formatted(step)
-            : "");
-  }
-
-  /** Describes the selected error that explains most failures; empty if there is none. */
+  /** Returns the end of a sentence that names the most frequent of the selected errors, if any. */
   static String mostCommonError(Measurements run, Predicate<ErrorKey> selected) {
     return run.whole().errors().stream()
         .filter(error -> selected.test(error.key()))
-        .max(Comparator.comparingDouble(error -> explained(run, error)))
+        .findFirst()
         .map(
             error ->
-                "most often in %s: %s"
+                ", most often in %s: %s"
                     .formatted(
                         Selection.name(error.key().scenario(), error.key().step()),
                         TextClipper.text(error.message(), MAX_MESSAGE_LENGTH)))
         .orElse("");
-  }
-
-  /** An error that is far more frequent than its scenario's failures was mostly caught. */
-  private static double explained(Measurements run, ErrorGroup error) {
-    double failed =
-        run.whole()
-            .count(
-                key ->
-                    key.isIteration()
-                        && key.outcome() == IterationOutcome.FAILED
-                        && key.scenario().equals(error.key().scenario()));
-    return Math.min(
-        (double) error.count(), (failed + 1) * (failed + 1) / Math.max(1, error.count()));
   }
 }

@@ -5,17 +5,13 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
-import java.util.List;
 import java.util.OptionalDouble;
 
 /** Reports each final check as a threshold on its violations. */
-final class FinalCheckEvaluator implements ThresholdEvaluator {
-  @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
-    return verified.finalChecks().stream().map(FinalCheckEvaluator::result).toList();
-  }
+final class FinalCheckEvaluator {
+  private FinalCheckEvaluator() {}
 
-  private static ThresholdResult result(Verified.FinalCheck check) {
+  static ThresholdResult result(Verified.FinalCheck check) {
     OptionalDouble violations =
         check.state() == State.INCONCLUSIVE
             ? OptionalDouble.empty()

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
@@ -8,10 +9,10 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ import java.util.function.LongToDoubleFunction;
  * @param maxLag delays up to this are ignored
  */
 record GeneratorLag(Second second, Duration maxLag) {
-  /** A failure that is faster than this is not a timeout. */
+  /** No delay that is too short to notice causes a timeout. */
   private static final long MIN_TIMEOUT_MICROS = 100_000;
 
   /** A step may wait several times, and an iteration may have more steps than the average. */
@@ -36,6 +37,9 @@ record GeneratorLag(Second second, Duration maxLag) {
 
   /** A target at 75% of its capacity takes three times as long as a stall to work off its burst. */
   private static final int BURST_PER_STALL = 3;
+
+  /** Servers drop clients that miss a heartbeat, and hardly any expects more than one a second. */
+  private static final long FROZEN_MICROS = 1_000_000;
 
   /** Later arrivals are dropped, so allowing more lag than this also allows those drops. */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
@@ -72,18 +76,34 @@ record GeneratorLag(Second second, Duration maxLag) {
     return Math.min(second.end(), lateShare(workload, second.pauses(), maxLag, users));
   }
 
-  /** Returns the connections that drones lost just after they were frozen for at least so long. */
-  List<ConnectionResult> lostAfterFreeze(long micros) {
+  /** Returns how many connections of some scenarios the drones lost just after being frozen. */
+  long lostAfterFreeze(Selector of) {
     return second.losses().stream()
-        .filter(drone -> drone.frozenMicros() >= micros)
+        .filter(drone -> drone.frozenMicros() >= FROZEN_MICROS)
         .filter(drone -> drone.frozenMicros() > maxLag.toNanos() / 1_000)
         .flatMap(drone -> drone.connections().stream())
-        .toList();
+        .filter(part -> of.covers(part.scenario()))
+        .mapToLong(ConnectionResult::lost)
+        .sum();
   }
 
-  /** Returns for how many microseconds the drones stalled in this second. */
-  long stalled() {
-    return last(1).stalled();
+  /**
+   * Returns how many microseconds of this second the drones' stalls may have cost some workloads. A
+   * user who pauses loses nothing by a stall, so only its requests can have been delayed.
+   */
+  long lostByStalls(List<Schedule> workloads) {
+    DelayHistory.Delay delay = last(1);
+    if (delay.stalled() == 0 || workloads.stream().anyMatch(Schedule::hasDueTimes)) {
+      return delay.stalled();
+    }
+    double mostPerUser = 0;
+    for (Schedule workload : workloads) {
+      double seconds = second.end() - workload.start() / 1e9;
+      double users = Math.max(1, workload.targetAt(second.number() + 0.5));
+      long requests = Selection.count(Selector.ALL, workload, second.whole());
+      mostPerUser = Math.max(mostPerUser, requests / seconds / users);
+    }
+    return wakeUps(delay, mostPerUser);
   }
 
   /** Returns for how many microseconds the drones stalled while something of this length ran. */
@@ -91,9 +111,12 @@ record GeneratorLag(Second second, Duration maxLag) {
     return during(micros).stalled();
   }
 
-  /** Returns for how many microseconds the drones stalled while the selected iterations ran. */
-  long stalledDuring(Selector of) {
-    return stalledDuring(longest(second.whole(), of));
+  /**
+   * Returns by how many microseconds the drones may have delayed an iteration of some scenarios.
+   */
+  long iterationDelay(Selector of) {
+    Selector iterations = new Selector(of.scenario(), Selector.Scope.ITERATIONS, Optional.empty());
+    return delay(iterations, longest(second.whole(), of));
   }
 
   /**
@@ -122,46 +145,49 @@ record GeneratorLag(Second second, Duration maxLag) {
 
   /** Returns for how long the selected calls may have been running, pauses included. */
   private long span(Selector of, long longestMicros) {
-    return of.step().isPresent() || of.scope() == Selector.Scope.ALL_REQUESTS
-        ? longestMicros
-        : Math.max(longestMicros, longest(second.counts(), of));
+    return of.scope() == Selector.Scope.ITERATIONS
+        ? Math.max(longestMicros, longest(second.counts(), of))
+        : longestMicros;
   }
 
+  /** Any step may be the first of its arrival, which includes a late start. */
   private long delay(Selector of, DelayHistory.Delay delay) {
-    if (of.step().isPresent()) {
-      return wakeUps(delay, 1);
-    }
-    boolean hasOneStep = of.scope() == Selector.Scope.ALL_REQUESTS || delay.stalled() == 0;
-    return delay.start() + wakeUps(delay, hasOneStep ? 1 : steps(of));
+    boolean isWhole = of.scope() == Selector.Scope.ITERATIONS && delay.stalled() > 0;
+    return delay.start() + wakeUps(delay, isWhole ? (double) steps(of) : 1);
   }
 
-  /** Returns how many of the selected failures may be timeouts that the drones caused. */
-  long timeouts(Selector of) {
+  /**
+   * Returns how many of some timeouts of the selected scenarios the drones may have caused. They
+   * cause no other failure, such as a refusal or a status.
+   */
+  long timeouts(Selector of, long timeouts) {
+    if (timeouts == 0) {
+      return 0;
+    }
+    // A group or an iteration times out with a request inside it.
     Distribution failures =
-        second
-            .counts()
-            .judged(
-                key ->
-                    key.outcome() == IterationOutcome.FAILED
-                        && key.kind() != SeriesKey.Kind.ALL_REQUESTS
-                        && of.covers(key.scenario()));
-    long delay = during(failures.max().orElse(0)).wakeUp();
-    return Math.max(0, failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(2 * delay));
+        second.counts().series(key -> of.covers(key.scenario()) && !key.isIteration()).stream()
+            .filter(series -> series.timeouts() > 0)
+            .map(SeriesStats::times)
+            .reduce(Distribution.EMPTY, Distribution::plus);
+    DelayHistory.Delay delay = during(failures.max().orElse(0));
+    long explained = 2 * delay.wakeUp() + delay.start();
+    return Math.clamp(
+        failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(explained), 0, timeouts);
   }
 
   /**
    * Returns how many of the drops by the in-flight limit the drones may have caused: by starting
    * overdue iterations at once, and by making each iteration hold its place for longer.
    */
-  double drops(Selector of, Totals load) {
+  double drops(Totals load) {
     long dropped = load.dropped().limit();
     if (dropped == 0) {
       return 0;
     }
-    Selector iterations = new Selector(of.scenario(), Optional.empty());
-    Distribution micros =
-        second.counts().judged(key -> key.isIteration() && of.covers(key.scenario()));
-    DelayHistory.Delay delay = during(longest(second.whole(), of));
+    Selector iterations = Metric.count().iterations().selector();
+    Distribution micros = second.counts().times(SeriesKey::isIteration);
+    DelayHistory.Delay delay = during(longest(second.whole(), iterations));
     double longer =
         micros.isEmpty()
             ? 1
@@ -171,8 +197,8 @@ record GeneratorLag(Second second, Duration maxLag) {
     return Math.min((double) dropped, Math.max(dropped, load.planned()) * share);
   }
 
-  private static long wakeUps(DelayHistory.Delay delay, long steps) {
-    return Math.min(delay.stalled(), WAKE_UPS_PER_STEP * steps * delay.wakeUp());
+  private static long wakeUps(DelayHistory.Delay delay, double steps) {
+    return Math.min(delay.stalled(), Math.round(WAKE_UPS_PER_STEP * steps * delay.wakeUp()));
   }
 
   /** Returns the average number of steps per iteration, for the selected scenario that has most. */
@@ -185,14 +211,9 @@ record GeneratorLag(Second second, Duration maxLag) {
         (key.isIteration() ? iterations : steps).merge(key.scenario(), series.count(), Long::sum);
       }
     }
-    long most = 1;
-    for (Map.Entry<String, Long> each : iterations.entrySet()) {
-      most =
-          Math.max(
-              most,
-              Math.ceilDiv(steps.getOrDefault(each.getKey(), 0L), Math.max(1, each.getValue())));
-    }
-    return most;
+    steps.replaceAll(
+        (name, all) -> Math.ceilDiv(all, Math.max(1, iterations.getOrDefault(name, all))));
+    return steps.values().stream().reduce(1L, Math::max);
   }
 
   /** Returns the longest successful iteration of the selected scenarios, in microseconds. */

@@ -19,14 +19,14 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /** Evaluates a threshold on the anomalies of a ledger, once the ledger has been read. */
-record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric)
-    implements ThresholdEvaluator {
+record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric) {
   private static final int SHOWN_IDS = 3;
 
-  @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+  /** Returns the result; none until the ledger has been read. */
+  List<ThresholdResult> results(Verified verified) {
     return verified.ledgers().stream()
-        .filter(found -> found.name().equals(metric.ledger()) && !repeatsFailure(found))
+        .filter(
+            found -> found.name().equals(metric.subject().orElseThrow()) && !repeatsFailure(found))
         .map(this::result)
         .toList();
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.Second;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -21,7 +22,9 @@ interface MetricReader {
    *
    * @param breaches present if the threshold tolerates some
    */
-  Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches);
+  default Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    return new Sample();
+  }
 
   /**
    * Computes the metric; empty if nothing was measured.
@@ -55,9 +58,17 @@ interface MetricReader {
     return seconds;
   }
 
+  /** Notes that the second that was just measured is in the threshold's period, if it has one. */
+  default void addToPeriod(Second second) {}
+
+  /** Returns the sample of the threshold's period, given the sum of its seconds. */
+  default Sample period(Sample seconds, Measurements run) {
+    return seconds;
+  }
+
   /** Computes the metric of the latest second alone, to find when a breach began. */
-  default Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
-    return accepts(second) ? read(sample, 0) : Optional.empty();
+  default Optional<MetricReading> readSecond(Sample sample, Second second) {
+    return accepts(second.number()) ? read(sample, 0) : Optional.empty();
   }
 
   /** Returns the second at which a breach began, if single seconds do not show it. */

@@ -1,16 +1,37 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
+import java.util.Optional;
 
 /**
  * The value of a metric, with its uncertainty. All values are in the unit of the threshold's bound.
  *
- * @param value as measured; infinite if it is beyond any bound
+ * @param value as measured
  * @param low what it may really be at least, allowing for the drones' delays and missing data
  * @param high what it may really be at most
  * @param beyond how many events lie beyond the bound; infinite where that has no meaning
  */
 record MetricReading(double value, double low, double high, double beyond) {
+  /** Reads the count of a sample as a share of a total, at most 1; empty if that total is 0. */
+  static Optional<MetricReading> ofShare(Sample sample, double total) {
+    if (total <= 0) {
+      return Optional.empty();
+    }
+    double share = Math.clamp(sample.count / total, 0, 1);
+    double low = Math.clamp((sample.count - sample.excused) / total, 0, 1);
+    return Optional.of(new MetricReading(share, low, share, sample.count));
+  }
+
+  /** Widens a share that was measured on a part of the events, 0 to 1, by the unknown rest. */
+  MetricReading ofKnown(double part) {
+    return new MetricReading(value, low * part, high * part + (1 - part), beyond);
+  }
+
+  /** Returns the same value, which so many events have caused. */
+  MetricReading of(long events) {
+    return new MetricReading(value, low, high, (double) events);
+  }
+
   /** Returns the value that is most likely to pass. */
   double best(Threshold threshold) {
     return threshold.comparison().isMinimum() ? high : low;

@@ -8,7 +8,6 @@ import io.orcastrike.api.client.Traffic;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.IterationEvent;
-import io.orcastrike.result.SeriesKey;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,12 +24,14 @@ import java.util.Set;
  */
 public final class RecordedNames {
   private static final int MAX_SHOWN = 20;
-  private static final String NO_UNIT = "; for the scenario's time, give the limit in ms or s";
+  private static final String NO_UNIT =
+      "; for a scenario's time, write \"scenario\" before its name, and give the limit in ms or s";
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> phases = new HashSet<>();
   private final Set<String> checks = new HashSet<>();
   private final Set<String> counters = new HashSet<>();
+  private final Set<String> shares = new HashSet<>();
   private final Set<String> distributions = new HashSet<>();
 
   /** Returns the names of a run. */
@@ -38,11 +39,11 @@ public final class RecordedNames {
     RecordedNames names = new RecordedNames();
     run.counts().stream()
         .map(SeriesCount::key)
-        .filter(key -> key.isRequestOrGroup() || key.kind() == SeriesKey.Kind.PHASE)
+        .filter(key -> !key.step().isEmpty())
         .forEach(key -> names.addStep(key.scenario(), key.step(), !key.isRequestOrGroup()));
     run.checks().forEach(check -> names.checks.add(check.name()));
     names.counters.addAll(run.counters().keySet());
-    names.distributions.addAll(run.distributionNames());
+    run.distributions().forEach((name, values) -> names.addValues(name, values.isShare()));
     return names;
   }
 
@@ -53,9 +54,16 @@ public final class RecordedNames {
         case IterationEvent.Step step -> addStep(scenario, step.name(), step.phase());
         case IterationEvent.Check check -> checks.add(check.name());
         case IterationEvent.Count count -> counters.add(count.name());
-        case IterationEvent.Value value -> distributions.add(value.name());
+        case IterationEvent.Value value -> addValues(value.name(), value.isShare());
         default -> {}
       }
+    }
+  }
+
+  private void addValues(String name, boolean isShare) {
+    distributions.add(name);
+    if (isShare) {
+      shares.add(name);
     }
   }
 
@@ -77,18 +85,22 @@ public final class RecordedNames {
 
   /** Says so if the name that a metric refers to was not recorded, and lists those that were. */
   public Optional<String> missing(Metric metric) {
-    return switch (metric) {
-      case Metric.Latency latency -> missing(latency.of());
-      case Metric.ErrorRate rate -> missing(rate.of());
-      case Metric.Throughput throughput -> missing(throughput.of());
-      case Metric.CheckRate rate -> missing("check", rate.check(), checks);
-      case Metric.Distribution values ->
-          missing("distribution", values.name(), distributions)
-              .map(text -> stepsByScenario.containsKey(values.name()) ? text + NO_UNIT : text);
-      case Metric.Counter counter when mayBeTypo(counter.name()) ->
-          missing("counter", counter.name(), counters);
-      default -> Optional.empty();
-    };
+    return metric
+        .subject()
+        .flatMap(
+            name ->
+                switch (metric.kind()) {
+                  case LATENCY, ERROR_RATE, THROUGHPUT, COUNT ->
+                      missing("step", name, steps(metric.selector()));
+                  case CHECK_RATE -> missing("check", name, checks);
+                  case SHARE -> missing("share", name, shares);
+                  case DISTRIBUTION ->
+                      missing("distribution", name, distributions)
+                          .map(text -> stepsByScenario.containsKey(name) ? text + NO_UNIT : text);
+                  case COUNTER ->
+                      missing("counter", name, counters).filter(text -> mayBeTypo(name));
+                  default -> Optional.empty();
+                });
   }
 
   /**
@@ -99,13 +111,11 @@ public final class RecordedNames {
     return !Traffic.includes(counter) && !counters.stream().allMatch(Traffic::includes);
   }
 
-  private Optional<String> missing(Selector of) {
-    List<String> steps =
-        stepsByScenario.entrySet().stream()
-            .filter(each -> of.covers(each.getKey()))
-            .flatMap(each -> each.getValue().stream())
-            .toList();
-    return of.step().flatMap(step -> missing("step", step, steps));
+  private List<String> steps(Selector of) {
+    return stepsByScenario.entrySet().stream()
+        .filter(each -> of.covers(each.getKey()))
+        .flatMap(each -> each.getValue().stream())
+        .toList();
   }
 
   private Optional<String> missing(String kind, String name, Collection<String> recorded) {

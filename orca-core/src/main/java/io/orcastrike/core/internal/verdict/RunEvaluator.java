@@ -2,26 +2,22 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.RatesDataBuilder;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -37,11 +33,11 @@ public final class RunEvaluator {
 
   private final StallDetector stalls = new StallDetector();
   private final List<ThresholdEvaluator> evaluators;
+  private final DefaultThresholds defaults;
+  private final List<LedgerEvaluator> ledgers;
 
-  /** Tells whether most iterations failed. That fails even a run whose load was not as planned. */
-  private final ThresholdTracker mostSucceed =
-      new ThresholdTracker(
-          Metric.errorRate().atMost(0.5), Origin.DEFAULT, new ErrorRateReader(Selector.ALL));
+  /** If most requests or iterations fail, so does even a run whose load was not as planned. */
+  private final List<ThresholdTracker> errorRates = new ArrayList<>();
 
   /**
    * Creates the evaluator for a plan.
@@ -50,7 +46,14 @@ public final class RunEvaluator {
    */
   public RunEvaluator(Plan plan, Duration maxLag) {
     this.maxLag = maxLag;
-    this.evaluators = new ThresholdEvaluators(plan, slowdowns, stalls).all();
+    ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
+    this.evaluators = all.ofLoad();
+    this.defaults = new DefaultThresholds(plan, all, stalls);
+    this.ledgers = all.ofLedgers();
+    for (Metric.ErrorRate rate : List.of(Metric.errorRate(), Metric.errorRate().iterations())) {
+      Threshold half = rate.atMost(0.5);
+      errorRates.add(new ThresholdTracker(half, Origin.DEFAULT, all.reader(half)));
+    }
   }
 
   /**
@@ -60,9 +63,10 @@ public final class RunEvaluator {
    */
   public void add(RunPlan plan, Second second) {
     GeneratorLag lag = new GeneratorLag(second, maxLag);
-    slowdowns.add(plan, lag);
-    stalls.add(lag);
-    mostSucceed.add(plan, lag);
+    slowdowns.add(lag);
+    stalls.add(plan, lag);
+    defaults.add(plan, lag);
+    errorRates.forEach(each -> each.add(plan, lag));
     evaluators.forEach(each -> each.add(plan, lag));
   }
 
@@ -73,17 +77,24 @@ public final class RunEvaluator {
 
   /** Returns the results of the thresholds while the load runs. */
   public List<ThresholdResult> thresholds(Measurements run) {
-    return thresholds(run, 0, Verified.NOTHING);
+    return thresholds(run, 0, defaults.breaches(run, 0), Verified.NOTHING);
   }
 
   /** Returns the results of the thresholds of ledgers and final checks only. */
-  public List<ThresholdResult> finalThresholds(Measurements run, Verified verified) {
-    return thresholds(run, 0, verified).stream().filter(Verified::decides).toList();
+  public List<ThresholdResult> finalThresholds(Verified verified) {
+    return Stream.concat(
+            ledgers.stream().flatMap(each -> each.results(verified).stream()),
+            verified.finalChecks().stream().map(FinalCheckEvaluator::result))
+        .toList();
   }
 
-  private List<ThresholdResult> thresholds(Measurements run, long missing, Verified verified) {
-    return evaluators.stream()
-        .flatMap(each -> each.results(run, missing, verified).stream())
+  private List<ThresholdResult> thresholds(
+      Measurements run, long missing, List<Breach> breaches, Verified verified) {
+    return Stream.of(
+            evaluators.stream().map(each -> each.result(run, missing)),
+            breaches.stream().filter(each -> each.warning().isEmpty()).map(Breach::result),
+            finalThresholds(verified).stream())
+        .flatMap(results -> results)
         .map(result -> withLoad(result, run))
         .toList();
   }
@@ -110,50 +121,10 @@ public final class RunEvaluator {
     return ValidityCheck.warnings(drone);
   }
 
-  /** Returns the average rates of the measured load. */
-  public Rates rates(Measurements run) {
-    List<Schedule> all = run.plan().schedules();
-    Map<String, Double> seconds = new HashMap<>();
-    all.forEach(each -> seconds.put(each.workload().name(), run.seconds(each)));
-    Map<String, Double> starts = new HashMap<>();
-    all.stream()
-        .filter(each -> each.workload().startsLater() && run.seconds(each) > 0)
-        .forEach(each -> starts.put(each.workload().name(), each.start() / 1e9));
-    if (run.seconds(all) == 0) {
-      return RatesDataBuilder.builder().workloadSeconds(seconds).build();
-    }
-    Map<String, Double> users = new HashMap<>();
-    all.stream()
-        .filter(each -> each.users() > 0 && run.seconds(each) > 0)
-        .forEach(each -> users.put(each.workload().name(), run.meanUsers(each)));
-    Map<String, Double> scenarios = new HashMap<>();
-    all.stream()
-        .filter(each -> run.seconds(each) > 0)
-        .flatMap(each -> each.workload().scenarios().stream())
-        .forEach(
-            each ->
-                scenarios.put(
-                    each.name(), slowdowns.throughput(run, Metric.throughput(each.name()).of())));
-    return RatesDataBuilder.builder()
-        .seconds(run.seconds(all))
-        .workloadSeconds(seconds)
-        .workloadStarts(starts)
-        .workloadUsers(users)
-        .planned(
-            OptionalDouble.of(run.perSecond(all, name -> run.planned(run.plan().schedule(name)))))
-        .started(
-            OptionalDouble.of(
-                run.perSecond(all, name -> run.whole().totals(name::equals, false).started())))
-        .throughput(OptionalDouble.of(slowdowns.throughput(run, Selector.ALL)))
-        .scenarioThroughput(scenarios)
-        .requests(
-            OptionalDouble.of(slowdowns.throughput(run, Metric.throughput().allRequests().of())))
-        .build();
-  }
-
   /** Returns the verdict of a run that has ended. */
   public Evaluation evaluate(Measurements run, RunEnd end) {
-    List<ThresholdResult> results = thresholds(run, end.missing(), end.verified());
+    List<Breach> breaches = defaults.breaches(run, end.missing());
+    List<ThresholdResult> results = thresholds(run, end.missing(), breaches, end.verified());
     ValidityCheck validity = new ValidityCheck(run, maxLag);
     List<String> invalid = new ArrayList<>(validity.reasons());
     List<String> outOfTime = new ArrayList<>();
@@ -173,21 +144,31 @@ public final class RunEvaluator {
                 }
               });
     }
-    Totals measured = run.whole().totals(workload -> true, false);
-    long ended = measured.succeeded() + measured.failed();
-    double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * measured.ended();
-    long started = Math.max(measured.started(), measured.ended()); // holds can begin in the warm-up
-    boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > started;
-    long requests = run.whole().count(key -> key.isRequestOrGroup() && !key.warmUp());
     List<String> limited = validity.dropsAtDefaultLimit();
+    boolean targetFailed = mostFailed(run) || hasWrongAnswers(run, results);
     VerdictRules rules =
-        new VerdictRules(end, outOfTime, ended + requests, mostFailed, invalid, limited, results);
-
+        new VerdictRules(
+            end, outOfTime, run.measured().count(), targetFailed, invalid, limited, results);
     Optional<Notice> poolWait = Warnings.poolWait(run);
     List<Notice> warnings = new ArrayList<>();
-    stalls.warnings(run).forEach(text -> warnings.add(Notice.of(Notice.Kind.TARGET, text)));
+    for (Breach breach : breaches) {
+      // The explanation tells how to make the run fail, which a failed run does not need.
+      breach
+          .warning()
+          .map(
+              it ->
+                  rules.verdict() == Verdict.FAILED
+                      ? new Notice(it.kind(), it.subject(), it.text(), "")
+                      : it)
+          .ifPresent(warnings::add);
+    }
+    for (StallDetector.Stall stall : stalls.longest()) {
+      if (stall.isUnusual(run) && !DefaultThresholds.isTooLong(stall, run)) {
+        warnings.add(Notice.of(Notice.Kind.TARGET, stall.text()));
+      }
+    }
     if (end.isRegular() && invalid.isEmpty()) {
-      warnings.addAll(Warnings.interrupted(run, evaluators));
+      warnings.addAll(Warnings.interrupted(run, results));
     }
     warnings.addAll(Warnings.fewUsersFail(run));
     if (end.isRegular() && end.complete()) {
@@ -195,7 +176,8 @@ public final class RunEvaluator {
       warnings.addAll(Warnings.usedUpShares(run));
       warnings.addAll(Warnings.withoutSteps(run));
     }
-    FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
+    warnings.addAll(Warnings.failingGroups(run));
+    warnings.addAll(Warnings.failingChecks(run));
     Warnings.retries(run).ifPresent(warnings::add);
     warnings.addAll(Warnings.endedHolds(run));
     Warnings.duplicateReplies(run).ifPresent(warnings::add);
@@ -214,5 +196,29 @@ public final class RunEvaluator {
         Stream.concat(invalid.stream(), limited.stream()).toList(),
         results,
         warnings);
+  }
+
+  /** Tells whether refusals, statuses or checks broke a threshold, which no delay explains. */
+  private static boolean hasWrongAnswers(Measurements run, List<ThresholdResult> results) {
+    return 2 * run.measured().timeouts() <= run.measured().failed()
+        && ValidityCheck.unresolved(run.drones()) == 0
+        && results.stream()
+            .filter(each -> each.state() == ThresholdResult.State.FAILED)
+            .map(ThresholdResult::kind)
+            .anyMatch(
+                kind -> kind == Threshold.Kind.ERROR_RATE || kind == Threshold.Kind.CHECK_RATE);
+  }
+
+  /** Tells whether most failed for reasons other than the drones. Those that hang count as well. */
+  private boolean mostFailed(Measurements run) {
+    long started = run.whole().totals(workload -> true, false).started();
+    for (ThresholdTracker rate : errorRates) {
+      long count = run.select(rate.threshold().metric().selector()).count();
+      double failed = rate.reading(run).map(MetricReading::low).orElse(0.0) * count;
+      if ((failed - ValidityCheck.unresolved(run.drones())) * 2 > Math.max(started, count)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

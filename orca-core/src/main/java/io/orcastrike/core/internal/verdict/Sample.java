@@ -1,8 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Totals;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -29,20 +30,11 @@ final class Sample {
   /** The part of the count that the drones may have caused; for a mean, the part of the sum. */
   double excused;
 
-  /** The part of a count of failed iterations that says nothing about the others. */
-  double premature;
-
   /** How many of the values beyond the bound are tolerated. */
   double tolerated;
 
   /** Iterations that were due. */
   long planned;
-
-  /** Iterations that were dropped by the in-flight limit. */
-  long overflow;
-
-  /** The part of the overflow that the drones may have caused. */
-  double excusedOverflow;
 
   /** Iterations that the drones dropped for reasons of their own. */
   long lost;
@@ -83,11 +75,8 @@ final class Sample {
     count += other.count;
     total += other.total;
     excused += other.excused;
-    premature += other.premature;
     tolerated += other.tolerated;
     planned += other.planned;
-    overflow += other.overflow;
-    excusedOverflow += other.excusedOverflow;
     lost += other.lost;
     stalledMicros += other.stalledMicros;
     delayMicros = Math.max(delayMicros, other.delayMicros);
@@ -96,7 +85,7 @@ final class Sample {
 
   /** Tells whether nothing was counted. */
   boolean isEmpty() {
-    return size == 0 && count == 0 && total == 0 && planned == 0 && overflow == 0 && lost == 0;
+    return size == 0 && count == 0 && total == 0 && planned == 0 && lost == 0;
   }
 
   /** Returns a copy without the given breaches. */
@@ -104,26 +93,29 @@ final class Sample {
     Sample rest = new Sample().add(this);
     rest.count = Math.max(0, count - breaches.count);
     rest.total = Math.max(0, total - breaches.total);
-    rest.overflow -= breaches.overflow;
     rest.tolerated += breaches.count;
     return rest;
   }
 
-  /** Sets the counts of the load. */
-  void load(Totals load, Selector of, GeneratorLag lag) {
-    planned = load.planned();
-    overflow = load.dropped().limit();
-    excusedOverflow = lag.drops(of, load);
-    lost = GeneratorLag.lost(load, lag.maxLag());
+  /** Returns a copy with another numerator and denominator. */
+  Sample withShare(double otherCount, double otherTotal) {
+    Sample copy = new Sample().addCounts(this);
+    copy.count = otherCount;
+    copy.total = otherTotal;
+    return copy;
   }
 
-  /** Returns a number of iterations as a share of the planned and the missing ones. */
-  double share(double iterations, long missing) {
-    return planned + missing == 0 ? 0 : Math.min(1, iterations / (planned + missing));
+  /** Sets the counts of the load of some workloads in a second. */
+  void load(List<Schedule> workloads, GeneratorLag lag) {
+    Totals load = Selection.totals(workloads, lag.second().counts(), false);
+    planned = load.planned();
+    lost = GeneratorLag.lost(load, lag.maxLag());
   }
 
   /** Returns the share of iterations whose outcome is unknown. */
   double unknown(long missing) {
-    return share((double) lost + missing, missing);
+    return planned + missing == 0
+        ? 0
+        : Math.min(1, ((double) lost + missing) / (planned + missing));
   }
 }

@@ -1,23 +1,23 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.result.Stats;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
- * Finds the longest time in which a workload's calls were waiting and none finished. A closed
- * workload starts nothing during such a stall, so its percentiles hardly show it.
+ * Finds the longest time in which a workload's requests were waiting and none finished. Users start
+ * nothing during such a stall, so percentiles hardly show it.
  *
  * <p>Used by one thread at a time.
  */
@@ -30,78 +30,83 @@ final class StallDetector {
   private final Map<String, Integer> lastFinished = new HashMap<>();
   private final Map<String, Stall> longest = new LinkedHashMap<>();
 
-  /** A time in which nothing finished, and a request that ran throughout it, with its time. */
-  private record Stall(SeriesKey step, int from, int to, long micros) {
-    static final Comparator<Stall> LONGEST =
-        Comparator.comparingInt(Stall::seconds).thenComparingLong(Stall::micros);
+  /**
+   * A time in which nothing finished.
+   *
+   * @param step a request that ran throughout it
+   * @param micros the time of that request
+   * @param waiting how many requests were waiting in it, and have ended
+   */
+  record Stall(SeriesKey step, int from, int to, long micros, long waiting) {
+    /** Orders stalls by their time within the measured load, and then by their whole time. */
+    private static Comparator<Stall> order(Schedule workload) {
+      double start = LoadPeriods.start(workload);
+      double end = workload.end() / 1e9;
+      return Comparator.comparingDouble(
+              (Stall it) -> Math.max(0, Math.min(it.to, end) - Math.max(it.from, start)))
+          .thenComparingInt(Stall::seconds)
+          .thenComparingLong(Stall::micros);
+    }
 
     int seconds() {
       return to - from;
     }
+
+    /** Counts the requests that ended in a second, and had begun before this ended. */
+    private Stall plusWaiting(Second second) {
+      Predicate<SeriesKey> its = key -> key.isRequest() && key.workload().equals(step.workload());
+      long more = second.counts().times(its).countFrom((second.number() - to + 1) * 1_000_000L);
+      return new Stall(step, from, to, micros, waiting + more);
+    }
+
+    /** Returns the share of its workload's measured load that it took. */
+    double share(Measurements run) {
+      Schedule workload = run.plan().schedule(step.workload());
+      double during =
+          Math.min(to, run.periods().end(workload)) - Math.max(from, LoadPeriods.start(workload));
+      return during < MIN_SECONDS ? 0 : during / run.periods().seconds(workload);
+    }
+
+    /** Tells whether it was much longer than its request takes at other times. */
+    boolean isUnusual(Measurements run) {
+      Stats calls = run.measured().scenario(step.scenario());
+      Stats own = step.isNamed() ? calls.step(step.step()) : calls;
+      return !step.warmUp() && seconds() * 1e6 > UNUSUAL * own.times().percentile(5).orElse(0);
+    }
+
+    String text() {
+      return "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for a response"
+          .formatted(
+              step.workload(),
+              Formats.clock(from),
+              Formats.clock(to),
+              Selection.name(step.scenario(), step.step()));
+    }
   }
 
-  void add(GeneratorLag lag) {
+  void add(RunPlan plan, GeneratorLag lag) {
     Second second = lag.second();
-    List<SeriesCount> finished = second.counts().counts();
+    List<SeriesCount> finished =
+        second.counts().counts().stream()
+            .filter(series -> series.key().kind() == SeriesKey.Kind.REQUEST)
+            .toList();
     for (SeriesCount series : finished) {
-      SeriesKey key = series.key();
-      Stall stall =
-          new Stall(
-              key,
-              Math.max(
-                  lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros())),
-              second.number(),
-              series.maxMicros());
-      if (stall.seconds() >= MIN_SECONDS
-          && key.kind() == SeriesKey.Kind.REQUEST
-          && !key.warmUp()
-          && lag.stalledDuring(series.maxMicros()) < series.maxMicros() / 2) {
-        longest.merge(key.workload(), stall, BinaryOperator.maxBy(Stall.LONGEST));
+      String workload = series.key().workload();
+      long micros = series.maxMicros();
+      int from = Math.max(lastFinished.getOrDefault(workload, 0), second.start(micros));
+      if (second.number() - from >= MIN_SECONDS && lag.stalledDuring(micros) < micros / 2) {
+        longest.merge(
+            workload,
+            new Stall(series.key(), from, second.number(), micros, 0),
+            BinaryOperator.maxBy(Stall.order(plan.schedule(workload))));
       }
     }
-    finished.stream()
-        .filter(series -> series.key().isRequestOrGroup())
-        .forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+    longest.replaceAll((workload, stall) -> stall.plusWaiting(second));
+    finished.forEach(series -> lastFinished.put(series.key().workload(), second.end()));
   }
 
-  /** Returns how many seconds of a workload's load its longest stall took. */
-  double seconds(Measurements run, Schedule workload) {
-    return unusual(run)
-        .filter(
-            stall ->
-                stall.step.workload().equals(workload.workload().name())
-                    && stall.step.outcome() == IterationOutcome.SUCCEEDED)
-        .mapToDouble(stall -> Math.min(stall.seconds(), workload.end() / 1e9 - stall.from))
-        .sum();
-  }
-
-  /** Returns the second at which a workload's longest stall began. */
-  OptionalLong start(String workload) {
-    return Stream.ofNullable(longest.get(workload)).mapToLong(Stall::from).findAny();
-  }
-
-  private Stream<Stall> unusual(Measurements run) {
-    return longest.values().stream()
-        .filter(stall -> stall.seconds() * 1e6 > UNUSUAL * (double) fast(run, stall.step));
-  }
-
-  List<String> warnings(Measurements run) {
-    return unusual(run)
-        .map(
-            stall ->
-                "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for a response"
-                    .formatted(
-                        stall.step.workload(),
-                        Formats.clock(stall.from),
-                        Formats.clock(stall.to),
-                        Selection.name(stall.step.scenario(), stall.step.step())))
-        .toList();
-  }
-
-  private static long fast(Measurements run, SeriesKey step) {
-    return run.whole()
-        .judged(step.with(IterationOutcome.SUCCEEDED, false)::equals)
-        .percentile(5)
-        .orElse(0);
+  /** Returns the longest stall of each workload that had one. */
+  List<Stall> longest() {
+    return List.copyOf(longest.values());
   }
 }

@@ -7,59 +7,63 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.internal.SelectedSeries;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.CustomValuesData;
+import io.orcastrike.result.internal.StatsData;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
-/**
- * Reads a percentile, mean or maximum of times or of a custom distribution. Iterations that were
- * dropped by the plan's in-flight limit count as slower than any bound.
- */
+/** Reads a percentile, mean or maximum of times, or of a custom distribution or share. */
 final class StatisticReader implements MetricReader {
   private final Threshold threshold;
 
   /** The threshold's own, or that of one request. */
-  private final Metric metric;
+  private final Selector of;
 
   private final Statistic statistic;
-
-  /** Recorded values per unit of the bound. */
-  private final double unit;
 
   /** The smallest recorded value that fails a maximum, or passes a minimum. */
   private final long limit;
 
-  StatisticReader(Threshold threshold, Metric.Latency latency) {
-    this(threshold, latency, latency.statistic());
-  }
-
-  StatisticReader(Threshold threshold, Metric.Distribution values) {
-    this(threshold, values, values.statistic());
-  }
-
-  private StatisticReader(Threshold threshold, Metric metric, Statistic statistic) {
+  StatisticReader(Threshold threshold, Selector of) {
     this.threshold = threshold;
-    this.metric = metric;
-    this.statistic = statistic;
-    this.unit = threshold.metric().kind().unit() == Threshold.Unit.MILLISECONDS ? 1_000 : 1;
-    long near = (long) Math.ceil(threshold.bound() * unit);
-    this.limit = LongStream.of(near - 1, near, near + 1).filter(this::isUpper).min().orElse(near);
+    this.of = of;
+    this.statistic = threshold.metric().statistic().orElseThrow();
+    long lower = -1;
+    long upper = Long.MAX_VALUE / 2;
+    while (upper - lower > 1) {
+      long middle = lower + (upper - lower) / 2;
+      Threshold.Comparison comparison = threshold.comparison();
+      if (comparison.passes(value(middle), threshold.bound()) == comparison.isMinimum()) {
+        upper = middle;
+      } else {
+        lower = middle;
+      }
+    }
+    this.limit = upper;
   }
 
-  private boolean isUpper(long value) {
-    Threshold.Comparison comparison = threshold.comparison();
-    return comparison.passes(value / unit, threshold.bound()) == comparison.isMinimum();
+  /** Returns a recorded value in the unit of the bound. */
+  private double value(long recorded) {
+    return isTime() ? recorded / 1e3 : CustomValuesData.value(recorded);
+  }
+
+  private boolean isTime() {
+    return threshold.metric().kind() == Threshold.Kind.LATENCY;
   }
 
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    if (metric instanceof Metric.Latency latency) {
-      return times(latency, plan, lag, breaches);
+    if (threshold.metric() instanceof Metric.Latency latency) {
+      Stats figures = StatsData.select(second.measured(), of);
+      return times(
+          latency.includesFailures()
+              ? figures.times().plus(figures.failureTimes())
+              : figures.times(),
+          plan,
+          lag,
+          breaches);
     }
     Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
     Sample sample = sample(values);
@@ -67,7 +71,7 @@ final class StatisticReader implements MetricReader {
       double sum = 0;
       for (Distribution.Bucket bucket : values.buckets()) {
         boolean isBeyond = (bucket.upTo() < limit) == threshold.comparison().isMinimum();
-        sum += isBeyond ? (double) bucket.upTo() * bucket.count() : 0;
+        sum += isBeyond ? value(bucket.upTo()) * bucket.count() : 0;
       }
       breaches.get().add(second.number(), Sample.of((long) sample.count, sum));
     }
@@ -79,33 +83,29 @@ final class StatisticReader implements MetricReader {
     Sample sample =
         Sample.of(
             threshold.comparison().isMinimum() ? values.count() - above : above,
-            statistic instanceof Statistic.Mean ? values.sum() : 0);
+            statistic instanceof Statistic.Mean ? sum(values) : 0);
     sample.values.add(values);
     sample.size = values.count();
     sample.upper = above;
     return sample;
   }
 
+  private double sum(Distribution values) {
+    return isTime() ? values.sum() / 1e3 : new CustomValuesData(false, values).sum();
+  }
+
   private Sample times(
-      Metric.Latency latency, RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+      Distribution micros, RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    Selector of = latency.of();
-    Predicate<SeriesKey> selected = Selection.series(of, IterationOutcome.SUCCEEDED);
-    if (latency.failuresToo()) {
-      selected = selected.or(Selection.series(of, IterationOutcome.FAILED));
-    }
-    Distribution micros = second.counts().judged(selected);
     Sample sample = sample(micros);
-    Predicate<String> workloads = Selection.workloadNames(plan, of);
-    sample.load(second.counts().totals(workloads, false), of, lag);
-    sample.overflow -= Selection.dropsAtDefaultLimit(plan, second, workloads);
+    sample.load(Selection.workloads(plan, of), lag);
     if (statistic instanceof Statistic.Mean && !micros.isEmpty()) {
       sample.excused =
           lag.excused(
               of,
               micros.max().orElse(0),
               sample.total,
-              delay -> Math.min(sample.total, (double) delay * micros.count()));
+              delay -> Math.min(sample.total, delay / 1e3 * micros.count()));
     } else if (sample.count > 0) {
       sample.excused =
           lag.excused(
@@ -114,17 +114,14 @@ final class StatisticReader implements MetricReader {
               (double) micros.count(),
               delay -> sample.count - micros.countFrom(limit + delay));
     }
-    if (breaches.isPresent() && sample.count + sample.overflow > 0) {
+    if (breaches.isPresent() && sample.count > 0) {
       for (Distribution.Bucket slow : micros.buckets()) {
         if (slow.upTo() >= limit) {
           // Calls that wait out a stall end together, so each counts where it crossed the bound.
           int crossed = second.number() - (int) ((slow.upTo() - limit) / 1_000_000);
-          breaches.get().add(crossed, Sample.of(slow.count(), (double) slow.count() * slow.upTo()));
+          breaches.get().add(crossed, Sample.of(slow.count(), slow.count() * value(slow.upTo())));
         }
       }
-      Sample overflow = new Sample();
-      overflow.overflow = sample.overflow;
-      breaches.get().add(second.number(), overflow);
     }
     return sample;
   }
@@ -144,11 +141,12 @@ final class StatisticReader implements MetricReader {
   }
 
   private MetricReading mean(Sample sample, long missing) {
-    double count = (sample.size - sample.tolerated) * unit;
-    double value = sample.total / count;
+    double count = sample.size - sample.tolerated;
+    // Rounding undoes the error of adding fractions, so that a mean can equal its bound.
+    double value = Math.rint(sample.total / count * 1e9) / 1e9;
     return missing > 0
         ? new MetricReading(value, 0, Double.POSITIVE_INFINITY, sample.count)
-        : new MetricReading(value, (sample.total - sample.excused) / count, value, sample.count);
+        : new MetricReading(value, value - sample.excused / count, value, sample.count);
   }
 
   /**
@@ -157,17 +155,15 @@ final class StatisticReader implements MetricReader {
    */
   private MetricReading percentile(Sample sample, double rank, double unknown, long missing) {
     Distribution values = sample.values.build();
-    double overflow = sample.share((double) sample.overflow, missing);
-    double excusedOverflow = Math.min(overflow, sample.share(sample.excusedOverflow, missing));
-    double measured = Math.max(1e-9, 1 - unknown - overflow);
+    double measured = Math.max(1e-9, 1 - unknown);
     double excused = sample.excused / (sample.size - sample.tolerated);
     return new MetricReading(
-        valueAt(values, sample, rank * (1 - unknown) / measured),
-        valueAt(values, sample, (rank - unknown - excusedOverflow) / measured - excused),
+        valueAt(values, sample, rank),
+        valueAt(values, sample, (rank - unknown) / measured - excused),
         missing > 0 && rank == 1
             ? Double.POSITIVE_INFINITY
             : valueAt(values, sample, rank / measured),
-        sample.count + sample.overflow);
+        sample.count);
   }
 
   /** Returns the value at a rank, 0 to 1, among the values that are not tolerated. */
@@ -179,7 +175,7 @@ final class StatisticReader implements MetricReader {
     double place = Math.ceil(below + rank * (sample.size - sample.tolerated) - 1e-6);
     return place < 1
         ? 0
-        : valueAtPlace(values, sample, Math.min(place, (double) sample.size) - 0.5) / unit;
+        : value(valueAtPlace(values, sample, Math.min(place, (double) sample.size) - 0.5));
   }
 
   /**
@@ -204,9 +200,6 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    if (!passed && isOfJourneys(run)) {
-      return "this is the time of whole iterations, without pauses" + advice(run);
-    }
     long count = whole.size;
     boolean isFew =
         statistic instanceof Statistic.Percentile(double percent)
@@ -217,33 +210,5 @@ final class StatisticReader implements MetricReader {
         ? String.format(
             Locale.ROOT, "with only %,d values, %s equals the maximum", count, statistic)
         : "";
-  }
-
-  @Override
-  public String explainAbsence(Measurements run) {
-    return isOfJourneys(run)
-        ? "no iteration succeeded, not counting those of the warm-up" + advice(run)
-        : MetricReader.super.explainAbsence(run);
-  }
-
-  /** Tells whether the metric is the time of iterations that make several requests. */
-  private boolean isOfJourneys(Measurements run) {
-    if (!(metric instanceof Metric.Latency latency)
-        || latency.of().scope() != Selector.Scope.ITERATIONS) {
-      return false;
-    }
-    Selector requests = Selection.with(latency.of(), Selector.Scope.ALL_REQUESTS);
-    return run.whole().count(key -> SelectedSeries.matches(requests, key))
-        > run.whole().count(key -> SelectedSeries.matches(latency.of(), key));
-  }
-
-  private static String advice(Measurements run) {
-    boolean limitsRequests =
-        run.plan().plan().thresholds().stream()
-            .anyMatch(
-                each ->
-                    each.metric() instanceof Metric.Latency latency
-                        && latency.of().scope() != Selector.Scope.ITERATIONS);
-    return limitsRequests ? "" : "; use allRequests() to limit the times of requests";
   }
 }

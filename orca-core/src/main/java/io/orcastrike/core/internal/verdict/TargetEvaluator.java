@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
@@ -18,8 +18,7 @@ import java.util.OptionalLong;
  * Evaluates a threshold on a metric of the system under test. The worst matching series counts,
  * without warm-up.
  */
-record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metric)
-    implements ThresholdEvaluator {
+record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
   /** The share of the measured seconds that a series must cover to pass. */
   private static final double MIN_COVERED = 0.8;
 
@@ -27,13 +26,10 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
   private static final int EDGES = 2;
 
   @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
-    return List.of(result(run));
-  }
-
-  private ThresholdResult result(Measurements run) {
+  public ThresholdResult result(Measurements run, long missing) {
     int from = run.plan().measuredFrom();
-    List<TargetSeries> all = run.target().measured(metric.name(), from);
+    List<TargetSeries> all =
+        run.target().measured(threshold.metric().subject().orElseThrow(), from);
     if (all.isEmpty()) {
       return result(
           State.NO_DATA,
@@ -64,7 +60,7 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
 
   private double value(TargetSeries series) {
     List<Point> points = series.points();
-    if (metric.isMax()) {
+    if (isMax()) {
       return points.stream().mapToDouble(Point::max).max().orElseThrow();
     }
     return points.stream().mapToDouble(each -> each.mean() * seconds(each)).sum() / seconds(series);
@@ -72,9 +68,13 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
 
   private OptionalLong firstBreach(TargetSeries series) {
     return series.points().stream()
-        .filter(each -> !passes(metric.isMax() ? each.max() : each.mean()))
+        .filter(each -> !passes(isMax() ? each.max() : each.mean()))
         .mapToLong(Point::toSecond)
         .findFirst();
+  }
+
+  private boolean isMax() {
+    return threshold.metric().statistic().orElseThrow() == Statistic.Max.MAX;
   }
 
   private boolean passes(double value) {
@@ -83,7 +83,7 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
 
   private ThresholdResult result(
       State state, OptionalDouble observed, OptionalLong firstBreach, String explanation) {
-    return ThresholdResultData.builder(threshold, origin, state)
+    return ThresholdResultData.builder(threshold, Origin.PLAN, state)
         .observed(observed)
         .firstBreach(firstBreach)
         .explanation(explanation)

@@ -7,10 +7,9 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.internal.SelectedSeries;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class ThresholdParts {
   public ThresholdParts(List<Threshold> thresholds) {
     for (Threshold threshold : thresholds) {
       if (threshold.metric() instanceof Metric.Latency latency && byExpression.size() < MAX_PARTS) {
-        Selector part = new Selector(latency.of().scenario(), latency.of().step());
+        Selector part = new Selector(latency.selector().scenario(), latency.selector().step());
         if (!part.equals(Selector.ALL)) {
           byExpression.put(threshold.toString(), part);
         }
@@ -44,16 +43,16 @@ public final class ThresholdParts {
 
   /** Returns the times of each part's requests that ended in a second, in microseconds. */
   public Map<Selector, Distribution> times(Second second) {
-    Predicate<SeriesKey> requests = second.requests();
     return byExpression.values().stream()
         .distinct()
-        .collect(toMap(part -> part, part -> second.counts().judged(series(part, requests))));
+        .collect(toMap(part -> part, part -> second.counts().times(series(part))));
   }
 
-  private static Predicate<SeriesKey> series(Selector part, Predicate<SeriesKey> requests) {
-    return part.step().isPresent()
-        ? key -> SelectedSeries.matches(part, key)
-        : requests.and(key -> part.covers(key.scenario()));
+  private static Predicate<SeriesKey> series(Selector part) {
+    return key ->
+        Selection.matches(part, key)
+            && key.kind() != SeriesKey.Kind.UNTIMED
+            && !(key.isNamed() && key.step().equals(key.parent()));
   }
 
   /**

@@ -3,12 +3,12 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -83,6 +83,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
     Sample sample = reader.sample(plan, lag, Optional.of(collector).filter(any -> tolerates()));
     int second = lag.second().number();
     int end = lag.second().end();
+    if (!isInPeriod(second)) {
+      skip(second < threshold.from().toSeconds() ? 1 : 0);
+      return;
+    }
+    if (hasPeriod(threshold)) {
+      reader.addToPeriod(lag.second());
+    }
     if (tolerates() && reader.isBreach(sample, second)) {
       breaches.put(second, Sample.of((long) sample.count, 1));
     }
@@ -91,7 +98,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
     // earlier.
     long began = end - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
-    watchOnset(plan, second, sample);
+    watchOnset(lag.second(), sample);
     window.ifPresent(
         it -> it.add(sample, Sample.sum(breaches.values().stream()), lag.second().endsExactly()));
     (window.isPresent() ? sum(window.get(), plan) : runSoFar())
@@ -104,19 +111,24 @@ final class ThresholdTracker implements ThresholdEvaluator {
             });
   }
 
-  /** Passes over the first seconds of the run, in which the metric had no values. */
+  private boolean isInPeriod(int second) {
+    return second >= threshold.from().toSeconds()
+        && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
+  }
+
+  /** Passes over seconds at the start of the run, in which the metric had no values. */
   void skip(int count) {
     for (int i = 0; i < count && window.isPresent(); i++) {
       window.get().add(new Sample(), new Sample(), true);
     }
   }
 
-  private void watchOnset(RunPlan plan, int second, Sample sample) {
+  private void watchOnset(Second second, Sample sample) {
     if (reader.isCumulative() && threshold.comparison().isMinimum()) {
       return; // too low a total has no time
     }
     Optional<MetricReading> read =
-        reader.readSecond(reader.isCumulative() ? seconds : sample, plan, second);
+        reader.readSecond(reader.isCumulative() ? seconds : sample, second);
     if (read.isEmpty()) {
       return;
     }
@@ -124,15 +136,19 @@ final class ThresholdTracker implements ThresholdEvaluator {
       onset.passed();
     } else {
       double events = reader.isTotal() ? MIN_BEYOND : read.get().beyond();
-      onset.failed(second + 1L, !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
+      onset.failed(
+          second.end(), !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
     }
   }
 
   /** Returns the sum of a window if it can be evaluated. */
   private Optional<Sample> sum(Window moved, RunPlan plan) {
     boolean isMeasured =
-        plan.schedules().stream().anyMatch(each -> moved.start() >= Selection.warmUpEnd(each));
-    return isMeasured && moved.isExact() && reader.accepts(moved.start())
+        plan.schedules().stream().anyMatch(each -> moved.start() >= LoadPeriods.start(each));
+    return isMeasured
+            && isInPeriod(moved.start())
+            && moved.isExact()
+            && reader.accepts(moved.start())
         ? Optional.of(moved.sum())
         : Optional.empty();
   }
@@ -169,42 +185,38 @@ final class ThresholdTracker implements ThresholdEvaluator {
     return threshold.aborts() && certain.held() ? Optional.of(threshold) : Optional.empty();
   }
 
+  Threshold threshold() {
+    return threshold;
+  }
+
   /** Reads the metric for the whole run, without the tolerated seconds. */
   Optional<MetricReading> reading(Measurements run) {
-    return reader.read(rest(reader.whole(seconds, run)), 0);
+    return reader.read(rest(whole(run)), 0);
+  }
+
+  private Sample whole(Measurements run) {
+    return hasPeriod(threshold) ? reader.period(seconds, run) : reader.whole(seconds, run);
+  }
+
+  static boolean hasPeriod(Threshold threshold) {
+    return !threshold.from().isZero() || threshold.until().isPresent();
   }
 
   @Override
-  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
-    ThresholdResult result = result(run, missing);
-    return origin == Origin.DEFAULT && !appliesByDefault(result.state(), run)
-        ? List.of()
-        : List.of(result);
-  }
-
-  private boolean appliesByDefault(State state, Measurements run) {
-    return switch (state) {
-      case NO_DATA -> false; // a rare scenario may have none
-      case PASSED -> true;
-      case FAILED, UNDECIDED, INCONCLUSIVE ->
-          reading(run)
-              .filter(reading -> DefaultThresholds.isChance(threshold, reading, run.plan()))
-              .isEmpty();
-    };
-  }
-
-  private ThresholdResult result(Measurements run, long missing) {
-    Sample whole = reader.whole(seconds, run);
+  public ThresholdResult result(Measurements run, long missing) {
+    Sample whole = whole(run);
     // If every second is tolerated, nothing is left to show that the threshold is met.
     Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
     Optional<MetricReading> read = reader.read(judged, 0);
-    if (read.isEmpty()) {
+    boolean isNoShare =
+        threshold.metric().kind() == Threshold.Kind.SHARE && unknownName(run).isPresent();
+    if (read.isEmpty() || isNoShare) {
       String why = unknownName(run).orElseGet(() -> reader.explainAbsence(run));
       return result(State.NO_DATA, OptionalDouble.empty(), run, why);
     }
-    State state = state(read.get());
+    State state = state(read.get(), judged);
     double observed = observed(state, read.get());
-    if (missing > 0 && state(reader.read(judged, missing).orElseThrow()) != state) {
+    if (missing > 0 && state(reader.read(judged, missing).orElseThrow(), judged) != state) {
       return result(
           State.INCONCLUSIVE,
           OptionalDouble.of(observed),
@@ -221,8 +233,11 @@ final class ThresholdTracker implements ThresholdEvaluator {
     return metric.subject().flatMap(name -> RecordedNames.of(run.whole()).missing(metric));
   }
 
-  private State state(MetricReading whole) {
-    if (certain.held() || (wholeRunCounts() && !passes(whole.best(threshold)))) {
+  private State state(MetricReading whole, Sample sample) {
+    // A default needs enough bad cases that the drones cannot have caused.
+    double cases = whole.beyond() * (1 - sample.excused / sample.count);
+    boolean isFew = origin == Origin.DEFAULT && cases < MIN_BEYOND - 1e-6;
+    if (certain.held() || (wholeRunCounts() && !isFew && !passes(whole.best(threshold)))) {
       return State.FAILED;
     }
     boolean inDoubt = !passes(whole.worst(threshold)) || !passes(whole.value());
@@ -252,9 +267,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
           ? "iterations that the generator dropped could change it"
           : "generator lag could explain it";
     }
-    if (Double.isInfinite(observed)) {
-      return "iterations dropped by the in-flight limit count as slower than any limit";
-    }
     boolean wasTolerated =
         worstBreach.isPresent()
             || reader
@@ -262,14 +274,14 @@ final class ThresholdTracker implements ThresholdEvaluator {
                 .filter(all -> wholeRunCounts() && !passes(all.value()))
                 .isPresent();
     return state == State.PASSED && wasTolerated
-        ? "a short breach was tolerated"
+        ? "without the worst seconds, which the threshold tolerates"
         : reader.explain(whole, run, state == State.PASSED);
   }
 
   private ThresholdResult result(
       State state, OptionalDouble observed, Measurements run, String explanation) {
     return ThresholdResultData.builder(threshold, origin, state)
-        .observed(observed.stream().filter(Double::isFinite).findAny())
+        .observed(observed)
         .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
         .explanation(explanation)
         .build();

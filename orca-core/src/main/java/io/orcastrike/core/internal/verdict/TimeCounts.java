@@ -51,38 +51,6 @@ final class TimeCounts {
     return FLOOR_MICROS;
   }
 
-  /**
-   * Returns the time at a percentile, as {@link #percentile} does, but weighs each call by the
-   * users' time that it stands for: its own, and an equal part of what no call above the floor
-   * took.
-   *
-   * @param usersMicros the time of all users together
-   */
-  long percentileByTime(int percent, double usersMicros) {
-    double waited = 0;
-    for (int i = 0; i < counts.length; i++) {
-      waited += counts[i] * waited(i);
-    }
-    double all = Math.max(usersMicros, waited);
-    double seen = 0;
-    for (int i = 0; i < counts.length; i++) {
-      seen += counts[i] * (waited(i) + (all - waited) / total);
-      if (100 * seen >= percent * all) {
-        return Math.max(FLOOR_MICROS, lowest(FIRST + i));
-      }
-    }
-    return FLOOR_MICROS;
-  }
-
-  /** Returns how many calls took at least a time that a percentile has returned. */
-  long countFrom(long micros) {
-    return Arrays.stream(counts).skip(bucket(micros) - (long) FIRST).sum();
-  }
-
-  private static double waited(int index) {
-    return index == 0 ? 0 : (double) lowest(FIRST + index);
-  }
-
   private void grow(int length) {
     if (counts.length < length) {
       counts = Arrays.copyOf(counts, length);

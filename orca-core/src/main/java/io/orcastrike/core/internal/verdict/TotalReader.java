@@ -3,20 +3,25 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.internal.SelectedSeries;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.StatsTree;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.StatsData;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Reads a throughput or a counter. If nothing happened, the value is 0 rather than missing.
+ * Reads a throughput, a count or a custom counter. If nothing happened, a count is 0 rather than
+ * missing.
  *
  * <p>A minimum applies only to windows with full load: from when the first iterations have
  * finished, for as long as new ones are due. A workload that starts while no other runs builds up
@@ -24,16 +29,18 @@ import java.util.function.ToLongFunction;
  */
 final class TotalReader implements MetricReader {
   private final Threshold threshold;
-  private final Slowdowns slowdowns;
   private final Selector of;
   private final boolean isMinimum;
+
+  /** By workload, the successes that make up the throughput of a period. */
+  private final Map<String, Double> served = new HashMap<>();
+
   private int fullLoadFrom = Integer.MAX_VALUE;
   private long builtUpFrom;
   private boolean isLoaded;
 
-  TotalReader(Threshold threshold, Slowdowns slowdowns, Selector of) {
+  TotalReader(Threshold threshold, Selector of) {
     this.threshold = threshold;
-    this.slowdowns = slowdowns;
     this.of = of;
     this.isMinimum = threshold.comparison().isMinimum();
   }
@@ -41,39 +48,49 @@ final class TotalReader implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
-    MetricsAggregator counts = second.counts();
-    long count = isCounter() ? counts.counters().getOrDefault(counter(), 0L) : successes(counts);
-    List<Schedule> candidates = candidates(plan, second);
+    List<Schedule> candidates = candidates(plan, second.whole());
     List<Schedule> workloads =
         candidates.stream()
             .filter(each -> each.starts() && each.start() / 1e9 < second.end())
             .toList();
-    boolean isMeasured =
-        workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
-    Sample sample = Sample.of(count, isMeasured ? 1 : 0);
-    sample.load(counts.totals(Selection.names(candidates), false), of, lag);
-    // What ends after the load is not in the rate of steps, so later stalls excuse nothing.
-    if (workloads.stream()
-        .anyMatch(
-            each ->
-                of.scope() == Selector.Scope.ITERATIONS || second.number() < each.end() / 1e9)) {
-      sample.stalledMicros = Math.max(lag.stalled(), Math.round(lateSeconds(workloads, lag) * 1e6));
-      sample.delayMicros = lag.stalledDuring(of);
+    Sample sample = new Sample();
+    sample.count = amount(StatsData.select(second.measured(), of), second.counts());
+    sample.total = workloads.stream().mapToDouble(each -> measured(each, second)).max().orElse(0);
+    sample.load(candidates, lag);
+    if (sample.total > 0) {
+      sample.stalledMicros =
+          Math.max(lag.lostByStalls(workloads), Math.round(lateSeconds(workloads, lag) * 1e6));
+      sample.delayMicros = lag.iterationDelay(of);
     }
     watchLoad(workloads, second, sample);
     return sample;
+  }
+
+  private double amount(Stats figures, MetricsAggregator counts) {
+    return switch (threshold.metric().kind()) {
+      case COUNTER -> (double) counts.counters().getOrDefault(counter(), 0L);
+      case COUNT -> (double) figures.count();
+      default -> figures.throughput().orElse(0);
+    };
+  }
+
+  /** Returns the part of a second that counts. A throughput ends with the load, and a count not. */
+  private double measured(Schedule workload, Second second) {
+    double end = isCumulative() ? second.end() : Math.min(second.end(), workload.end() / 1e9);
+    return Math.max(0, end - Math.max(second.number(), LoadPeriods.start(workload)));
   }
 
   /**
    * Returns the selected workloads in which the step has occurred. A step that has not occurred yet
    * may belong to the workloads that start last.
    */
-  private List<Schedule> candidates(RunPlan plan, Second second) {
+  private List<Schedule> candidates(RunPlan plan, MetricsAggregator run) {
     List<Schedule> selected = Selection.workloads(plan, of);
     if (of.step().isEmpty()) {
       return selected;
     }
-    List<Schedule> withStep = Selection.occurredIn(selected, of, second.whole());
+    List<Schedule> withStep =
+        selected.stream().filter(each -> Selection.count(of, each, run) > 0).toList();
     ToLongFunction<Schedule> start = each -> each.starts() ? each.start() : Long.MAX_VALUE;
     long last = selected.stream().mapToLong(start).max().orElseThrow();
     return withStep.isEmpty()
@@ -84,30 +101,21 @@ final class TotalReader implements MetricReader {
   /** Returns the seconds that late pauses cost, weighted by each workload's part of the rate. */
   private double lateSeconds(List<Schedule> workloads, GeneratorLag lag) {
     MetricsAggregator whole = lag.second().whole();
-    Predicate<SeriesKey> selected = key -> SelectedSeries.matches(of, key);
     double seconds = 0;
     for (Schedule workload : workloads) {
       double late = lag.lateSeconds(workload);
       if (late > 0) {
-        long all = whole.count(selected);
-        long its =
-            whole.count(selected.and(key -> key.workload().equals(workload.workload().name())));
+        long all = whole.count(key -> Selection.matches(of, key));
+        long its = Selection.count(of, workload, whole);
         seconds += all == 0 ? late : late * its / all;
       }
     }
     return seconds;
   }
 
-  private long successes(MetricsAggregator counts) {
-    return of.scope() == Selector.Scope.ITERATIONS
-        ? counts.count(Selection.series(of, IterationOutcome.SUCCEEDED))
-        : counts.duringLoad(
-            key -> key.outcome() == IterationOutcome.SUCCEEDED && SelectedSeries.matches(of, key));
-  }
-
   @Override
   public boolean isBreach(Sample sample, int second) {
-    return isCounter()
+    return isCumulative()
         ? !isMinimum && sample.count > 0
         : sample.total > 0
             && accepts(second)
@@ -123,7 +131,7 @@ final class TotalReader implements MetricReader {
     double start =
         workloads.stream()
             .filter(each -> each.start() == builtUpFrom)
-            .mapToDouble(Selection::warmUpEnd)
+            .mapToDouble(LoadPeriods::start)
             .max()
             .orElse(Double.POSITIVE_INFINITY);
     double end = workloads.stream().mapToLong(Schedule::end).max().orElse(0) / 1e9;
@@ -131,13 +139,12 @@ final class TotalReader implements MetricReader {
     int now = second.end();
     boolean hasOnlyUsers = workloads.stream().allMatch(each -> each.profile() instanceof Users);
     // Users send requests at their full rate long before their first journeys end.
-    boolean isFullAtOnce = hasOnlyUsers && of.scope() == Selector.Scope.ALL_REQUESTS;
+    boolean isFullAtOnce = hasOnlyUsers && of.scope() == Selector.Scope.REQUESTS;
     boolean firstHaveFinished = now - (isFullAtOnce ? 0 : oldest / 1e6) >= start + 1;
     // Neither an iteration that hangs nor users who loop may put off the full load for ever.
     boolean isBuiltUp =
         now >= (start + end) / 2
-            && ((hasOnlyUsers && sample.count > 0)
-                || !Selection.mostAreStillRunning(workloads, second));
+            && ((hasOnlyUsers && sample.count > 0) || !mostAreStillRunning(workloads, second));
     if (second.endsExactly() && (firstHaveFinished || isBuiltUp)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }
@@ -147,6 +154,13 @@ final class TotalReader implements MetricReader {
             && workloads.stream()
                 .anyMatch(each -> each.profile() instanceof Users && now <= each.end() / 1e9);
     isLoaded = (sample.planned > 0 && now <= end) || usersWait;
+  }
+
+  /** Tells whether long iterations are running, and fewer than them have succeeded so far. */
+  private static boolean mostAreStillRunning(List<Schedule> workloads, Second second) {
+    Totals load = Selection.totals(workloads, second.whole(), true);
+    return second.counts().oldestMicros() >= 1_000_000
+        && load.succeeded() < load.started() - load.ended();
   }
 
   /**
@@ -171,12 +185,37 @@ final class TotalReader implements MetricReader {
 
   @Override
   public Sample whole(Sample seconds, Measurements run) {
-    Sample whole = new Sample().add(seconds);
-    if (!isCounter()) {
-      whole.total = isReachedOnlyLater(run) ? 0 : run.seconds(slowdowns.workloads(run, of));
-      whole.count = slowdowns.throughput(run, of) * whole.total;
+    Stats figures = run.select(of);
+    if (isCumulative()) {
+      return seconds.withShare(amount(figures, run.whole()), seconds.total);
     }
-    return whole;
+    double time = figures.throughput().isEmpty() ? 0 : seconds.total;
+    return seconds.withShare(figures.throughput().orElse(0) * time, time);
+  }
+
+  @Override
+  public void addToPeriod(Second second) {
+    if (isCumulative()) {
+      return;
+    }
+    for (SeriesStats series : second.counts().series(key -> Selection.matches(of, key))) {
+      Stats its = new StatsTree(List.of(series)).measured(workload -> 1);
+      double amount = StatsData.select(its, of).throughput().orElse(0);
+      served.merge(series.key().workload(), amount, Double::sum);
+    }
+  }
+
+  /** As for the whole run, the throughputs of workloads are added. */
+  @Override
+  public Sample period(Sample seconds, Measurements run) {
+    List<Schedule> workloads = candidates(run.plan(), run.whole());
+    double perSecond = 0;
+    for (Schedule workload : workloads) {
+      double its = run.periods().seconds(List.of(workload), threshold);
+      perSecond += its == 0 ? 0 : served.getOrDefault(workload.workload().name(), 0.0) / its;
+    }
+    double time = run.periods().seconds(workloads, threshold);
+    return isCumulative() ? seconds : seconds.withShare(perSecond * time, time);
   }
 
   @Override
@@ -184,8 +223,10 @@ final class TotalReader implements MetricReader {
     if (sample.total <= 0) {
       return Optional.empty();
     }
-    double value = isCounter() ? sample.count : sample.count / sample.total;
-    double high = isCounter() && missing > 0 ? Double.POSITIVE_INFINITY : value;
+    // Rounding undoes the last digit's error, so that a rate that equals the bound is seen to.
+    double value =
+        isCumulative() ? sample.count : Math.round(sample.count / sample.total * 1e9) / 1e9;
+    double high = isCumulative() && missing > 0 ? Double.POSITIVE_INFINITY : value;
     double stalled =
         Math.min(1, Math.max(sample.stalledMicros, sample.delayMicros) / 1e6 / sample.total);
     if (isMinimum) {
@@ -196,28 +237,21 @@ final class TotalReader implements MetricReader {
       return Optional.of(new MetricReading(value, value, high, Double.POSITIVE_INFINITY));
     }
     // A drone that catches up crowds iterations into a window.
-    double low = isCounter() ? value : value / (1 + stalled);
-    high = isCounter() ? high : high / Math.max(1e-9, 1 - sample.unknown(missing));
+    double low = isCumulative() ? value : value / (1 + stalled);
+    high = isCumulative() ? high : high / Math.max(1e-9, 1 - sample.unknown(missing));
     return Optional.of(new MetricReading(value, low, high, Double.POSITIVE_INFINITY));
   }
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return isCounter() && !run.whole().counters().containsKey(counter()) ? "never counted" : "";
-  }
-
-  private boolean isReachedOnlyLater(Measurements run) {
-    Predicate<SeriesKey> selected = key -> SelectedSeries.matches(of, key);
-    return of.step().isPresent()
-        && run.whole().duringLoad(selected) == 0
-        && run.whole().count(selected.and(key -> !key.warmUp())) > 0;
-  }
-
-  @Override
-  public String explainAbsence(Measurements run) {
-    return isReachedOnlyLater(run)
-        ? "every call ended after the load; hold the load for longer"
-        : MetricReader.super.explainAbsence(run);
+    if (threshold.metric().kind() == Threshold.Kind.COUNTER) {
+      return run.whole().counters().containsKey(counter()) ? "" : "never counted";
+    }
+    Stats figures = run.select(of);
+    return passed || isCumulative() || figures.afterLoad() == 0
+        ? ""
+        : "%s of %s ended after the load, which a throughput leaves out"
+            .formatted(Formats.count(figures.afterLoad()), Formats.count(figures.count()));
   }
 
   @Override
@@ -227,14 +261,10 @@ final class TotalReader implements MetricReader {
 
   @Override
   public boolean isCumulative() {
-    return isCounter();
+    return threshold.metric().kind() != Threshold.Kind.THROUGHPUT;
   }
 
   private String counter() {
     return threshold.metric().subject().orElseThrow();
-  }
-
-  private boolean isCounter() {
-    return threshold.metric().kind() == Threshold.Kind.COUNTER;
   }
 }

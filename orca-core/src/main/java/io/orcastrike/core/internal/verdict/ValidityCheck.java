@@ -6,12 +6,14 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -70,7 +72,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Returns a reason for each workload that lost arrivals to Orca's default limit. */
   List<String> dropsAtDefaultLimit() {
     return run.plan().schedules().stream()
-        .filter(each -> each.hasDefaultLimit() && run.measured(each).dropped().limit() > 0)
+        .filter(each -> each.hasDefaultLimit() && run.totals(each).dropped().limit() > 0)
         .map(
             each ->
                 String.format(
@@ -78,8 +80,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                     "%,d of %,d arrivals of workload \"%s\" were dropped at Orca's default limit of"
                         + " %,d in flight on a drone (%,d with those that pause); set"
                         + " maxInFlight(...), or add drones",
-                    run.measured(each).dropped().limit(),
-                    run.measured(each).planned(),
+                    run.totals(each).dropped().limit(),
+                    run.totals(each).planned(),
                     each.workload().name(),
                     Schedule.DEFAULT_LIMIT,
                     Schedule.DEFAULT_LIMIT_WITH_PAUSES))
@@ -127,18 +129,10 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   private void addLost(List<String> reasons) {
     List<DroneAggregator> drones = run.drones();
     long planned = run.whole().totals(workload -> true, false).planned();
-    long lost = 0;
-    long max = -1;
-    int worst = 0;
-    for (int i = 0; i < drones.size(); i++) {
-      long its = lost(drones.get(i));
-      lost += its;
-      if (its > max) {
-        max = its;
-        worst = i;
-      }
-    }
+    List<Long> byDrone = drones.stream().map(this::lost).toList();
+    long lost = byDrone.stream().reduce(0L, Long::sum);
     if (isTooMuch(lost, planned)) {
+      int worst = byDrone.indexOf(Collections.max(byDrone));
       reasons.add(
           String.format(
                   Locale.ROOT,
@@ -224,7 +218,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         Math.max(
             run.whole().count(measured.and(SeriesKey::isIteration)),
             run.whole().count(measured.and(SeriesKey::isRequestOrGroup)));
-    double micros = run.userSeconds(workload) * 1e6;
+    double micros = run.periods().userSeconds(workload) * 1e6;
     Distribution wakeUps = wakeUps();
     if (micros == 0 || wakeUps.percentile(99).orElse(0) <= maxLag.toNanos() / 1_000) {
       return 0;
@@ -247,7 +241,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     if (sum.namesOverflowed()) {
       warnings.add(
           "recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
-              .formatted(MetricLimits.MAX_NAMES, SeriesKey.OTHER));
+              .formatted(MetricLimits.MAX_NAMES, Stats.OTHER));
     }
     return warnings;
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
  * Determines the verdict of a run that generated load. The first matching rule wins.
  *
  * @param outOfTime the workloads and fixed iterations that were cut off by time
- * @param measured iterations and steps that succeeded or failed after the warm-up
- * @param mostFailed whether most iterations failed for reasons other than the drones
+ * @param measured the requests after the warm-up
+ * @param targetFailed whether the target had errors that the drones cannot have caused
  * @param invalid why the drones did not generate the planned load
  * @param limited which arrivals Orca's default limit dropped; that excuses no failed threshold
  */
@@ -28,7 +28,7 @@ record VerdictRules(
     RunEnd end,
     List<String> outOfTime,
     long measured,
-    boolean mostFailed,
+    boolean targetFailed,
     List<String> invalid,
     List<String> limited,
     List<ThresholdResult> thresholds) {
@@ -74,7 +74,7 @@ record VerdictRules(
         end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
     // Slow drones do not excuse a lost write or a violated invariant.
     boolean isIncorrect = finalThresholds().stream().anyMatch(each -> each.state() == State.FAILED);
-    if (isIncorrect || (failed && (invalid.isEmpty() || mostFailed))) {
+    if (isIncorrect || (failed && (invalid.isEmpty() || targetFailed))) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty() || !limited.isEmpty() || any(State.UNDECIDED)) {
@@ -90,17 +90,11 @@ record VerdictRules(
       return reasons; // the thresholds say nothing about the target
     }
     reasons.addAll(notCompleted());
-    if (mostFailed && !invalid.isEmpty()) {
-      reasons.add(
-          Notice.of(
-              Kind.TARGET,
-              String.format(
-                  Locale.ROOT,
-                  "%,d of %,d iterations failed, too many to attribute to the drones",
-                  end.totals().failed(),
-                  end.totals().started())));
+    // A failed run names the drones' problems last, since solving them would not make it pass.
+    List<Notice> ofDrones = invalid.stream().map(text -> Notice.of(Kind.DRONE, text)).toList();
+    if (verdict() != Verdict.FAILED) {
+      reasons.addAll(ofDrones);
     }
-    invalid.forEach(text -> reasons.add(Notice.of(Kind.DRONE, text)));
     limited.forEach(text -> reasons.add(Notice.of(Kind.LOAD, text)));
     if (end.failure().isEmpty() && !end.lost().isEmpty()) {
       reasons.add(
@@ -114,7 +108,8 @@ record VerdictRules(
     }
     List<ThresholdResult> relevant =
         thresholds.stream()
-            .filter(each -> measured > 0 || Verified.decides(each) || isLoss(each))
+            .filter(
+                each -> measured > 0 || Verified.decides(each) || isLoss(each) || isCutOff(each))
             .toList();
     if (measured == 0 && reasons.isEmpty() && relevant.stream().noneMatch(VerdictRules::isLoss)) {
       reasons.add(
@@ -134,6 +129,13 @@ record VerdictRules(
         case INCONCLUSIVE -> reasons.add(explain(threshold, "inconclusive"));
       }
     }
+    if (targetFailed && !invalid.isEmpty()) {
+      reasons.add(
+          Notice.of(Kind.TARGET, "the drones had problems, but those do not explain the errors"));
+    }
+    if (verdict() == Verdict.FAILED) {
+      reasons.addAll(ofDrones);
+    }
     if (measured > 0 && invalid.isEmpty() && any(State.UNDECIDED)) {
       reasons.add(
           Notice.of(
@@ -147,22 +149,36 @@ record VerdictRules(
     return threshold.kind() == Threshold.Kind.LOST_CONNECTIONS && threshold.state() == State.FAILED;
   }
 
-  /** Returns a reason such as {@code threshold failed: errorRate was 66% (default limit 5%)}. */
+  private static boolean isCutOff(ThresholdResult threshold) {
+    return threshold.kind() == Threshold.Kind.INTERRUPTED && threshold.state() == State.FAILED;
+  }
+
+  /** Returns a reason such as {@code threshold failed: p95 was 230 ms (limit 200 ms)}. */
   private static Notice explain(ThresholdResult threshold, String outcome) {
-    StringBuilder text = new StringBuilder("threshold " + outcome + ": " + threshold.metric());
+    String text = "threshold %s: %s".formatted(outcome, describe(threshold));
+    return new Notice(Kind.THRESHOLD, threshold.expression(), text, threshold.explanation());
+  }
+
+  /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
+  static String describe(ThresholdResult threshold) {
+    StringBuilder text = new StringBuilder(threshold.metric());
+    boolean isDefault = threshold.origin() == Origin.DEFAULT;
     if (threshold.observed().isPresent()) {
       double observed = threshold.observed().getAsDouble();
       text.append(" was ").append(threshold.text(observed));
+      boolean isStrict = !threshold.comparison().passes(threshold.bound(), threshold.bound());
+      if (isDefault && isStrict) { // any other default passes at its limit
+        return text + " (by default, it must succeed at least once)";
+      }
       if (observed == threshold.bound() && threshold.state() != State.INCONCLUSIVE) {
         text.append(", equal to the limit");
       }
     }
-    text.append(threshold.origin() == Origin.DEFAULT ? " (default " : " (")
+    return text.append(isDefault ? " (default " : " (")
         .append(threshold.comparison().isMinimum() ? "minimum " : "limit ")
         .append(threshold.limit())
-        .append(')');
-    return new Notice(
-        Kind.THRESHOLD, threshold.expression(), text.toString(), threshold.explanation());
+        .append(')')
+        .toString();
   }
 
   private List<Notice> notCompleted() {

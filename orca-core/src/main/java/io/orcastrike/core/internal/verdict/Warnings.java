@@ -1,7 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.api.Threshold.Kind.INTERRUPTED;
+
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
@@ -11,16 +14,19 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.ReplyCounters;
 import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.UserErrors;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.SelectedSeries;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +67,7 @@ final class Warnings {
     List<Notice> warnings = new ArrayList<>();
     for (Schedule workload : run.plan().schedules()) {
       double planned = workload.pacing() == 0 ? 0 : run.planned(workload);
-      long started = run.measured(workload).started();
+      long started = run.totals(workload).started();
       if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)) {
         warnings.add(
             new Notice(
@@ -73,8 +79,8 @@ final class Warnings {
                     .formatted(
                         workload.workload().name(),
                         Formats.percent(started / planned),
-                        Formats.number(started / run.seconds(workload)),
-                        Formats.number(planned / run.seconds(workload)),
+                        Formats.number(started / run.periods().seconds(workload)),
+                        Formats.number(planned / run.periods().seconds(workload)),
                         Formats.duration(Duration.ofNanos(workload.pacing()))),
                 ""));
       }
@@ -123,7 +129,7 @@ final class Warnings {
               .toList();
       long all = drones.stream().mapToLong(UserErrors::all).sum();
       // The mean, since the few who run before and after a short peak do most of the work.
-      long users = Math.round(run.meanUsers(workload));
+      long users = Math.round(run.periods().meanTarget(workload));
       List<UserErrors.Count> worst =
           drones.stream()
               .flatMap(drone -> drone.worst().stream())
@@ -133,31 +139,24 @@ final class Warnings {
               .toList();
       long theirs = worst.stream().mapToLong(UserErrors.Count::errors).sum();
       // If nothing works, the fastest users have most errors.
-      boolean hasSuccess =
-          run.whole()
-                  .count(
-                      key ->
-                          key.workload().equals(name)
-                              && key.outcome() == IterationOutcome.SUCCEEDED)
-              > 0;
-      if (hasSuccess && theirs > 0 && theirs >= (1 - FEW_USERS) * all) {
+      Predicate<SeriesKey> succeeded =
+          key -> key.workload().equals(name) && key.outcome() == IterationOutcome.SUCCEEDED;
+      if (run.whole().count(succeeded) > 0 && theirs > 0 && theirs >= (1 - FEW_USERS) * all) {
         warnings.add(
-            Notice.of(
+            notice(
                 Kind.TEST,
-                String.format(
-                    Locale.ROOT,
-                    "%,d of the %,d users of workload \"%s\" had %,d of its %,d errors (%s%s);"
-                        + " check their data, such as passwords",
-                    worst.size(),
-                    workload.users(),
-                    name,
-                    theirs,
-                    all,
-                    worst.stream()
-                        .limit(MAX_NAMED_USERS)
-                        .map(each -> "user " + each.user())
-                        .collect(Collectors.joining(", ")),
-                    worst.size() > MAX_NAMED_USERS ? ", …" : "")));
+                "%,d of the %,d users of workload \"%s\" had %,d of its %,d errors (%s%s);"
+                    + " check their data, such as passwords",
+                worst.size(),
+                workload.users(),
+                name,
+                theirs,
+                all,
+                worst.stream()
+                    .limit(MAX_NAMED_USERS)
+                    .map(each -> "user " + each.user())
+                    .collect(Collectors.joining(", ")),
+                worst.size() > MAX_NAMED_USERS ? ", …" : ""));
       }
     }
     return warnings;
@@ -171,18 +170,16 @@ final class Warnings {
     Map<String, Long> counters = run.whole().counters();
     long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
     long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
-    if (unanswered < Math.max(MIN_UNANSWERED, DefaultThresholds.MAX_SHARE * requests)) {
+    if (unanswered < Math.max(MIN_UNANSWERED, DefaultThresholds.MAX_ERRORS * requests)) {
       return Optional.empty();
     }
     return Optional.of(
-        Notice.of(
+        notice(
             Kind.TARGET,
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d HTTP requests were retried because the target refused them or closed"
-                    + " the connection without an answer; retries are not errors, so check its log",
-                unanswered,
-                requests)));
+            "%,d of %,d HTTP requests were retried because the target refused them or closed"
+                + " the connection without an answer; retries are not errors, so check its log",
+            unanswered,
+            requests));
   }
 
   /**
@@ -201,17 +198,15 @@ final class Warnings {
           long early =
               Math.min(all, run.whole().counters().getOrDefault(Holds.endedEarly(protocol), 0L));
           if (early >= ThresholdTracker.MIN_BEYOND
-              && (double) early / all >= DefaultThresholds.MAX_SHARE) {
+              && (double) early / all >= DefaultThresholds.MAX_ERRORS) {
             warnings.add(
-                Notice.of(
+                notice(
                     Kind.TARGET,
-                    String.format(
-                        Locale.ROOT,
-                        "the target ended %,d of %,d %s connections that the test was holding;"
-                            + " a normal end is not a loss, so check its log and its timeouts",
-                        early,
-                        all,
-                        protocol)));
+                    "the target ended %,d of %,d %s connections that the test was holding;"
+                        + " a normal end is not a loss, so check its log and its timeouts",
+                    early,
+                    all,
+                    protocol));
           }
         });
     return warnings;
@@ -224,14 +219,12 @@ final class Warnings {
       return Optional.empty();
     }
     return Optional.of(
-        Notice.of(
+        notice(
             Kind.TARGET,
-            String.format(
-                Locale.ROOT,
-                "%,d duplicate %s arrived; duplicates are not errors, so check whether the target"
-                    + " handled a request twice",
-                duplicates,
-                duplicates == 1 ? "reply" : "replies")));
+            "%,d duplicate %s arrived; duplicates are not errors, so check whether the target"
+                + " handled a request twice",
+            duplicates,
+            duplicates == 1 ? "reply" : "replies"));
   }
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
@@ -239,8 +232,7 @@ final class Warnings {
     double waited =
         micros(
             run,
-            key ->
-                key.kind() == SeriesKey.Kind.PHASE && key.label().equals(Phase.POOL_WAIT.label()));
+            key -> key.step().equals(SeriesKey.nameOfPhase(key.parent(), Phase.POOL_WAIT.label())));
     // A step that was cut off did not report its wait.
     boolean failuresCount = !run.whole().hasStuck();
     double all =
@@ -260,54 +252,134 @@ final class Warnings {
   }
 
   private static double micros(Measurements run, Predicate<SeriesKey> selected) {
-    Distribution times = run.whole().judged(selected.and(key -> !key.warmUp()));
-    return times.sum();
+    return run.whole().times(selected.and(key -> !key.warmUp())).sum();
   }
 
   /**
-   * Returns a warning for each scenario whose arrivals were cut off, unless a threshold on that has
-   * failed, and for each of which no iteration reached its end.
+   * Returns a warning for each scenario of which arrivals were cut off, or no iteration reached its
+   * end, unless a threshold on that has failed.
    */
-  static List<Notice> interrupted(Measurements run, List<ThresholdEvaluator> thresholds) {
-    List<Selector> reported = new ArrayList<>();
-    for (ThresholdEvaluator each : thresholds) {
-      if (each instanceof InterruptedEvaluator limit && limit.hasFailed(run)) {
-        reported.add(limit.of());
-      }
+  static List<Notice> interrupted(Measurements run, List<ThresholdResult> results) {
+    if (results.stream().anyMatch(it -> it.kind() == INTERRUPTED && it.state() == State.FAILED)) {
+      return List.of();
     }
-    List<Notice> warnings = new ArrayList<>();
-    for (Workload workload : run.plan().plan().workloads()) {
-      for (WeightedScenario scenario : workload.scenarios()) {
-        Selector of = Metric.interrupted(scenario.name()).of();
-        InterruptedEvaluator.Count arrivals = InterruptedEvaluator.Count.of(run, of);
-        boolean isReported = reported.stream().anyMatch(each -> each.covers(scenario.name()));
-        if (arrivals.interrupted() > 0 && !isReported) {
-          warnings.add(Notice.of(Kind.TEST, arrivals.text(run, of)));
-        }
-        if (run.whole().interrupted(workload.name(), scenario.name()) > 0
-            && run.whole()
-                    .count(
-                        key ->
-                            SelectedSeries.matches(of, key)
-                                && key.outcome() == IterationOutcome.SUCCEEDED)
-                == 0) {
-          warnings.add(
-              Notice.of(
-                  Kind.TEST,
-                  "no iteration of scenario \"%s\" reached its end%s"
-                      .formatted(
-                          scenario.name(), arrivals.interrupted() == 0 ? remedy(run, of) : "")));
-        }
-      }
-    }
-
-    return warnings.stream().distinct().toList();
+    return run.whole().unfinished().stream()
+        .filter(each -> each.interrupted() > 0)
+        .filter(
+            each ->
+                run.plan().schedule(each.workload()).hasDueTimes()
+                    || run.measured().scenario(each.scenario()).iterations().succeeded() == 0)
+        .map(
+            each ->
+                new InterruptedReader(
+                        Metric.interrupted().scenario(each.scenario()).selector(),
+                        workload -> workload.name().equals(each.workload()))
+                    .describe(run))
+        .sorted()
+        .map(text -> Notice.of(Kind.TEST, text))
+        .toList();
   }
 
-  private static String remedy(Measurements run, Selector of) {
-    return InterruptedEvaluator.hasConnections(run, of)
-        ? "; " + InterruptedEvaluator.HOLD
-        : "; raise grace(...), or let a loop end with while (it.isActive())";
+  /** Returns a warning for each check without a threshold that often failed, but not always. */
+  static List<Notice> failingChecks(Measurements run) {
+    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
+    return run.whole().checks().stream()
+        .filter(check -> check.failed() >= ThresholdTracker.MIN_BEYOND)
+        .filter(
+            check ->
+                check.failed()
+                    > DefaultThresholds.MAX_ERRORS_OF_NAME * (check.failed() + check.passed()))
+        .filter(check -> run.whole().check(check.name()).passed() > 0)
+        .filter(check -> !limited.contains(Metric.checkRate(check.name())))
+        .map(
+            check ->
+                notice(
+                    Kind.TARGET,
+                    "check \"%s\" of \"%s\" failed %,d of %,d times",
+                    check.name(),
+                    check.scenario(),
+                    check.failed(),
+                    check.failed() + check.passed()))
+        .toList();
+  }
+
+  /**
+   * Returns a warning for each group without a threshold on its errors that often failed although
+   * its iterations did not. A poll can time out every time, while all of its many requests succeed.
+   */
+  static List<Notice> failingGroups(Measurements run) {
+    List<String> limited =
+        run.plan().plan().thresholds().stream()
+            .map(Threshold::metric)
+            .filter(metric -> metric.kind() == Threshold.Kind.ERROR_RATE)
+            .flatMap(metric -> metric.subject().stream())
+            .toList();
+    List<Notice> warnings = new ArrayList<>();
+    for (Stats scenario : run.measured().children()) {
+      long uncaught = scenario.iterations().failed();
+      StatsData.nodes(scenario)
+          .filter(each -> each.kind() == Stats.Kind.GROUP)
+          .filter(group -> !limited.contains(group.name()))
+          .filter(group -> group.failed() >= uncaught + ThresholdTracker.MIN_BEYOND)
+          .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
+          .forEach(
+              group ->
+                  warnings.add(
+                      notice(
+                          Kind.TARGET,
+                          "%s failed %,d of %,d times",
+                          Selection.name(scenario.name(), group.name()),
+                          group.failed(),
+                          group.count())));
+    }
+    return warnings;
+  }
+
+  /** Returns the warning about a default that failed, with the line that would fail the run. */
+  static Notice ofDefault(Threshold threshold, ThresholdResult result, RunPlan plan) {
+    Metric metric = threshold.metric();
+    Selector of = metric.selector();
+    String function =
+        switch (metric.kind()) {
+          case ERROR_RATE -> "errorRate()";
+          case LOST_CONNECTIONS -> "lostConnections()";
+          case FAILED_TIME -> "failedTime(%s)".formatted(literal(metric.subject().orElseThrow()));
+          case SLOWDOWN -> "slowdown()";
+          default -> "max().includingFailures()";
+        };
+    String line =
+        ".threshold(%s%s%s.atMost(%s))"
+            .formatted(
+                function + of.scenario().map(name -> ".scenario(" + literal(name) + ")").orElse(""),
+                of.step().map(name -> ".step(" + literal(name) + ")").orElse(""),
+                of.scope() == Selector.Scope.ITERATIONS ? ".iterations()" : "",
+                metric.kind() == Threshold.Kind.LATENCY
+                    ? "ofSeconds(" + Formats.exact(threshold.bound() / 1e3) + ")"
+                    : Formats.exact(threshold.bound()));
+    boolean isOnTime = DefaultThresholds.ON_TIME.contains(metric.kind());
+    boolean hasUsers = !Selection.workloads(plan, of).stream().allMatch(Schedule::hasDueTimes);
+    String advice =
+        metric.kind() == Threshold.Kind.SLOWDOWN && hasUsers
+            ? "a percentile can miss this, since waiting users make few calls. To fail such a run,"
+                + " add .over(ofSeconds(10)) to the percentile, or add "
+            : "the plan has its own limit on %s. To fail such a run, add "
+                .formatted(isOnTime ? "time" : "errors");
+    return new Notice(
+        Kind.DEFAULT_THRESHOLD,
+        result.expression(),
+        VerdictRules.describe(result) + ": " + result.explanation(),
+        advice + line);
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
+  private static Notice notice(Kind kind, String format, Object... arguments) {
+    return Notice.of(kind, String.format(Locale.ROOT, format, arguments));
+  }
+
+  private static String literal(String name) {
+    return '"'
+        + name.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
+        + '"';
   }
 
   /** Returns a warning for each scenario that did not run after the warm-up. */
@@ -359,14 +431,12 @@ final class Warnings {
           && othersEnded * its.failed() / its.ended()
               >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)) {
         return Optional.of(
-            Notice.of(
+            notice(
                 Kind.DRONE,
-                String.format(
-                    Locale.ROOT,
-                    "%,d of %,d failed iterations ran on %s; check its network and configuration",
-                    its.failed(),
-                    all.failed(),
-                    run.names().get(i))));
+                "%,d of %,d failed iterations ran on %s; check its network and configuration",
+                its.failed(),
+                all.failed(),
+                run.names().get(i)));
       }
     }
     return Optional.empty();

@@ -25,7 +25,7 @@ final class WorstSeconds {
 
   WorstSeconds(Threshold threshold, boolean isTotal) {
     this.tolerated = threshold.holdingFor().toSeconds();
-    Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count + each.overflow);
+    Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count);
     boolean lowerIsWorse = isTotal && threshold.comparison().isMinimum();
     this.worstFirst =
         new TreeSet<>(

@@ -6,7 +6,6 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.CostResultData;
 import java.util.List;
@@ -26,8 +25,7 @@ class CostEvaluatorTest {
   void decidesOnlyWhatWasMeasuredWellEnough(
       double statements, double coverage, boolean hasWarmUp, State expected) {
     Threshold limit = Metric.perIteration(Cost.SQL_STATEMENTS).atMost(5);
-    CostEvaluator evaluator =
-        new CostEvaluator(limit, Origin.PLAN, (Metric.PerIteration) limit.metric());
+    CostEvaluator evaluator = new CostEvaluator(limit);
     CostResult cost = new CostResultData("sqlStatements", statements, 0.1, coverage, List.of());
 
     assertThat(evaluator.result(cost, 0, hasWarmUp).state()).isEqualTo(expected);

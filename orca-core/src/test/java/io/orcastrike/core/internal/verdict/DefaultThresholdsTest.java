@@ -1,276 +1,581 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.checkRate;
+import static io.orcastrike.api.Metric.count;
+import static io.orcastrike.api.Metric.dropped;
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.failedTime;
+import static io.orcastrike.api.Metric.interrupted;
+import static io.orcastrike.api.Metric.lostConnections;
+import static io.orcastrike.api.Metric.max;
+import static io.orcastrike.api.Metric.mean;
+import static io.orcastrike.api.Metric.p50;
+import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Metric.p99;
+import static io.orcastrike.api.Metric.slowdown;
+import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.result.Verdict.FAILED;
+import static io.orcastrike.result.Verdict.PASSED;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Users;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
+/** The table of defaults in docs/verdict.md, row by row. Scenario "a" is broken, and "c" is not. */
 class DefaultThresholdsTest {
-  private static final Users USERS = LoadProfile.users(10).hold(ofSeconds(10));
-  private static final ArrivalRate ARRIVALS =
-      LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(60));
+  private static final ArrivalRate ARRIVALS = arrivalRate(perSecond(10)).hold(ofSeconds(60));
+  private static final LoadProfile USERS = users(10).hold(ofSeconds(60));
+  private static final Threshold ON_ERRORS = errorRate().below(0.99);
+  private static final Threshold ON_TIME = p50().below(ofSeconds(50));
+  private static final Threshold ON_OTHER_ERRORS = errorRate().scenario("c").atMost(1);
+  private static final Threshold ON_OTHER_TIME = p95().scenario("c").below(ofSeconds(50));
 
-  private static List<String> defaults(Plan plan) {
-    return new DefaultThresholds(plan).all().stream().map(Threshold::toString).toList();
-  }
+  /** What happens in a run, whatever its thresholds. */
+  private record Story(LoadProfile load, UnaryOperator<ScriptedRun> script) {
+    /** Everything happens in the last second. */
+    static Story of(LoadProfile load, UnaryOperator<Slices> content) {
+      return new Story(load, run -> run.idle(58).second(content));
+    }
 
-  @Test
-  void appliesUnlessOverriddenByPlan() {
-    assertThat(defaults(Slices.plan()))
-        .containsExactly(
-            "errorRate(a) < 5%",
-            "errorRate(b) < 5%",
-            "errorRate(c) < 5%",
-            "dropped(load) < 5%",
-            "dropped(other) < 5%",
-            "interrupted(a) <= 5%",
-            "interrupted(b) <= 5%",
-            "interrupted(c) <= 5%",
-            "slowdown < 2");
-    assertThat(
-            defaults(
-                Slices.plan(
-                    Metric.errorRate("b").below(0.5),
-                    Metric.dropped("load").below(0.9),
-                    Metric.interrupted().atMost(1))))
-        .containsExactly(
-            "errorRate(a) < 5%", "errorRate(c) < 5%", "dropped(other) < 5%", "slowdown < 2");
-    assertThat(defaults(ScriptedRun.plan(ARRIVALS, Metric.dropped().below(0.9))))
-        .containsExactly("errorRate(a) < 5%", "interrupted(a) <= 5%", "slowdown < 2");
-  }
+    ScriptedRun with(Threshold... thresholds) {
+      Plan.Builder plan =
+          Plan.named("plan")
+              .load("load", load)
+              .scenario("a", it -> {})
+              .load("other", ARRIVALS)
+              .scenario("c", it -> {});
+      List.of(thresholds).forEach(plan::threshold);
+      SeriesKey healthy = Slices.key("c", "", IterationOutcome.SUCCEEDED);
+      return script.apply(
+          new ScriptedRun(plan.build(), 1)
+              .second(s -> s.load("other", 9_000, 9_000, 0, 0).series(healthy, 9_000, 5)));
+    }
 
-  @Test
-  void checksEachScenarioAndWorkloadDespiteOverallThreshold() {
-    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
-        .startsWith("errorRate(a) < 30%", "errorRate(b) < 30%", "errorRate(c) < 30%");
-    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8)))).contains("errorRate(a) < 80%");
-    assertThat(defaults(Slices.plan(Metric.dropped().below(0.9)))).contains("dropped(other) < 90%");
-  }
+    /** Checks that it passes, and that no default is shown. */
+    void passes(Threshold... thresholds) {
+      RunReport report = with(thresholds).report();
+      assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
+      assertThat(report.thresholds()).hasSize(thresholds.length);
+      assertThat(report.warnings()).noneMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
+    }
 
-  @Test
-  void hasNoLimitOnDropsForUsers() {
-    for (Users users : List.of(USERS, USERS.pacing(ofSeconds(1)))) {
-      assertThat(defaults(ScriptedRun.plan(users, Metric.errorRate().below(0.01))))
-          .containsExactly("failedTime(load) < 20%", "slowdown < 2");
+    /** Checks that only a default fails it, and returns the one reason. */
+    String fails(Threshold... thresholds) {
+      RunReport report = with(thresholds).report();
+      assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(FAILED);
+      assertThat(report.thresholds().subList(0, thresholds.length))
+          .allMatch(each -> each.state() == State.PASSED);
+      assertThat(report.reasons()).singleElement().returns(Notice.Kind.THRESHOLD, Notice::kind);
+      return report.reasons().getFirst().toString();
+    }
+
+    /** Checks that it passes, and returns the one warning beside the verdict. */
+    String warns(Threshold... thresholds) {
+      RunReport report = with(thresholds).report();
+      assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
+      assertThat(report.thresholds()).hasSize(thresholds.length);
+      assertThat(report.reasons())
+          .isEqualTo(report.warnings())
+          .singleElement()
+          .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind);
+      return report.reasons().getFirst().toString();
+    }
+
+    /**
+     * Checks a row that the plan's own threshold turns into a warning, and the line that it offers.
+     */
+    void offers(Threshold own, Threshold offered, String source) {
+      fails();
+      fails(ON_OTHER_ERRORS, ON_OTHER_TIME);
+      fails(own.equals(ON_TIME) ? ON_ERRORS : ON_TIME);
+      assertThat(warns(own)).endsWith(" add .threshold(" + source + ")");
+      assertThat(with(offered, own).state()).isEqualTo(State.FAILED);
+      assertThat(with(offered, own).verdict()).isEqualTo(FAILED);
     }
   }
 
-  @Test
-  void failsStarvedSmallWorkload() {
-    RunReport report =
-        ScriptedRun.of()
-            .second(
-                s ->
-                    s.iterations(1_000, 0, 5)
-                        .load("other", 10, 5, 5, 0)
-                        .series(Slices.key("c", "", IterationOutcome.SUCCEEDED), 5, 5))
-            .report();
-
-    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons())
-        .map(Notice::toString)
-        .containsExactly("threshold failed: dropped(other) was 50% (default limit 5%)");
+  /** The test catches the failures of a rare request. */
+  private static Story payments(int succeeded, int failed) {
+    return request("pay", succeeded, failed);
   }
 
-  /** Ten users have 100 s, and each timeout takes 5 s of them. */
-  private static ScriptedRun timeouts(int count, Threshold... thresholds) {
-    return ScriptedRun.of(USERS, thresholds)
-        .seconds(9, s -> s.iterations(100, 0, 10))
-        .second(s -> s.iterations(0, count, 5_000));
+  private static Story request(String name, int succeeded, int failed) {
+    return Story.of(
+        ARRIVALS,
+        s ->
+            s.iterations(100, 0, 5)
+                .requests("page", 10_000, 0, 1)
+                .requests(name, succeeded, failed, 1)
+                .error(name, failed));
   }
 
-  @Test
-  void failsFewTimeoutsThatConsumeMuchUserTime() {
-    assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(timeouts(5).report().reasons())
-        .map(Notice::toString)
-        .containsExactly("threshold failed: failedTime(load) was 25% (default limit 20%)");
-    assertThat(timeouts(5, Metric.failedTime("load").below(0.3)).verdict())
-        .isEqualTo(Verdict.PASSED);
-    assertThat(timeouts(5, Metric.errorRate().below(0.3)).verdict()).isEqualTo(Verdict.PASSED);
+  /** The iterations fail outside of their many requests. */
+  private static Story journeys(int succeeded, int failed) {
+    return Story.of(
+        ARRIVALS, s -> s.iterations(succeeded, failed, 5).requests("page", 10_000, 0, 1));
   }
 
-  @Test
-  void countsTheTimeOfTimeoutsThatTheTestCatches() {
-    ScriptedRun run =
-        ScriptedRun.of(USERS)
-            .seconds(9, s -> s.iterations(100, 0, 10).requests("page", 100, 0, 10))
-            .second(s -> s.iterations(5, 0, 5_000).requests("page", 0, 5, 5_000));
-
-    assertThat(run.report().reasons())
-        .map(Notice::toString)
-        .contains("threshold failed: failedTime(load) was 25% (default limit 20%)");
+  private static Story requests(int succeeded, int failed) {
+    return Story.of(ARRIVALS, s -> s.iterations(10, 0, 5).requests("page", succeeded, failed, 1));
   }
 
-  /** Ten users loop, and four of them fail in the last second, in a step unless it is "". */
-  private static ScriptedRun looping(String step) {
-    return ScriptedRun.of(USERS)
-        .seconds(9, s -> s.requests("page", 100, 0, 10))
-        .second(s -> s.iterations(0, 4, 9_500).requests("page", 100, 4, 10).error(step, 4))
-        .second(s -> s.interrupted(10, 10_000));
+  private static Story checks(int passed, int failed) {
+    return Story.of(ARRIVALS, s -> s.iterations(100, 0, 5).check("a", "ok", passed, failed));
   }
 
-  @Test
-  void judgesAnEndlessLoopByItsRequests() {
-    assertThat(looping("page").verdict()).isEqualTo(Verdict.PASSED);
+  private static Story arrivalsCutOff(LoadProfile load, int cut, int all) {
+    return Story.of(load, s -> s.iterations(all - cut, 0, 5).interrupted(cut, 5));
   }
 
-  @Test
-  void failsAnEndlessLoopThatFailsOutsideOfItsRequests() {
-    assertThat(looping("").verdict()).isEqualTo(Verdict.FAILED);
+  private static Story usersCutOff(int cut, int secondsEach, int otherSeconds) {
+    return Story.of(
+        USERS, s -> s.iterations(otherSeconds, 0, 1_000).interrupted(cut, secondsEach * 1_000L));
   }
 
-  @Test
-  void failsAnEndlessLoopThatFailsInAPhaseOfItsRequests() {
-    ScriptedRun run =
-        ScriptedRun.of(USERS)
-            .seconds(9, s -> s.requests("watch", 100, 0, 10))
-            .second(s -> s.iterations(0, 4, 9_500).error("watch > stream", 4))
-            .second(s -> s.interrupted(10, 10_000));
-
-    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+  private static Story drops(int dropped, int all) {
+    return Story.of(
+        ARRIVALS.maxInFlight(5, ArrivalRate.WhenFull.DROP),
+        s -> s.iterations(all - dropped, 0, 5).load(dropped, 0, dropped));
   }
 
-  private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {
-    return ScriptedRun.of(USERS, thresholds)
-        .second(
-            s ->
-                s.iterations(1_000, 0, 5)
-                    .step("browse", 10_000, 0, 1)
-                    .step("pay", succeeded, failed, 1));
+  /** The ten users have 600 s. */
+  private static Story timeLost(int failures, int seconds) {
+    return Story.of(
+        USERS,
+        s -> s.iterations(1_000, failures, 5).error("", failures).lostToFailures(seconds * 1_000L));
+  }
+
+  private static Story connections(int lost, int opened) {
+    return Story.of(
+        ARRIVALS,
+        s -> s.iterations(10, 0, 5).opened("a", "sse", opened).lost("a", "sse", lost, "reset"));
+  }
+
+  private static Story slowingDown(LoadProfile load, int fromMillis, int toMillis) {
+    return new Story(
+        load,
+        run ->
+            run.seconds(29, pay(10, fromMillis))
+                .idle(toMillis / 1_000)
+                .seconds(30 - toMillis / 1_000, pay(10, toMillis)));
+  }
+
+  /** Nothing finishes from second 10 on, until the waiting requests end beside many new ones. */
+  private static Story stall(int millis, int waiting) {
+    int seconds = Math.round(millis / 1_000f);
+    return new Story(
+        USERS,
+        run ->
+            run.seconds(9, pay(100, 5))
+                .idle(seconds)
+                .second(s -> pay(waiting, millis).apply(s).requests("pay", 50, 0, 5))
+                .seconds(49 - seconds, pay(100, 5)));
+  }
+
+  private static UnaryOperator<Slices> pay(int count, int millis) {
+    return s -> s.iterations(count, 0, millis).requests("pay", count, 0, millis);
   }
 
   @Test
-  void failsAlwaysFailingStepAfterThreeFailures() {
-    assertThat(payments(0, 2).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(payments(1, 99).report().reasons())
-        .map(Notice::toString)
-        .containsExactly(
-            "threshold failed: errorRate(a, step pay) was 99% (default limit 30%); step \"pay\" of"
-                + " \"a\" failed 99 of 100 times");
-  }
-
-  @Test
-  void failsStepWhoseFailuresAreFewAmongAllRequests() {
-    assertThat(payments(8, 3).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(payments(6, 4).verdict()).isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
-  void onlyWarnsAboutMostlyFailingStepIfThePlanExpectsErrors() {
-    Threshold lenient = Metric.errorRate().below(0.1);
-
-    assertThat(payments(5, 5, lenient).report().warnings()).isEmpty();
-    assertThat(payments(4, 6, lenient).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(payments(4, 6, lenient).report().warnings())
-        .map(Notice::toString)
-        .containsExactly("step \"pay\" of \"a\" failed 6 of 10 times");
-  }
-
-  private static ScriptedRun checks(int failed, Threshold... thresholds) {
-    return ScriptedRun.of(USERS, thresholds)
-        .second(s -> s.iterations(1_000, 0, 5).check("a", "ok", 0, failed));
-  }
-
-  @Test
-  void failsAlwaysFailingCheckAfterThreeFailures() {
-    assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(checks(3).report().reasons())
-        .map(Notice::toString)
-        .containsExactly(
-            "threshold failed: checkRate(ok) was 0% (default minimum 2%); check \"ok\" of \"a\""
-                + " failed 3 of 3 times");
-  }
-
-  @Test
-  void yieldsToThresholdsThatAllowAllFailures() {
-    assertThat(
-            List.of(
-                payments(0, 50, Metric.errorRate("a").step("pay").atMost(1)),
-                payments(0, 50, Metric.errorRate().atMost(1)),
-                checks(50, Metric.checkRate("ok").atLeast(0)),
-                timeouts(10, Metric.failedTime("load").atMost(1))))
-        .extracting(ScriptedRun::report)
-        .extracting(RunReport::verdict, RunReport::warnings)
-        .containsOnly(tuple(Verdict.PASSED, List.of()));
-  }
-
-  /** Calls take 100 ms for half a minute, and 3 s from then on. */
-  private static ScriptedRun slowingDown(Plan plan) {
-    return new ScriptedRun(plan, 1)
-        .seconds(30, s -> s.iterations(10, 0, 100).step("pay", 10, 0, 100))
-        .idle(3)
-        .seconds(30, s -> s.iterations(10, 0, 3_000).step("pay", 10, 0, 3_000));
-  }
-
-  @Test
-  void failsSaturatedTargetAndReportsServedRate() {
-    ScriptedRun run = slowingDown(ScriptedRun.plan(ARRIVALS));
-
-    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
-    assertThat(run.result("slowdown").explanation())
+  void failsARequestThatNeverSucceededUnlessAThresholdNamesIt() {
+    payments(0, 2).passes();
+    payments(0, 2).passes(ON_ERRORS);
+    payments(0, 3).fails();
+    assertThat(payments(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "step \"pay\" of \"a\" slowed to 3 s; from 00:30 to 00:59 the target served 8.97/s of"
-                + " 10/s");
-    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(570.0 / 60);
+            "threshold failed: errorRate(scenario a, step pay) was 100% (by default, it must"
+                + " succeed at least once); 3 of 3 calls failed, most often in step \"pay\" of"
+                + " \"a\": broken");
+    payments(1, 99).warns(ON_ERRORS);
+    payments(0, 3).fails(errorRate().scenario("a").atMost(1));
+    payments(0, 3).fails(errorRate().eachRequest().atMost(1));
+    payments(0, 3).fails(errorRate().step("page").atMost(1), ON_OTHER_ERRORS);
+    payments(0, 3).warns(errorRate().step("pay").atMost(1));
+    payments(0, 3).warns(errorRate().scenario("a").step("pay").atMost(1));
   }
 
   @Test
-  void passesConsistentlySlowCalls() {
-    ScriptedRun run = ScriptedRun.of(ARRIVALS).idle(3).seconds(60, s -> s.iterations(10, 0, 3_000));
-
-    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(run.result("slowdown").observed()).hasValue(1);
-    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(10);
+  void failsAScenarioThatNeverSucceededUnlessAThresholdNamesIt() {
+    journeys(0, 2).passes();
+    journeys(0, 3).fails();
+    assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
+        .isEqualTo(
+            "threshold failed: errorRate(scenario a, iterations) was 100% (by default, it must"
+                + " succeed at least once); 3 of 3 iterations failed");
+    journeys(1, 99).warns(ON_ERRORS);
+    journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
+    journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
   }
 
   @Test
-  void allowsSlowdownIfPlanLimitsLatency() {
-    for (Threshold own :
-        List.of(
-            Metric.p95("a").below(ofSeconds(5)),
-            Metric.p95().step("pay").below(ofSeconds(5)),
-            Metric.p95().below(ofSeconds(5)),
-            Metric.slowdown().below(7))) {
-      assertThat(slowingDown(Slices.plan(own)).verdict()).as("%s", own).isEqualTo(Verdict.PASSED);
+  void takesNeitherACutOffNorADroppedIterationForASuccess() {
+    ScriptedRun run =
+        Story.of(
+                ARRIVALS,
+                s ->
+                    s.iterations(0, 98, 5)
+                        .interrupted(2, 5)
+                        .load("load", 1, 0, 0, 1)
+                        .requests("page", 10_000, 0, 1))
+            .with(ON_ERRORS);
+    assertThat(run.verdict()).isEqualTo(FAILED);
+    assertThat(run.reasons().getFirst())
+        .contains("was 98% (by default, it must succeed at least once)");
+  }
+
+  @Test
+  void remembersSuccessesFromBeforeTheFirstFailure() {
+    new Story(
+            ARRIVALS,
+            run ->
+                run.second(pay(1, 5))
+                    .second(s -> s.requests("pay", 0, 3, 5).requests("page", 999, 0, 5)))
+        .warns(ON_ERRORS);
+  }
+
+  @Test
+  void failsACheckThatNeverPassedUnlessAThresholdNamesIt() {
+    checks(0, 2).passes();
+    checks(1, 99).passes();
+    assertThat(checks(0, 3).fails())
+        .isEqualTo(
+            "threshold failed: checkRate(ok) was 0% (by default, it must succeed at least once); it"
+                + " failed 3 of 3 times");
+    checks(0, 3).fails(errorRate().atMost(1));
+    checks(0, 3).passes(checkRate("ok").atLeast(0));
+  }
+
+  @Test
+  void limitsArrivalsThatWereCutOff() {
+    arrivalsCutOff(ARRIVALS, 5, 100).passes();
+    assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
+        .isEqualTo(
+            "threshold failed: interrupted(scenario a) was 6% (default limit 5%); 6 of 100 arrivals"
+                + " of scenario \"a\" were cut off, so their later steps were not tested; raise"
+                + " grace(...) to let them finish");
+    arrivalsCutOff(ARRIVALS, 2, 4).passes();
+    arrivalsCutOff(ARRIVALS, 3, 4).fails();
+    arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
+    arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 51, 100).fails();
+  }
+
+  @Test
+  void limitsTheTimeOfUsersInIterationsThatWereCutOff() {
+    usersCutOff(3, 25, 26).passes();
+    usersCutOff(3, 25, 24).fails();
+    usersCutOff(2, 50, 1).passes();
+  }
+
+  @Test
+  void leavesWhatWasCutOffToThePlansOwnLimitThere() {
+    for (Story story : List.of(arrivalsCutOff(ARRIVALS, 80, 100), usersCutOff(4, 20, 20))) {
+      story.passes(interrupted().atMost(0.9));
+      story.passes(interrupted().scenario("a").atMost(0.9));
+      story.fails(interrupted().scenario("c").atMost(0.9), ON_ERRORS, ON_TIME);
     }
   }
 
   @Test
-  void watchesTheStepsThatThePlansSlowdownLeavesOut() {
-    Plan plan = ScriptedRun.plan(ARRIVALS, Threshold.parse("slowdown(a, step login) < 9"));
-
-    assertThat(slowingDown(plan).result("slowdown < 2").state()).isEqualTo(State.FAILED);
+  void limitsDropsAtThePlansLimit() {
+    drops(10, 1_000).passes();
+    assertThat(drops(11, 1_000).fails())
+        .isEqualTo("threshold failed: dropped(load) was 1.1% (default limit 1%)");
+    drops(2, 10).passes();
+    drops(3, 10).fails();
+    drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);
+    drops(3, 10).passes(dropped("load").atMost(0.3));
+    drops(3, 10).passes(dropped().below(0.01));
   }
 
   @Test
-  void failsSlowdownThatPlanThresholdsCouldMiss() {
-    for (Threshold own :
-        List.of(
-            Metric.p95("b").below(ofSeconds(5)),
-            Metric.p95("a").step("login").below(ofSeconds(5)),
-            Metric.p50().below(ofSeconds(2)))) {
-      assertThat(slowingDown(Slices.plan(own)).result("slowdown").state())
-          .as("%s", own)
-          .isEqualTo(State.FAILED);
+  void failsUsersWhoLostOverHalfOfTheirTimeUnlessThePlanLimitsThat() {
+    timeLost(3, 300).warns(ON_ERRORS);
+    assertThat(timeLost(3, 306).fails(ON_ERRORS))
+        .isEqualTo(
+            "threshold failed: failedTime(load) was 51% (default limit 50%); users spent that"
+                + " share of their time in failed requests and the waits after them, most often in"
+                + " scenario \"a\": broken");
+    timeLost(2, 306).passes();
+    timeLost(3, 306).warns(failedTime("load").atMost(0.6));
+  }
+
+  @Test
+  void limitsTheFailedRequestsOfAScenario() {
+    requests(95, 5).passes();
+    requests(8, 2).passes();
+    requests(12, 3).fails();
+    assertThat(requests(94, 6).fails())
+        .isEqualTo(
+            "threshold failed: errorRate(scenario a) was 6% (default limit 5%); 6 of 100 requests"
+                + " failed");
+    assertThat(requests(94, 6).warns(ON_ERRORS))
+        .isEqualTo(
+            "errorRate(scenario a) was 6% (default limit 5%): 6 of 100 requests failed; the plan"
+                + " has its own limit on errors. To fail such a run, add"
+                + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
+    requests(94, 6)
+        .offers(
+            ON_ERRORS,
+            errorRate().scenario("a").atMost(0.05),
+            "errorRate().scenario(\"a\").atMost(0.05)");
+  }
+
+  @Test
+  void limitsTheFailedIterationsOfAScenario() {
+    journeys(95, 5).passes();
+    journeys(1, 2).passes();
+    journeys(1, 3).fails();
+    journeys(94, 6)
+        .offers(
+            ON_ERRORS,
+            errorRate().scenario("a").iterations().atMost(0.05),
+            "errorRate().scenario(\"a\").iterations().atMost(0.05)");
+  }
+
+  @Test
+  void limitsTheLostConnectionsOfAScenario() {
+    connections(5, 100).passes();
+    connections(2, 2).passes();
+    connections(3, 3).fails();
+    connections(3, 3).warns(lostConnections().atMost(1));
+    connections(6, 100)
+        .offers(
+            ON_ERRORS,
+            lostConnections().scenario("a").atMost(0.05),
+            "lostConnections().scenario(\"a\").atMost(0.05)");
+  }
+
+  @Test
+  void limitsTheFailedRequestsOfOneName() {
+    payments(70, 30).passes();
+    payments(1, 2).passes();
+    payments(1, 3).fails();
+    payments(69, 31)
+        .offers(
+            ON_ERRORS,
+            errorRate().scenario("a").step("pay").atMost(0.3),
+            "errorRate().scenario(\"a\").step(\"pay\").atMost(0.3)");
+  }
+
+  @Test
+  void limitsFailedTime() {
+    timeLost(3, 120).passes();
+    timeLost(2, 126).passes();
+    timeLost(3, 126)
+        .offers(ON_ERRORS, failedTime("load").atMost(0.2), "failedTime(\"load\").atMost(0.2)");
+  }
+
+  @Test
+  void limitsTheSlowdownOfArrivalsAndOfUsers() {
+    for (LoadProfile load : List.of(ARRIVALS, USERS)) {
+      slowingDown(load, 10, 990).passes();
+      slowingDown(load, 1_500, 2_900).passes();
+      slowingDown(load, 1_500, 3_100).fails();
+      slowingDown(load, 10, 1_050)
+          .offers(
+              ON_TIME, slowdown().scenario("a").atMost(2), "slowdown().scenario(\"a\").atMost(2)");
     }
+  }
+
+  @Test
+  void limitsAStall() {
+    stall(17_400, 10).passes();
+    stall(17_600, 10).passes();
+    stall(30_000, 2).passes();
+    assertThat(stall(18_400, 3).fails())
+        .startsWith("threshold failed: max(scenario a) including failures was 18,4")
+        .endsWith(
+            " ms (default limit 18000 ms); workload \"load\" stalled: nothing finished"
+                + " from 00:10 to 00:28, while step \"pay\" of \"a\" waited for a response");
+    stall(18_400, 3)
+        .offers(
+            ON_TIME,
+            max().includingFailures().scenario("a").atMost(ofSeconds(18)),
+            "max().includingFailures().scenario(\"a\").atMost(ofSeconds(18))");
+  }
+
+  @Test
+  void softensAStallByAThresholdOnAnyScenarioOfItsWorkload() {
+    assertThat(stallOfTwoScenarios(ON_ERRORS).verdict()).isEqualTo(FAILED);
+    for (String scenario : List.of("a", "b")) {
+      RunReport report = stallOfTwoScenarios(p50().scenario(scenario).below(ofSeconds(50)));
+      assertThat(report.verdict()).as(scenario).isEqualTo(PASSED);
+      assertThat(report.reasons())
+          .singleElement()
+          .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind);
+    }
+  }
+
+  private static RunReport stallOfTwoScenarios(Threshold own) {
+    Plan plan =
+        Plan.named("plan")
+            .load("load", USERS)
+            .scenario("a", it -> {})
+            .scenario("b", it -> {})
+            .threshold(own)
+            .build();
+    SeriesKey second = Slices.key("b", "", IterationOutcome.SUCCEEDED);
+    ScriptedRun run = new ScriptedRun(plan, 1).second(s -> s.load(9, 9, 0).series(second, 9, 5));
+    return stall(18_400, 3).script().apply(run).report();
+  }
+
+  @Test
+  void explainsWhyALimitOnTimeMissedASlowdown() {
+    assertThat(slowingDown(USERS, 10, 3_000).warns(ON_TIME))
+        .matches(
+            "slowdown\\(scenario a\\) was [56][.0-9]* \\(default limit 2\\): step \"pay\" of \"a\""
+                + " became slower from 00:\\d\\d on, until nine in ten of its calls took about 3 s"
+                + " or more; a percentile can miss this.* add .over\\(ofSeconds\\(10\\)\\) .*");
+  }
+
+  @Test
+  void isSoftenedByAnyThresholdThatCoversARequestOfTheScenario() {
+    for (Metric.ErrorRate own :
+        List.of(
+            errorRate().scenario("a"),
+            errorRate().step("page"),
+            errorRate().eachRequest(),
+            errorRate().iterations())) {
+      payments(5, 5).warns(own.atMost(1));
+    }
+    for (Metric.Latency own :
+        List.of(
+            mean(),
+            max().scenario("a"),
+            p99().step("pay"),
+            p95().eachRequest(),
+            p95().iterations())) {
+      slowingDown(USERS, 10, 3_000).warns(own.below(ofSeconds(5)));
+    }
+    slowingDown(USERS, 10, 3_000).warns(slowdown().below(7));
+    slowingDown(USERS, 10, 3_000).fails(throughput().above(perSecond(1)), count().above(1));
+  }
+
+  @Test
+  void doesNotDependOnTheValueOfThePlansThreshold() {
+    for (Story story :
+        List.of(
+            payments(0, 3),
+            payments(5, 5),
+            journeys(94, 6),
+            requests(94, 6),
+            checks(0, 3),
+            drops(3, 10),
+            timeLost(3, 126),
+            timeLost(3, 306),
+            slowingDown(USERS, 10, 3_000),
+            stall(18_400, 3))) {
+      List<String> reasons =
+          story.with(errorRate().atMost(0.01), p50().below(ofMillis(6))).reasons();
+      assertThat(reasons).isNotEmpty();
+      for (double bound : new double[] {0.05, 0.06, 0.3, 0.99, 1}) {
+        assertThat(
+                story
+                    .with(errorRate().atMost(bound), p50().below(ofMillis((long) (bound * 50_000))))
+                    .reasons())
+            .isEqualTo(reasons);
+      }
+    }
+  }
+
+  @Test
+  void namesEachOfTwoRequestsThatFailedEquallyOften() {
+    Story both =
+        Story.of(
+            ARRIVALS,
+            s -> pay(1_000, 5).apply(s).requests("ads", 0, 9, 1).requests("tips", 0, 9, 1));
+    assertThat(both.with().report().thresholds())
+        .map(ThresholdResult::subject)
+        .containsExactlyInAnyOrder("ads", "tips");
+  }
+
+  @Test
+  void offersNoLineToARunThatFailsAnyway() {
+    assertThat(payments(5, 5).with(errorRate().atMost(0)).report().warnings())
+        .isNotEmpty()
+        .allMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
+        .allMatch(each -> each.explanation().isEmpty());
+  }
+
+  @Test
+  void escapesANameInTheLineThatItOffers() {
+    assertThat(request("a\"b\\c$0\n", 5, 5).warns(ON_ERRORS))
+        .endsWith(".step(\"a\\\"b\\\\c$0\\n\").atMost(0.3))");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Anomaly.class)
+  void failsOneBadWriteUnlessThePlanLimitsThat(Anomaly anomaly) {
+    Anomaly another = anomaly == Anomaly.LOST ? Anomaly.DUPLICATED : Anomaly.LOST;
+    assertThat(writes(anomaly, 0, ON_ERRORS)).isEqualTo(PASSED);
+    assertThat(writes(anomaly, 1, ON_ERRORS)).isEqualTo(FAILED);
+    assertThat(writes(anomaly, 1, another.of("orders").atMost(9))).isEqualTo(FAILED);
+    assertThat(writes(anomaly, 1, anomaly.of("orders").atMost(1))).isEqualTo(PASSED);
+  }
+
+  private static Verdict writes(Anomaly anomaly, int count, Threshold threshold) {
+    Function<Anomaly, Optional<AffectedWrites>> affected =
+        each -> Optional.of(new AffectedWrites(each == anomaly ? count : 0, List.of(), List.of()));
+    LedgerResult found =
+        LedgerResultDataBuilder.builder()
+            .name("orders")
+            .prefix("run")
+            .attempted(9)
+            .acknowledged(9)
+            .found(OptionalLong.of(9))
+            .lost(affected.apply(Anomaly.LOST))
+            .duplicated(affected.apply(Anomaly.DUPLICATED))
+            .unexpected(affected.apply(Anomaly.UNEXPECTED))
+            .failure("")
+            .gap("")
+            .build();
+    Plan plan =
+        Plan.named("plan")
+            .load("load", USERS)
+            .scenario("a", it -> {})
+            .verify(Ledger.named("orders"), ofSeconds(1), (run, ids) -> {})
+            .threshold(threshold)
+            .build();
+    return new ScriptedRun(plan, 1)
+        .second(pay(9, 5))
+        .report(end -> end.verified(new Verified(List.of(found), List.of())))
+        .verdict();
+  }
+
+  @Test
+  void failsAFinalCheckWhateverThePlanAllows() {
+    Verified violated =
+        new Verified(List.of(), List.of(new Verified.FinalCheck("stock", State.FAILED, "")));
+    assertThat(requests(9, 0).with(ON_ERRORS).report(end -> end.verified(violated)).verdict())
+        .isEqualTo(FAILED);
   }
 }

@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,7 @@ class FirstBreachTest {
 
   @Test
   void timesEveryDefaultOnFailures() {
+    AtomicLong lost = new AtomicLong();
     ScriptedRun run =
         ScriptedRun.of(USERS)
             .seconds(20, GOOD)
@@ -88,11 +90,12 @@ class FirstBreachTest {
                     s.iterations(0, 100, 400)
                         .step("pay", 0, 100, 5)
                         .check("a", "ok", 0, 9)
-                        .users(43));
+                        .users(43)
+                        .lostToFailures(lost.addAndGet(40_000)));
 
     assertThat(run.report().thresholds())
         .filteredOn(result -> result.state() == State.FAILED)
-        .hasSize(4)
+        .hasSize(3)
         .allSatisfy(
             result -> {
               assertThat(result.firstBreach()).as(result.expression()).hasValue(21);

@@ -6,16 +6,15 @@ import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -66,19 +65,8 @@ class LateThroughputTest {
     assertThat(rates.seconds()).isEqualTo(18);
     assertThat(rates.workloadSeconds()).isEqualTo(Map.of("load", 10.0, "other", 8.0));
     assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
-    assertThat(rates.throughput().orElseThrow()).isEqualTo(10);
+    assertThat(run.report().measured().throughput()).as("workloads are added").hasValue(20);
     assertThat(run.state()).isEqualTo(State.PASSED);
-  }
-
-  @Test
-  void assumesTheMeasuredRateForALateWarmUpWhileAnotherWorkloadIsMeasured() {
-    ScriptedRun both = startingWith(arrivalRate(perSecond(10)).hold(ofSeconds(30)));
-
-    both.seconds(22, first(10)).seconds(8, second -> late(10).apply(first(10).apply(second)));
-
-    // 10/s for 30 s, and another 10/s for 10 s
-    assertThat(both.report().rates().throughput().orElseThrow())
-        .isCloseTo(400 / 30.0, within(1e-9));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -68,28 +69,24 @@ class LostConnectionsModelTest {
     return sockets;
   }
 
-  /** The rule as docs/measuring.md states it, for a limit of 5%. */
+  /** The rule as docs/verdict.md states it, for a limit of 5%. */
   private static boolean breaks(List<Socket> all, Predicate<Socket> lost, boolean isDefault) {
-    boolean breaks = tooMany(all, lost, isDefault ? 3 : 1);
-    for (String protocol : PROTOCOLS) {
-      List<Socket> its = all.stream().filter(each -> each.protocol.equals(protocol)).toList();
-      breaks |= tooMany(its, lost, 3);
-      for (String name : SCENARIOS) {
-        breaks |=
-            tooMany(its.stream().filter(each -> each.scenario.equals(name)).toList(), lost, 3);
-      }
+    if (!isDefault) {
+      return tooMany(all, lost, 1);
     }
-    return breaks;
+    return SCENARIOS.stream()
+        .map(name -> all.stream().filter(each -> each.scenario.equals(name)).toList())
+        .anyMatch(its -> tooMany(its, lost, 3));
   }
 
   private static boolean tooMany(List<Socket> group, Predicate<Socket> lost, int least) {
     long count = group.stream().filter(lost).count();
-    return count >= least && count * 20 >= group.size();
+    return count >= least && count * 20 > group.size();
   }
 
   /** Each drone reports all its seconds before the next one does. */
   private static State evaluate(List<Socket> sockets, List<Integer> frozenAt, boolean isDefault) {
-    Plan plan = isDefault ? Slices.plan() : Slices.plan(lostConnections().below(0.05));
+    Plan plan = isDefault ? Slices.plan() : Slices.plan(lostConnections().atMost(0.05));
     ScriptedRun run = new ScriptedRun(plan, DRONES);
     for (int drone = 0; drone < DRONES; drone++) {
       for (int second = 0; second < SECONDS; second++) {
@@ -108,7 +105,7 @@ class LostConnectionsModelTest {
     return run.report().thresholds().stream()
         .filter(each -> each.expression().startsWith("lostConnections"))
         .map(ThresholdResult::state)
-        .findFirst()
-        .orElse(State.PASSED); // a default with too few losses is not listed
+        .min(Comparator.comparing(state -> state != State.FAILED))
+        .orElse(State.PASSED); // a default that passed is not listed
   }
 }

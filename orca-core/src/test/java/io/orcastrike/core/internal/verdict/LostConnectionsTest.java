@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.lostConnections;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +13,6 @@ import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Verdict;
 import org.junit.jupiter.api.Test;
 
 class LostConnectionsTest {
@@ -24,57 +24,28 @@ class LostConnectionsTest {
   }
 
   @Test
-  void failsFromFivePercentAndThreeLosses() {
-    assertThat(losing(3, 60).verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(losing(3, 61).result("lostConnections").state()).isEqualTo(State.PASSED);
-    assertThat(losing(2, 2).verdict()).isEqualTo(Verdict.PASSED);
-  }
-
-  @Test
   void appliesWithoutConnectionsOnlyIfPlanned() {
     assertThat(losing(0, 0).report().thresholds())
         .extracting(ThresholdResult::kind)
         .doesNotContain(Threshold.Kind.LOST_CONNECTIONS);
     assertThat(losing(0, 0, lostConnections().below(0.1)).state()).isEqualTo(State.NO_DATA);
+    assertThat(losing(1, 999, lostConnections().atMost(0)).state()).isEqualTo(State.FAILED);
   }
 
   @Test
-  void namesWorstGroupAndCommonestReasonAmongManyHealthyStreams() {
+  void namesTheScenarioAndTheCommonestReason() {
     ScriptedRun run =
         losing(7, 10)
             .second(
                 s ->
-                    s.opened("a", "sse", 9_000)
-                        .opened("b", "websocket", 9_000)
-                        .lost("a", "websocket", 1, "close code 1011"));
+                    s.opened("b", "websocket", 9_000).lost("a", "websocket", 1, "close code 1011"));
 
     assertThat(run.report().reasons())
         .map(Notice::toString)
         .containsExactly(
-            "threshold failed: lostConnections was 80% (default limit 5%); lost 8 of 10 websocket"
-                + " connections of scenario \"a\", most often: reset");
+            "threshold failed: lostConnections(scenario a) was 80% (default limit 5%); lost 8 of 10"
+                + " connections, most often: reset");
     assertThat(run.result().firstBreach()).hasValue(4);
-  }
-
-  @Test
-  void addsUpFewLossesOfSeveralScenarios() {
-    assertThat(
-            losing(2, 2)
-                .second(s -> s.opened("b", "sse", 2).lost("b", "sse", 2, "reset"))
-                .verdict())
-        .isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
-  void yieldsToPlanOnlyInSelectedScenarios() {
-    assertThat(losing(9, 10, lostConnections().atMost(1)).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(losing(9, 10, lostConnections("a").atMost(1)).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(
-            losing(9, 10, lostConnections("b").atMost(1))
-                .second(s -> s.opened("b", "sse", 1))
-                .verdict())
-        .isEqualTo(Verdict.FAILED);
-    assertThat(losing(1, 999, lostConnections().atMost(0)).verdict()).isEqualTo(Verdict.FAILED);
   }
 
   @Test
@@ -83,6 +54,19 @@ class LostConnectionsTest {
         .isEqualTo(State.UNDECIDED);
     assertThat(losing(0, 10).second(s -> s.late(50).lost("a", "websocket", 9, "idle")).state())
         .isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void lossesAfterFreezeAlsoExcuseTheErrorRate() {
+    assertThat(errorRateAfter(2_000, 9)).isEqualTo(State.UNDECIDED);
+    assertThat(errorRateAfter(50, 9)).isEqualTo(State.FAILED);
+    assertThat(errorRateAfter(2_000, 1)).as("one failure for each loss").isEqualTo(State.FAILED);
+  }
+
+  private static State errorRateAfter(long lateMillis, long lost) {
+    return losing(0, 10, errorRate().below(0.01))
+        .second(s -> s.late(lateMillis).lost("a", "websocket", lost, "idle").iterations(0, 9, 5))
+        .state();
   }
 
   @Test
@@ -96,16 +80,9 @@ class LostConnectionsTest {
   }
 
   @Test
-  void namesCertainLossesEvenIfExcusedOnesHaveAHigherShare() {
-    ScriptedRun run = losing(5, 10).second(s -> s.late(2_000).lost("b", "sse", 99, "idle"));
-
-    assertThat(run.state()).isEqualTo(State.FAILED);
-    assertThat(run.result().explanation()).startsWith("lost 5 of 10 websocket connections");
-  }
-
-  @Test
   void isInconclusiveIfMissingDataCouldChangeIt() {
-    assertThat(losing(0, 10).stateWithMissing(10)).isEqualTo(State.INCONCLUSIVE);
+    assertThat(losing(0, 10, lostConnections().atMost(0.05)).stateWithMissing(10))
+        .isEqualTo(State.INCONCLUSIVE);
   }
 
   @Test
@@ -134,9 +111,9 @@ class LostConnectionsTest {
             .second(s -> s.interrupted(10, 5));
 
     assertThat(run.report().reasons())
-        .map(Notice::text)
+        .map(Notice::toString)
         .satisfiesExactly(
-            first -> assertThat(first).contains("lostConnections was 100%"),
+            first -> assertThat(first).contains("lostConnections(scenario a) was 100%"),
             second -> assertThat(second).contains("call hold()"));
   }
 }

@@ -9,13 +9,12 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.RatesDataBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each metric measures, and how uncertain that is. */
 class MetricValuesTest {
@@ -60,8 +60,9 @@ class MetricValuesTest {
   void readsIterationsAndStepsSeparately() {
     content = s -> s.succeeded(5, 30).step("card", 7, 0, 3);
 
-    assertMillis(Metric.p50(), 30);
-    assertMillis(Metric.p50("a").step("card"), 3);
+    assertMillis(Metric.p50(), 3);
+    assertMillis(Metric.p50().iterations(), 30);
+    assertMillis(Metric.p50().scenario("a").step("card"), 3);
     assertMillis(Metric.max().step("card"), 3);
   }
 
@@ -74,8 +75,8 @@ class MetricValuesTest {
                 .series(Slices.key("b", "", IterationOutcome.SUCCEEDED), 5, 90)
                 .series(warm, 50, 900);
 
-    assertMillis(Metric.max("a"), 10);
-    assertMillis(Metric.max("b"), 90);
+    assertMillis(Metric.max().scenario("a"), 10);
+    assertMillis(Metric.max().scenario("b"), 90);
     assertMillis(Metric.mean(), 50);
     assertThat(value(Metric.throughput().above(perSecond(1)))).isEqualTo(10);
   }
@@ -88,53 +89,11 @@ class MetricValuesTest {
                 .series(Slices.key("a", "", IterationOutcome.INTERRUPTED), 100, 10)
                 .step("cart", 96, 0, 10)
                 .step("card", 1, 3, 10);
-
-    assertThat(value(Metric.errorRate().below(0.01))).isEqualTo(0.05);
-    assertThat(value(Metric.errorRate("a").step("card").below(0.01))).isEqualTo(0.75);
-  }
-
-  @Test
-  void reportMeasuresWhatThresholdsObserve() {
-    SeriesKey warm = new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true);
-    content =
-        s ->
-            s.iterations(90, 10, 30)
-                .series(warm, 50, 900)
-                .requests("cart", 96, 0, 10)
-                .requests("card", 60, 40, 3);
-    RunReport report = ScriptedRun.of().second(content).report();
-
-    for (Metric.Latency metric :
-        List.of(
-            Metric.p95(),
-            Metric.max("a"),
-            Metric.mean().step("card"),
-            Metric.p95().allRequests(),
-            Metric.p50().eachRequest())) {
-      assertThat(report.measured(metric).orElseThrow().toNanos() / 1e6)
-          .as("%s", metric)
-          .isCloseTo(value(metric.below(BOUND)), within(1e-6));
-    }
-    for (Metric.ErrorRate metric :
-        List.of(
-            Metric.errorRate(),
-            Metric.errorRate("a").allRequests(),
-            Metric.errorRate().step("card"),
-            Metric.errorRate().eachRequest())) {
-      assertThat(report.measured(metric)).as("%s", metric).hasValue(value(metric.below(0.01)));
-    }
-    for (Metric.Throughput metric :
-        List.of(
-            Metric.throughput(),
-            Metric.throughput("a"),
-            Metric.throughput().allRequests(),
-            Metric.throughput("a").allRequests(),
-            Metric.throughput().step("cart"),
-            Metric.throughput().eachRequest())) {
-      assertThat(report.measured(metric))
-          .as("%s", metric)
-          .hasValue(value(metric.above(perSecond(1_000))));
-    }
+    assertThat(value(Metric.errorRate().iterations().below(0.01))).isEqualTo(0.05);
+    assertThat(value(Metric.errorRate().below(0.01)))
+        .as("7 failed outside of a request")
+        .isEqualTo(10.0 / 107);
+    assertThat(value(Metric.errorRate().scenario("a").step("card").below(0.01))).isEqualTo(0.75);
   }
 
   /** A steady load puts the journeys that it cuts off in this series. */
@@ -143,37 +102,8 @@ class MetricValuesTest {
     SeriesKey cutOff = new SeriesKey("load", "a", "", IterationOutcome.INTERRUPTED, true);
     content = s -> s.iterations(80, 20, 30).series(cutOff, 100, 900);
 
-    assertThat(ScriptedRun.of().second(content).report().measured(Metric.errorRate()))
+    assertThat(ScriptedRun.of().second(content).report().measured().iterations().errorRate())
         .hasValue(0.2);
-  }
-
-  @Test
-  void reportCountsAllCallsOfAGroupThatFailedByItself() {
-    SeriesKey pay =
-        Slices.key("a", "", IterationOutcome.SUCCEEDED).withStep(SeriesKey.Kind.GROUP, "", "pay");
-    content = s -> s.iterations(9, 1, 30).series(pay, 9, 5).step("pay", 0, 1, 5);
-    Metric.Throughput each = Metric.throughput().eachRequest();
-
-    assertThat(ScriptedRun.of().second(content).report().measured(each))
-        .hasValue(9)
-        .hasValue(value(each.above(perSecond(1_000))));
-  }
-
-  @Test
-  void reportHasNoValueForWhatWasNotMeasured() {
-    RunReport report =
-        ScriptedRun.of()
-            .second(s -> s.failed(5, 30).step("cart", 5, 0, 3).step("card", 0, 5, 3))
-            .report();
-
-    assertThat(report.measured(Metric.p95())).isEmpty();
-    assertThat(report.measured(Metric.p95().step("card"))).isEmpty();
-    assertThat(report.measured(Metric.p95().eachRequest())).isEmpty();
-    assertThat(report.measured(Metric.errorRate().step("typo"))).isEmpty();
-    assertThat(report.measured(Metric.throughput().step("typo"))).isEmpty();
-    assertThat(report.measured(Metric.throughput("typo"))).isEmpty();
-    assertThat(report.measured(Metric.throughput().step("card"))).hasValue(0);
-    assertThat(ScriptedRun.of().report().measured(Metric.throughput())).isEmpty();
   }
 
   @Test
@@ -205,12 +135,14 @@ class MetricValuesTest {
   }
 
   @Test
-  void readsThroughputEvenIfNothingEnded() {
+  void dividesThroughputByIdleSecondsAsWell() {
     Threshold threshold = Metric.throughput().above(perSecond(5));
     content = s -> s.iterations(50, 50, 1);
 
     assertThat(run(threshold).idle(3).result().observed()).hasValue(12.5);
-    assertThat(ScriptedRun.of(threshold).idle(4).result().observed()).hasValue(0);
+    assertThat(ScriptedRun.of(threshold).second(s -> s.failed(5, 1)).result().observed())
+        .hasValue(0);
+    assertThat(ScriptedRun.of(threshold).idle(4).state()).isEqualTo(State.NO_DATA);
     assertThat(ScriptedRun.of(threshold).state()).isEqualTo(State.NO_DATA);
   }
 
@@ -227,18 +159,13 @@ class MetricValuesTest {
             .idle(6)
             .second(s -> s.iterations(1, 0, 7_000));
 
-    assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
+    assertThat(run.result().observed().orElseThrow()).isEqualTo(9.7);
+    assertThat(run.report().measured().afterLoad()).isEqualTo(1);
     assertThat(run.report().rates())
-        .isEqualTo(
-            RatesDataBuilder.builder()
-                .seconds(10)
-                .workloadSeconds(Map.of("load", 10.0))
-                .planned(OptionalDouble.of(10))
-                .started(OptionalDouble.of(10))
-                .throughput(OptionalDouble.of(9.8))
-                .requests(OptionalDouble.of(0))
-                .scenarioThroughput(Map.of("a", 9.8))
-                .build());
+        .returns(10.0, Rates::seconds)
+        .returns(Map.of("load", 10.0), Rates::workloadSeconds)
+        .returns(OptionalDouble.of(10), Rates::planned)
+        .returns(OptionalDouble.of(10), Rates::started);
   }
 
   @Test
@@ -250,28 +177,6 @@ class MetricValuesTest {
     assertThat(run(Metric.dropped().below(0.101)).state()).isEqualTo(State.UNDECIDED);
     assertThat(run(Metric.dropped().below(0.151)).state()).isEqualTo(State.PASSED);
     assertThat(run(Metric.dropped("other").below(0.05)).state()).isEqualTo(State.NO_DATA);
-  }
-
-  @Test
-  void countsArrivalsDroppedAtTheLimitAsSlowerThanAnyBound() {
-    content =
-        s ->
-            s.load("load", 100, 90, 10, 0)
-                .load("other", 900, 900, 0, 0)
-                .succeeded(90, 1)
-                .series(Slices.key("c", "", IterationOutcome.SUCCEEDED), 900, 1);
-
-    assertMillis(Metric.p50("a"), 1);
-    assertMillis(Metric.p90("a"), 1);
-    assertMillis(Metric.p99("c"), 1);
-    assertMillis(Metric.p95(), 1);
-    for (Metric.Latency metric : List.of(Metric.p95("a"), Metric.max("a"))) {
-      ThresholdResult result = run(metric.below(BOUND)).result();
-      assertThat(result.state()).isEqualTo(State.FAILED);
-      assertThat(result.observed()).isEmpty();
-      assertThat(result.explanation())
-          .contains("dropped by the in-flight limit", "slower than any limit");
-    }
   }
 
   @Test
@@ -323,6 +228,100 @@ class MetricValuesTest {
       assertThat(run(threshold).state()).isEqualTo(State.PASSED);
       assertThat(run(threshold).result().explanation())
           .matches("with only %s values, p[0-9.]+ equals the maximum".formatted(enough - 1));
+    }
+  }
+
+  @Test
+  void givesArrivalsThatWereDroppedNoTime() {
+    content = s -> s.iterations(50, 0, 1).load(50, 0, 50);
+    assertMillis(Metric.max(), 1);
+    assertThat(run(Metric.p95().below(BOUND)).state()).isEqualTo(State.PASSED);
+    assertThat(value(Metric.errorRate().below(0.01))).isZero();
+  }
+
+  @Test
+  void countsRequestsOfAnyOutcome() {
+    content = s -> s.iterations(10, 0, 5).requests("cart", 20, 5, 1).requests("pay", 4, 0, 1);
+    assertThat(run(Metric.count().atLeast(29)).state()).isEqualTo(State.PASSED);
+    assertThat(run(Metric.count().above(29)).state()).isEqualTo(State.FAILED);
+    assertThat(run(Metric.count().atMost(29)).state()).isEqualTo(State.PASSED);
+    assertThat(run(Metric.count().below(29)).state()).isEqualTo(State.FAILED);
+    assertThat(value(Metric.count().eachRequest().atLeast(1))).isEqualTo(4);
+    assertThat(value(Metric.count().eachRequest().atMost(99))).isEqualTo(25);
+  }
+
+  @Test
+  void countsAStepThatNeverRanAsZero() {
+    content = s -> s.iterations(10, 0, 5).requests("cart", 20, 0, 1);
+    assertThat(run(Metric.count().step("refund").atMost(0)).state()).isEqualTo(State.PASSED);
+    assertThat(run(Metric.count().step("refund").atLeast(1)).reasons())
+        .singleElement()
+        .asString()
+        .startsWith(
+            "threshold failed: count(step refund) was 0 (minimum 1); step \"refund\" was not"
+                + " recorded (steps: \"cart\"");
+  }
+
+  @Test
+  void readsShares() {
+    content = s -> s.iterations(1, 0, 1).share("cached", 9, 10);
+    Metric.WithBothLimits cached = Metric.share("cached");
+    assertThat(run(cached.atLeast(0.9)).state()).isEqualTo(State.PASSED);
+    assertThat(run(cached.atMost(0.9)).state()).isEqualTo(State.PASSED);
+    assertThat(run(cached.atMost(1)).state()).isEqualTo(State.PASSED);
+    assertThat(run(cached.atLeast(0)).state()).isEqualTo(State.PASSED);
+    assertThat(run(cached.below(0.9)).state()).isEqualTo(State.FAILED);
+    assertThat(run(cached.above(0.95)).reasons())
+        .containsExactly("threshold failed: share(cached) was 90% (minimum 95%)");
+    assertThat(run(Metric.share("cahced").above(0.5)).reasons())
+        .containsExactly(
+            "threshold has no data: share(cahced) (minimum 50%); share \"cahced\" was not recorded"
+                + " (shares: \"cached\")");
+  }
+
+  @Test
+  void hasNoDataForAShareOfADistribution() {
+    ScriptedRun run =
+        ScriptedRun.of(Metric.share("score").above(0.5))
+            .second(s -> s.iterations(10, 0, 5).value("score", 0.8, 1));
+
+    assertThat(run.state()).isEqualTo(State.NO_DATA);
+    assertThat(run.result().explanation()).startsWith("share \"score\" was not recorded");
+  }
+
+  @Test
+  void judgesWindowsOfAShare() {
+    Threshold cached = Metric.share("cached").above(0.8);
+    ScriptedRun run =
+        ScriptedRun.of(
+                cached,
+                cached.over(ofSeconds(2)),
+                cached.over(ofSeconds(2)).holdingFor(ofSeconds(2)))
+            .seconds(20, s -> s.share("cached", 10, 10))
+            .seconds(2, s -> s.share("cached", 5, 10))
+            .seconds(5, s -> s.share("cached", 10, 10));
+    assertThat(run.report().thresholds())
+        .extracting(ThresholdResult::state)
+        .containsExactly(State.PASSED, State.FAILED, State.PASSED);
+    assertThat(run.report().thresholds().get(1).observed()).hasValue(0.5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.001, 0.1, 0.42, 0.7, 19.9, 1_250})
+  void meetsALimitThatEqualsAFraction(double price) {
+    for (Metric.WithBothLimits metric :
+        List.of(Metric.meanOf("v"), Metric.maxOf("v"), Metric.percentileOf("v", 50))) {
+      ScriptedRun run =
+          ScriptedRun.of(
+                  metric.atMost(price),
+                  metric.atLeast(price),
+                  metric.below(price),
+                  metric.above(price))
+              .seconds(7, s -> s.value("v", price, price, price));
+      assertThat(run.report().thresholds())
+          .as("%s", metric)
+          .extracting(ThresholdResult::state)
+          .containsExactly(State.PASSED, State.PASSED, State.FAILED, State.FAILED);
     }
   }
 }

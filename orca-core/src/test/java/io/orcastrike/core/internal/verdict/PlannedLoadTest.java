@@ -99,25 +99,14 @@ class PlannedLoadTest {
   }
 
   @Test
-  void countsWaitsAfterFailuresAsFailedTime() {
+  void dividesFailedTimeByTheTimeOfAllUsers() {
     ScriptedRun run =
         ScriptedRun.of(TWENTY, Metric.failedTime("load").below(0.2))
             .seconds(9, s -> s.iterations(100, 0, 5))
-            .second(s -> s.iterations(100, 20, 0).waitedAfterFailures(60_000));
+            .second(s -> s.iterations(100, 20, 0).lostToFailures(60_000));
 
     assertThat(run.result().observed().orElseThrow()).isBetween(0.299, 0.301);
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
-  void judgesLoopsThatAskWhetherToGoOnByTheirRequests() {
-    ScriptedRun run =
-        ScriptedRun.of(TWENTY, Metric.errorRate().allRequests().below(0.01))
-            .seconds(5, s -> s.requests("page", 999, 0, 5))
-            .seconds(5, s -> s.requests("page", 999, 0, 5).failedLoops("page", 4, 5_000))
-            .second(s -> s.iterations(20, 0, 4_000));
-
-    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
   }
 
   @Test

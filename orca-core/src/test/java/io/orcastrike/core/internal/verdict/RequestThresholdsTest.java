@@ -10,11 +10,10 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Thresholds on the requests of ten visitors a second, for ten seconds. */
 class RequestThresholdsTest {
   private static final LoadProfile USERS = LoadProfile.users(100).hold(Duration.ofSeconds(10));
-  private static final Threshold RATE = Metric.throughput().allRequests().above(perSecond(96));
+  private static final Threshold RATE = Metric.throughput().above(perSecond(96));
   private static final ArrivalRate LOAD = arrivalRate(perSecond(10)).hold(ofSeconds(10));
 
   /** Each visitor makes nine requests of 100 ms, and one of 900 ms. */
@@ -50,18 +49,10 @@ class RequestThresholdsTest {
 
   @Test
   void limitsAllRequestsTogether() {
-    assertThat(shop(Metric.p90().allRequests().below(ofMillis(300))).state())
-        .isEqualTo(State.PASSED);
-    assertThat(shop(Metric.p95("a").allRequests().below(ofMillis(300))).state())
+    assertThat(shop(Metric.p90().below(ofMillis(300))).state()).isEqualTo(State.PASSED);
+    assertThat(shop(Metric.p95().scenario("a").below(ofMillis(300))).state())
         .isEqualTo(State.FAILED);
-    assertThat(shop(Metric.throughput().allRequests().above(perSecond(1))).result().observed())
-        .hasValue(100);
-  }
-
-  @Test
-  void saysThatALimitIsOnWholeIterations() {
-    assertThat(shop(Metric.p90().below(ofMillis(300))).result().explanation())
-        .contains("whole iterations", "allRequests()");
+    assertThat(shop(Metric.throughput().above(perSecond(1))).result().observed()).hasValue(100);
   }
 
   @Test
@@ -96,89 +87,11 @@ class RequestThresholdsTest {
   }
 
   @Test
-  void countsDroppedArrivalsAsSlowRequests() {
-    ScriptedRun run =
-        ScriptedRun.of(
-                LOAD.maxInFlight(5, ArrivalRate.WhenFull.DROP),
-                Metric.p95().allRequests().below(ofMillis(300)))
-            .seconds(10, s -> s.iterations(9, 0, 10).load(1, 0, 1).requests("page", 90, 0, 1));
-
-    assertThat(run.state()).isEqualTo(State.FAILED);
-  }
-
-  @Test
   void failsRequestsThatTheTestCatches() {
     assertThat(carryingOn().verdict()).isEqualTo(Verdict.FAILED);
     ThresholdResult result = carryingOn(Metric.errorRate().below(0.01)).result();
     assertThat(result.observed()).hasValue(0.25);
-    assertThat(result.explanation())
-        .startsWith("50 of the run's 200 requests failed")
-        .contains("errorRate().step(\"offers\")");
-  }
-
-  @Test
-  void leavesOutStepsWithALimitOfTheirOwn() {
-    Threshold own = Metric.errorRate().step("offers").atMost(0.6);
-
-    assertThat(carryingOn(own).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(
-            carryingOn(
-                    own,
-                    Metric.errorRate().below(0.01),
-                    Metric.errorRate().eachRequest().below(0.01))
-                .verdict())
-        .isEqualTo(Verdict.PASSED);
-  }
-
-  @Test
-  void replacesTheDefaultByALimitOnRequests() {
-    assertThat(carryingOn(Metric.errorRate().allRequests().below(0.3)).verdict())
-        .isEqualTo(Verdict.PASSED);
-    assertThat(carryingOn(Metric.errorRate().eachRequest().below(0.3)).verdict())
-        .isEqualTo(Verdict.FAILED);
-  }
-
-  @Test
-  void keepsTheDefaultOnSlowdownBesideALimitOnAllRequests() {
-    ScriptedRun run =
-        ScriptedRun.of(LOAD, Metric.p50().allRequests().below(ofSeconds(9)))
-            .seconds(5, s -> s.iterations(10, 0, 10).requests("pay", 10, 0, 10))
-            .idle(3)
-            .seconds(5, s -> s.iterations(10, 0, 3_000).requests("pay", 10, 0, 3_000));
-
-    assertThat(run.result("slowdown").state()).isEqualTo(State.FAILED);
-  }
-
-  @Test
-  void givesNoRateToAStepThatIsReachedAfterTheLoad() {
-    ScriptedRun run =
-        shop(Metric.throughput().step("leave").above(perSecond(1)))
-            .second(s -> s.requests("leave", 100, 0, 5));
-
-    assertThat(run.result())
-        .returns(State.NO_DATA, ThresholdResult::state)
-        .extracting(ThresholdResult::explanation)
-        .asString()
-        .contains("ended after the load");
-  }
-
-  @Test
-  void judgesARequestInsideAGroupOfTheSameName() {
-    SeriesKey pay = Slices.key("a", "pay", IterationOutcome.FAILED);
-    ScriptedRun run =
-        ScriptedRun.of(LOAD, Metric.errorRate().step("pay").below(0.6))
-            .seconds(
-                10,
-                s ->
-                    s.iterations(10, 0, 5)
-                        .series(pay.withStep(SeriesKey.Kind.REQUEST, "pay", "pay"), 10, 5)
-                        .series(
-                            pay.with(IterationOutcome.SUCCEEDED, false)
-                                .withStep(SeriesKey.Kind.GROUP, "", "pay"),
-                            10,
-                            5));
-
-    assertThat(run.result().observed()).hasValue(1);
+    assertThat(result.explanation()).isEqualTo("50 of 200 requests failed");
   }
 
   @Test
@@ -194,7 +107,7 @@ class RequestThresholdsTest {
   @Test
   void doesNotExcuseASlowTargetByAShortPauseEveryFewSeconds() {
     assertThat(afterPauses(120, Metric.p95().step("page")).state()).isEqualTo(State.FAILED);
-    assertThat(afterPauses(120, Metric.p95().allRequests()).state()).isEqualTo(State.FAILED);
+    assertThat(afterPauses(120, Metric.p95()).state()).isEqualTo(State.FAILED);
     assertThat(afterPauses(120, Metric.mean().step("page")).state()).isEqualTo(State.FAILED);
   }
 
@@ -287,13 +200,41 @@ class RequestThresholdsTest {
   }
 
   @Test
-  void acceptsALastCallThatIsSlowByNature() {
+  void letsNoThresholdChangeAnother() {
+    Threshold offers = Metric.errorRate().step("offers").atMost(0.6);
     ScriptedRun run =
-        ScriptedRun.of(LOAD, Metric.throughput().above(perSecond(9)))
-            .seconds(10, s -> s.load(10, 10, 0).requests("POST /graphql", 10, 0, 50))
-            .idle(20)
-            .seconds(10, s -> s.succeeded(10, 1_550).requests("POST /graphql", 10, 0, 1_500));
+        carryingOn(
+            offers, Metric.errorRate().below(0.01), Metric.errorRate().eachRequest().below(0.01));
+    assertThat(run.report().thresholds())
+        .map(each -> each.observed().orElseThrow())
+        .containsExactly(0.5, 0.25, 0.5);
+    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+  }
 
-    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
+  @Test
+  void saysThatAThroughputLeavesOutWhatEndedAfterTheLoad() {
+    ScriptedRun run =
+        shop(Metric.throughput().step("leave").above(perSecond(1)))
+            .second(s -> s.requests("leave", 100, 0, 5));
+    assertThat(run.reasons())
+        .containsExactly(
+            "threshold failed: throughput(step leave) was 0/s (minimum 1/s); 100 of 100 ended after"
+                + " the load, which a throughput leaves out");
+  }
+
+  @Test
+  void letsAGroupStandForARequestOfTheSameNameInsideIt() {
+    SeriesKey request =
+        ScriptedRun.key(SeriesKey.Kind.REQUEST, "pay", "pay", IterationOutcome.SUCCEEDED);
+    SeriesKey group = ScriptedRun.key(SeriesKey.Kind.GROUP, "", "pay", IterationOutcome.SUCCEEDED);
+    ScriptedRun run =
+        ScriptedRun.of(
+                LOAD,
+                Metric.count().step("pay").atLeast(1),
+                Metric.count().eachRequest().atLeast(1))
+            .seconds(10, s -> s.iterations(10, 0, 5).series(request, 20, 2).series(group, 10, 5));
+    assertThat(run.report().thresholds())
+        .map(each -> each.observed().orElseThrow())
+        .containsExactly(100.0, 200.0);
   }
 }

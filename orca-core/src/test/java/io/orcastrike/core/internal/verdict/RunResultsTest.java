@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.RandomCases;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Distribution;
@@ -16,7 +17,6 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -48,7 +48,7 @@ class RunResultsTest {
                 List.of()));
 
     assertThat(run.result().observed()).hasValue(0.5);
-    assertThat(run.report().rates().throughput().orElseThrow()).isEqualTo(100);
+    assertThat(run.report().measured().throughput().orElseThrow()).isEqualTo(100);
   }
 
   @Test
@@ -78,15 +78,11 @@ class RunResultsTest {
 
     assertThat(progress.recent()).hasSize(60).last().extracting(Interval::fromSecond).isEqualTo(69);
     assertThat(progress.totals().started()).isEqualTo(1_400);
-    assertThat(progress.rates().throughput().orElseThrow()).isEqualTo(20);
-    assertThat(progress.series()).noneMatch(series -> series.key().warmUp());
+    assertThat(progress.measured().throughput().orElseThrow()).isEqualTo(20);
+    assertThat(progress.measured().count()).as("without the warm-up").isEqualTo(1_400);
     assertThat(progress.thresholds())
         .extracting(ThresholdResult::expression)
-        .containsExactly(
-            "p95 < 100 ms",
-            "errorRate(a) < 5% by default",
-            "dropped(load) < 5% by default",
-            "slowdown < 2 by default");
+        .containsExactly("p95 < 100 ms");
     assertThat(progress.thresholds()).allMatch(result -> result.state() == State.PASSED);
     assertThat(progress.oldestRunning()).isEqualTo(ofMillis(5));
     assertThat(progress.drones()).hasSize(2);

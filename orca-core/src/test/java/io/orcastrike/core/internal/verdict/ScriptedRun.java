@@ -11,18 +11,21 @@ import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,33 +70,55 @@ final class ScriptedRun {
     return plan.build();
   }
 
+  /** Returns the key of a measured step of scenario "a". */
+  static SeriesKey key(SeriesKey.Kind kind, String parent, String step, IterationOutcome outcome) {
+    return new SeriesKey("load", "a", kind, parent, step, outcome, false);
+  }
+
+  /** Returns failed requests of scenario "a", of which some timed out. */
+  static SeriesStats failures(String request, long count, long timeouts, long millis) {
+    SeriesKey key = Slices.key("a", request, IterationOutcome.FAILED);
+    SeriesStats all = new SeriesStats(key, Slices.times(count, millis * 1_000));
+    return SeriesStatsBuilder.builder(all).timeouts(timeouts).build();
+  }
+
   ScriptedRun add(int drone, Slices snapshot) {
     for (SeriesStats series : snapshot.build().series()) {
       SeriesKey key = series.key();
       // A scenario without steps has a warning. A phase in the warm-up changes no figure.
       if (key.isIteration() && key.outcome() == SUCCEEDED && haveStep.add(key.scenario())) {
         snapshot.series(
-            key.withStep(SeriesKey.Kind.PHASE, "", "first > part").with(SUCCEEDED, true), 1, 1);
+            new SeriesKey(
+                key.workload(),
+                key.scenario(),
+                SeriesKey.Kind.PHASE,
+                "",
+                "first > part",
+                SUCCEEDED,
+                true),
+            1,
+            1);
       }
     }
-    results.aggregation().add(drone, withLoadEnd(snapshot.build()), true);
+    results.aggregation().add(drone, asRecorded(snapshot.build()), true);
     return this;
   }
 
-  /** What ends in a second after the load has not ended during it. */
-  private MetricsSnapshot withLoadEnd(MetricsSnapshot snapshot) {
-    if (snapshot.from() < plan.duration().toSeconds()) {
-      return snapshot;
+  /** What ends in a second after the load has not ended during it, and what was stuck timed out. */
+  private MetricsSnapshot asRecorded(MetricsSnapshot snapshot) {
+    boolean hasStuck = snapshot.unfinished().stream().anyMatch(each -> each.stuck() > 0);
+    List<SeriesStats> series = new ArrayList<>();
+    for (SeriesStats each : snapshot.series()) {
+      SeriesStatsBuilder recorded = SeriesStatsBuilder.builder(each);
+      if (snapshot.from() >= plan.duration().toSeconds()) {
+        recorded.duringLoad(0).afterLoad(each.count());
+      }
+      if (hasStuck && each.key().outcome() == IterationOutcome.FAILED) {
+        recorded.timeouts(each.count());
+      }
+      series.add(recorded.build());
     }
-    return MetricsSnapshotBuilder.builder(snapshot)
-        .series(
-            snapshot.series().stream()
-                .<SeriesStats>map(
-                    each ->
-                        new SeriesStatsData(
-                            each.key(), each.response(), each.service(), each.pausedMicros(), 0))
-                .toList())
-        .build();
+    return MetricsSnapshotBuilder.builder(snapshot).series(series).build();
   }
 
   /** Adds the next seconds of the first drone. */
@@ -149,6 +174,11 @@ final class ScriptedRun {
 
   Verdict verdict() {
     return report().verdict();
+  }
+
+  /** Returns the reasons of the verdict, as a user reads them. */
+  List<String> reasons() {
+    return report().reasons().stream().map(Notice::toString).toList();
   }
 
   /** Returns the report for a regular end after the seconds so far. */

@@ -19,7 +19,7 @@ class ThresholdPartsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "p95(size) < 800 ms",
+        "p95(step pay) < 800 ms",
         "throughput > 5/s",
         "slowdown < 2",
         "dropped < 5%",
@@ -47,9 +47,9 @@ class ThresholdPartsTest {
 
   @Test
   void tellsStepsAndScenariosFromTheWholeRun() {
-    assertThat(failed("p95(shop, step pay) < 1 s", State.FAILED))
+    assertThat(failed("p95(scenario shop, step pay) < 1 s", State.FAILED))
         .containsExactly(new Selector(Optional.of("shop"), Optional.of("pay")));
-    assertThat(failed("p95(shop) < 1 s", State.FAILED))
+    assertThat(failed("p95(scenario shop) < 1 s", State.FAILED))
         .containsExactly(new Selector(Optional.of("shop"), Optional.empty()));
     assertThat(failed("p95 < 1 s", State.FAILED)).containsExactly(Selector.ALL);
   }

@@ -84,8 +84,8 @@ class ThresholdsTest {
   void evaluatesWindowsOfEveryMetric() {
     Threshold[] thresholds =
         Stream.of(
-                Metric.p95("a").step("card").below(ofMillis(100)),
-                Metric.errorRate("a").step("card").below(0.2),
+                Metric.p95().scenario("a").step("card").below(ofMillis(100)),
+                Metric.errorRate().scenario("a").step("card").below(0.2),
                 Metric.errorRate().below(0.2),
                 Metric.checkRate("ok").above(0.8),
                 Metric.counter("n").below(10),
@@ -272,7 +272,8 @@ class ThresholdsTest {
     ScriptedRun run = ScriptedRun.of(threshold).seconds(16, GOOD).seconds(3, SLOW);
 
     assertThat(run.state()).isEqualTo(State.PASSED);
-    assertThat(run.result().explanation()).isEqualTo("a short breach was tolerated");
+    assertThat(run.result().explanation())
+        .isEqualTo("without the worst seconds, which the threshold tolerates");
     assertThat(run.second(SLOW).state()).as("100 of 1,700 are slow").isEqualTo(State.FAILED);
     assertThat(ScriptedRun.of(threshold).seconds(2, SLOW).state())
         .as("nothing is left")

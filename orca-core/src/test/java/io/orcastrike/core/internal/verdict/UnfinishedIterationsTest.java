@@ -92,22 +92,6 @@ class UnfinishedIterationsTest {
   }
 
   @Test
-  void passesUsersWhoLoopForEverAndSaysSo() {
-    RunReport report =
-        ScriptedRun.of(LoadProfile.users(5).hold(ofSeconds(10)))
-            .seconds(10, s -> s.requests("segment", 5, 0, 5))
-            .second(s -> s.interrupted(5, 50))
-            .report();
-
-    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.reasons())
-        .map(Notice::toString)
-        .containsExactly(
-            "no iteration of scenario \"a\" reached its end; raise grace(...), or let a loop end"
-                + " with while (it.isActive())");
-  }
-
-  @Test
   void doesNotCompleteFixedIterationsThatRanOutOfTime() {
     ScriptedRun run =
         ScriptedRun.of(LoadProfile.iterations(100).users(2).maxDuration(ofSeconds(10)))
@@ -126,5 +110,20 @@ class UnfinishedIterationsTest {
             "only 40 of 100 iterations of workload \"load\" started within its maximum duration");
     assertThat(run.report(end -> end.workloads(totals).isTrial(true)).verdict())
         .isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void failsUsersWhoLoopForEverAndOffersIsActive() {
+    ScriptedRun run =
+        ScriptedRun.of(LoadProfile.users(5).hold(ofSeconds(10)))
+            .seconds(10, s -> s.requests("segment", 5, 0, 5))
+            .second(s -> s.interrupted(5, 10_000));
+    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(run.reasons())
+        .containsExactly(
+            "threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
+                + " 5 iterations of scenario \"a\" were cut off, so"
+                + " their later steps were not tested; raise grace(...) to let them finish, or let"
+                + " a loop end with while (it.isActive())");
   }
 }

@@ -12,7 +12,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
@@ -163,7 +163,7 @@ class ValidityCheckTest {
             "reached 95% CPU usage",
             "spent up to 20% of its time in garbage collection (Orca's own, not the target's)",
             "recorded more than 400 step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
-                .formatted(SeriesKey.OTHER));
+                .formatted(Stats.OTHER));
     assertThat(
             ValidityCheck.warnings(
                 new ScriptedRun(plan, 1).results().aggregation().drones().getFirst()))

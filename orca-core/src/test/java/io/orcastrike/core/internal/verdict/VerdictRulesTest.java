@@ -34,7 +34,7 @@ class VerdictRulesTest {
           .notReached(1)
           .build();
   private long measured = 8;
-  private boolean mostFailed;
+  private boolean targetFailed;
   private Map<String, Long> endless = Map.of();
   private List<String> invalid = List.of();
 
@@ -51,7 +51,7 @@ class VerdictRulesTest {
             .endless(endless)
             .verified(Verified.NOTHING)
             .build();
-    return new VerdictRules(end, List.of(), measured, mostFailed, invalid, List.of(), thresholds);
+    return new VerdictRules(end, List.of(), measured, targetFailed, invalid, List.of(), thresholds);
   }
 
   private static ThresholdResult threshold(State state) {
@@ -191,7 +191,7 @@ class VerdictRulesTest {
     assertThat(judgement().reasons()).map(Notice::toString).contains("north was late");
   }
 
-  /** A deviation from measuring.md: missing samples do not excuse what failed for certain. */
+  /** Missing samples do not excuse what failed for certain. */
   @Test
   void ranksFailedAboveInconclusive() {
     thresholds(State.INCONCLUSIVE, State.FAILED);
@@ -225,7 +225,7 @@ class VerdictRulesTest {
   @Test
   void failsMostlyFailingTargetDespiteDroneProblems() {
     invalid = List.of("north was late");
-    mostFailed = true;
+    targetFailed = true;
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);

@@ -4,15 +4,17 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Users;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class WarningsTest {
@@ -25,8 +27,11 @@ class WarningsTest {
                 s.iterations(10, 0, 100)
                     .step("get", 10, 0, 100)
                     .series(
-                        Slices.key("a", "", IterationOutcome.SUCCEEDED)
-                            .withStep(SeriesKey.Kind.PHASE, "get", "get > pool wait"),
+                        ScriptedRun.key(
+                            SeriesKey.Kind.PHASE,
+                            "get",
+                            "get > pool wait",
+                            IterationOutcome.SUCCEEDED),
                         10,
                         millis))
         .report();
@@ -126,7 +131,8 @@ class WarningsTest {
         .seconds(10, s -> s.iterations(10, 0, normalMillis).step("get", 10, 0, normalMillis))
         .seconds(seconds, s -> s.late(lateMillis))
         .second(s -> s.iterations(10, 0, millis).step("get", 10, 0, millis))
-        .seconds(10, s -> s.iterations(10, 0, normalMillis).step("get", 10, 0, normalMillis))
+        .seconds(
+            49 - seconds, s -> s.iterations(10, 0, normalMillis).step("get", 10, 0, normalMillis))
         .report();
   }
 
@@ -144,14 +150,41 @@ class WarningsTest {
   }
 
   @Test
-  void failsAStallThatTakesAThirdOfTheLoad() {
-    assertThat(stall(100, 11, 0).reasons().getFirst().toString()).contains("failedTime");
+  void ignoresShortTypicalOrGeneratorStalls() {
+    assertThat(stall(100, 4, 0).warnings()).isEmpty();
+    assertThat(stall(3_000, 15, 0).warnings()).isEmpty();
+    assertThat(stall(100, 20, 5_000).warnings()).isEmpty();
   }
 
   @Test
-  void ignoresShortTypicalOrGeneratorStalls() {
-    assertThat(stall(100, 4, 0).warnings()).isEmpty();
-    assertThat(stall(3_000, 20, 0).warnings()).isEmpty();
-    assertThat(stall(100, 20, 5_000).warnings()).isEmpty();
+  void warnsOfACheckThatMostlyFailsUnlessThePlanLimitsIt() {
+    UnaryOperator<Slices> mostly = s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6);
+    assertThat(ScriptedRun.of(USERS).second(mostly).reasons())
+        .containsExactly("check \"ok\" of \"a\" failed 6 of 10 times");
+    assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).reasons())
+        .isEmpty();
+  }
+
+  /** The test catches the failures of a group, whose many requests all succeed. */
+  private static ScriptedRun polls(int succeeded, int failed) {
+    SeriesKey good = ScriptedRun.key(SeriesKey.Kind.GROUP, "", "job", IterationOutcome.SUCCEEDED);
+    SeriesKey bad = ScriptedRun.key(SeriesKey.Kind.GROUP, "", "job", IterationOutcome.FAILED);
+    SeriesKey unnamed = ScriptedRun.key(SeriesKey.Kind.UNTIMED, "", "", IterationOutcome.FAILED);
+    return ScriptedRun.of(USERS)
+        .second(
+            s ->
+                s.iterations(succeeded + failed, 0, 5)
+                    .requests("status", 1_000, 0, 1)
+                    .series(good, succeeded, 5)
+                    .series(bad, failed, 5)
+                    .series(unnamed, failed, 0));
+  }
+
+  @Test
+  void onlyWarnsOfAGroupThatOftenFailsWhileTheTestCatchesIt() {
+    assertThat(polls(4, 6).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(polls(4, 6).reasons()).containsExactly("step \"job\" of \"a\" failed 6 of 10 times");
+    assertThat(polls(7, 3).reasons()).isEmpty();
+    assertThat(polls(1, 2).reasons()).isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ class WindowTest {
   void passesInTheVerySecondThatASlowCallLeavesAWindowOfADay() {
     int day = 86_400;
     Threshold threshold = Metric.max().below(ofMillis(100));
-    StatisticReader reader = new StatisticReader(threshold, Metric.max());
+    StatisticReader reader = new StatisticReader(threshold, Selector.ALL);
     Window window = new Window(day);
     window.add(call(500_000, true), new Sample(), true);
     for (int second = 1; second < day; second++) {

@@ -1,0 +1,84 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * For how long the workloads of a run warmed up and were measured. All times are in seconds.
+ *
+ * @param plan the plan with steering applied
+ * @param stopped by workload, the time after which no more iterations could start
+ */
+public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
+  private static final int STEPS_PER_SECOND = 10;
+
+  /** Returns how long a workload's measured load lasted. */
+  public double seconds(String workload) {
+    return seconds(plan.schedule(workload));
+  }
+
+  double seconds(Schedule workload) {
+    return between(start(workload), end(workload));
+  }
+
+  /** Returns how long any of some workloads had measured load in the period of a threshold. */
+  double seconds(List<Schedule> workloads, Threshold threshold) {
+    long until = threshold.until().map(Duration::toSeconds).orElse(Long.MAX_VALUE);
+    return seconds(workloads, (double) threshold.from().toSeconds(), (double) until);
+  }
+
+  /** Returns how long any of some workloads had measured load between two times. */
+  double seconds(List<Schedule> workloads, double from, double until) {
+    double seconds = 0;
+    double covered = from;
+    for (Schedule workload :
+        workloads.stream().sorted(comparingDouble(LoadPeriods::start)).toList()) {
+      seconds += between(Math.max(covered, start(workload)), Math.min(until, end(workload)));
+      covered = Math.max(covered, end(workload));
+    }
+    return between(0, seconds);
+  }
+
+  /** Returns how long a workload's warm-up lasted. */
+  public double warmUpSeconds(String name) {
+    Schedule workload = plan.schedule(name);
+    return between(workload.start() / 1e9, Math.min(start(workload), end(workload)));
+  }
+
+  /** Returns the number of users multiplied by the seconds of a workload's measured load. */
+  double userSeconds(Schedule workload) {
+    long steps = (long) Math.clamp(seconds(workload) * STEPS_PER_SECOND, 1, 10_000);
+    double step = seconds(workload) / steps;
+    double sum = 0;
+    for (long i = 0; i < steps; i++) {
+      sum += step * workload.targetAt(start(workload) + (i + 0.5) * step);
+    }
+    return sum;
+  }
+
+  /** Returns the mean users or arrival rate that a workload plans for its measured load. */
+  double meanTarget(Schedule workload) {
+    return userSeconds(workload) / seconds(workload);
+  }
+
+  /** Returns the end of a workload's warm-up; infinite unless it starts. */
+  static double start(Schedule workload) {
+    return workload.starts() ? workload.warmUpEnd() / 1e9 : Double.POSITIVE_INFINITY;
+  }
+
+  /** Returns the end of a workload's load. */
+  double end(Schedule workload) {
+    return Math.min(workload.end() / 1e9, stopped.applyAsDouble(workload.workload().name()));
+  }
+
+  /** Rounds to nanoseconds, so that 0.4 s to 1.4 s is exactly one second. */
+  private static double between(double start, double end) {
+    return Math.max(0, Math.round((end - start) * 1e9) / 1e9);
+  }
+}
