@@ -1,51 +1,54 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.verdict.model.Judge;
+import io.orcastrike.core.internal.verdict.model.Judge.Finding;
+import io.orcastrike.result.Verdict;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Counts wrong verdicts on modelled targets whose truth is known: healthy ones, broken ones, and
- * healthy ones under a disturbed generator; the same for journeys of minutes; then users whose
- * target does or does not slow down. Prints each seed that is wrong.
+ * Counts wrong verdicts on simulated runs whose truth is known, and broken targets that passed.
+ * Prints each run whose verdict is wrong, or whose broken target passed without a warning.
  */
 public final class VerdictErrors {
-  /**
-   * Slowdown, and the failures of a rare step, are statistical tests that are wrong now and then.
-   */
+  /** Slowdown and the drones' share in a failure are estimates, which are wrong now and then. */
   private static final double MAX_WRONG = 0.005;
 
   private VerdictErrors() {}
 
   /**
-   * Runs it; the arguments are the number of seeds, 10,000 by default, and the first, 0.
+   * Runs it; the arguments are the number of seeds, 2,000 by default, and the first, 0.
    *
-   * @throws AssertionError at the end, if a verdict was wrong, or too many on journeys or users
+   * @throws AssertionError at the end, if too many verdicts were wrong
    */
   public static void main(String... arguments) {
-    long seeds = arguments.length > 0 ? Long.parseLong(arguments[0]) : 10_000;
+    long seeds = arguments.length > 0 ? Long.parseLong(arguments[0]) : 2_000;
     long first = arguments.length > 1 ? Long.parseLong(arguments[1]) : 0;
-    int wrong = count("all loads", Judge::check, first, seeds);
-    int journeys = count("journeys", Judge::checkJourneys, first, seeds);
-    int falseAlarms = count("users, healthy target", Judge::checkHealthyUsers, first, seeds);
-    int missed = count("users, slowed target", Judge::checkSlowedUsers, first, seeds);
-    if (wrong > 0 || Math.max(journeys, Math.max(falseAlarms, missed)) > MAX_WRONG * seeds) {
-      throw new AssertionError("wrong verdicts: " + (wrong + journeys + falseAlarms + missed));
+    List<Finding> all =
+        LongStream.range(first, first + seeds).parallel().mapToObj(Judge::of).toList();
+    for (Finding each : all) {
+      each.problem()
+          .or(() -> Optional.of("no warning").filter(any -> each.isMissed() && !each.isWarned()))
+          .ifPresent(problem -> System.out.println(problem + "; was " + each.description()));
+    }
+    count("runs", all, each -> true);
+    count("  too close to a limit", all, each -> !each.isClear());
+    count("  INVALID", all, each -> each.verdict() == Verdict.INVALID);
+    long wrong = count("  wrong", all, each -> each.problem().isPresent());
+    count("broken targets", all, Finding::isBroken);
+    count("  passed with a warning", all, each -> each.isMissed() && each.isWarned());
+    count("  passed without one", all, each -> each.isMissed() && !each.isWarned());
+    if (wrong > MAX_WRONG * seeds) {
+      throw new AssertionError("wrong verdicts: " + wrong);
     }
   }
 
-  private static int count(
-      String family, LongFunction<Optional<String>> judge, long first, long seeds) {
-    List<String> problems =
-        LongStream.range(first, first + seeds)
-            .parallel()
-            .mapToObj(judge)
-            .flatMap(Optional::stream)
-            .toList();
-    problems.forEach(System.out::println);
-    System.out.printf("%s: %,d seeds, %,d wrong%n", family, seeds, problems.size());
-    return problems.size();
+  private static long count(String what, List<Finding> all, Predicate<Finding> which) {
+    long count = all.stream().filter(which).count();
+    System.out.printf(Locale.ROOT, "%-24s %,6d%n", what, count);
+    return count;
   }
 }

@@ -1,16 +1,11 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import static io.orcastrike.api.LoadProfile.arrivalRate;
-import static io.orcastrike.api.LoadProfile.iterations;
-import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.api.Rate.perSecond;
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
-
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import java.time.Duration;
@@ -18,194 +13,183 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The load of a modelled test: its workloads, and what their scenarios do. Times are in seconds.
+ * The load of a simulated test, and how its target responds when healthy. Times are in seconds.
  *
- * @param seconds how long the load lasts at most
- * @param grace for about how long iterations go on after it
+ * @param timeout of each request; 0 if there is none
+ * @param errors the share of the requests that fail although the target is healthy
  */
-record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) {
+record Design(List<Load> loads, int drones, double timeout, double errors) {
   /** A workload. */
-  record Load(String name, LoadProfile profile, List<Visit> visits) {
-    boolean hasArrivals() {
-      return profile instanceof ArrivalRate;
+  record Load(String name, int start, LoadProfile profile, List<Journey> journeys) {
+    double warmUpEnd() {
+      return start + profile.bounds().warmUp().toSeconds();
+    }
+
+    double end() {
+      return start + profile.duration().toSeconds();
+    }
+
+    double seconds() {
+      return end() - warmUpEnd();
+    }
+
+    /** Returns how much of the time between two instants is measured load. */
+    double overlap(double from, double to) {
+      return Math.max(0, Math.min(to, end()) - Math.max(from, warmUpEnd()));
+    }
+
+    boolean hasUsers() {
+      return profile instanceof Users;
     }
   }
 
   /**
-   * A scenario: it goes through its steps between one and {@code rounds} times.
+   * A scenario.
    *
-   * @param leaving the share of the visitors who leave after each step
-   * @param isEndless whether it begins again for ever
+   * @param catches whether it goes on after a failed step
    */
-  record Visit(
-      String name, int weight, int rounds, List<Step> steps, double leaving, boolean isEndless) {
-    Visit(String name, int weight, int rounds, List<Step> steps) {
-      this(name, weight, rounds, steps, 0, false);
-    }
+  record Journey(String name, List<Step> steps, Loop loop, boolean catches) {}
 
-    /** Returns how long it takes at most, with a healthy target. */
-    double longest() {
-      return rounds
-          * steps.stream()
-              .mapToDouble(
-                  step -> (step.seconds * 3 + step.pause) * (step.kind == Kind.POLLED ? 3 : 1))
-              .sum();
+  enum Loop {
+    ONCE,
+    WHILE_ACTIVE,
+    FOREVER
+  }
+
+  /**
+   * A step, and the pause after it.
+   *
+   * @param name of its requests
+   * @param spread the standard deviation of the logarithm of their times
+   * @param chance that an iteration makes it
+   */
+  record Step(String name, Kind kind, double median, double spread, double think, double chance) {
+    /** Returns the name of the group around its requests; empty if there is none. */
+    String group() {
+      return kind == Kind.GROUP || kind == Kind.POLL ? name + " group" : "";
     }
   }
 
-  /** A step, which a share of the rounds calls, and the pause after it. */
-  record Step(String name, Kind kind, double seconds, double share, double pause) {
-    String check() {
-      return name + "-check";
-    }
-
-    /** Returns the name of the group around its calls, if it is polled. */
-    String poll() {
-      return name + "-poll";
-    }
-  }
-
-  /** What a scenario does with a step's answer. */
   enum Kind {
-    /** An error fails the iteration. */
-    PLAIN,
-    /** The answer is checked as well. */
+    REQUEST,
+    /** A wrong answer fails a check of the step's name. */
     CHECKED,
-    /** An error is caught, and the iteration goes on. */
-    CAUGHT,
-    /** The call is repeated after an error. A third of the first attempts fail. */
-    RETRIED,
-    /** The call is repeated after its pause until the target has finished a job. */
-    POLLED
+    /** A wrong answer fails the iteration. */
+    REQUIRED,
+    /** Two requests in a group. */
+    GROUP,
+    /** A request that is repeated until a job is done. */
+    POLL
   }
 
   static Design draw(RandomGenerator random) {
-    int roll = random.nextInt(100);
-    int seconds =
-        (int) logUniform(random, roll < 90 ? 10 : 60, roll < 90 ? 60 : roll < 99 ? 400 : 3_601);
-    int warmUp = random.nextInt(3) == 0 ? 1 + random.nextInt(seconds / 3) : 0;
-    int grace = pick(random, 2, 5, 10, 30, 30);
+    int seconds = random.nextInt(20) == 0 ? 300 : pick(random, 30, 40, 60, 60, 90);
     List<Load> loads = new ArrayList<>();
-    int count = seconds > 400 ? 1 : pick(random, 1, 1, 1, 2, 3);
-    for (int i = 0; i < count; i++) {
-      List<Visit> visits = visits(random, "w" + i, seconds, grace);
-      LoadProfile profile = profile(random, visits, seconds, i == 0 ? 1_000 : 20);
-      int itsWarmUp = i > 0 && random.nextInt(4) == 0 ? 0 : warmUp;
-      loads.add(
-          new Load(
-              "w" + i + "-load",
-              profile.grace(ofSeconds(grace)).warmUp(ofSeconds(itsWarmUp)),
-              visits));
+    for (int i = pick(random, 1, 1, 2, 3); i > 0; i--) {
+      int start = loads.isEmpty() ? 0 : pick(random, 0, seconds / 3);
+      loads.add(load(random, "w" + loads.size(), start, pick(random, seconds, seconds - start)));
     }
-    // Each drone makes a snapshot of every second, which is what a case costs.
-    int drones = Math.min(pick(random, 1, 1, 2, 2, 3, 8), Math.max(1, 240 / seconds));
-    return new Design(loads, seconds, warmUp, grace, drones);
+    return new Design(
+        loads, pick(random, 1, 3), pick(random, 0, 10, 30, 60), pick(random, 0.0, 0.0, 0.002));
   }
 
-  private static List<Visit> visits(RandomGenerator random, String prefix, int seconds, int grace) {
-    List<Visit> visits = new ArrayList<>();
-    for (int i = 0, count = pick(random, 1, 1, 2, 3); i < count; i++) {
-      double pause = pick(random, 0.0, 0.0, 0.1, 1.0, seconds / 15.0);
-      List<Step> steps = new ArrayList<>();
-      for (int j = 0, length = pick(random, 1, 2, 2, 4); j < length; j++) {
-        Kind kind =
-            pick(
-                random,
-                Kind.PLAIN,
-                Kind.PLAIN,
-                Kind.PLAIN,
-                Kind.CHECKED,
-                Kind.CAUGHT,
-                Kind.RETRIED,
-                Kind.POLLED);
-        double time =
-            random.nextInt(8) == 0
-                ? random.nextDouble(0.3, grace / 4.0)
-                : logUniform(random, 0.005, 0.2);
-        double share = j > 0 && random.nextInt(4) == 0 ? 0.03 : 1;
-        steps.add(
-            new Step(
-                "%s-s%s-%s-step".formatted(prefix, i, (char) ('a' + j)),
-                kind,
-                time,
-                share,
-                kind == Kind.POLLED ? Math.max(0.3, pause) : pause));
-      }
-      visits.add(
-          new Visit(
-              "%s-s%s-visit".formatted(prefix, i),
-              i == 0 ? 50 : pick(random, 1, 20, 50),
-              pick(random, 1, 1, 1, 5),
-              steps));
-    }
-    return visits;
-  }
-
-  private static LoadProfile profile(
-      RandomGenerator random, List<Visit> visits, int seconds, double maxRate) {
-    double affordable = (random.nextInt(10) == 0 ? 12_000.0 : Math.max(1_500, seconds)) / seconds;
-    double rate = logUniform(random, 0.5, Math.min(maxRate, affordable));
-    double longest = visits.stream().mapToDouble(Visit::longest).max().orElseThrow();
-    int users = (int) Math.clamp(rate * visits.getFirst().longest() / 8, 1, 500);
-    Duration time = ofSeconds(seconds);
-    return switch (random.nextInt(8)) {
-      case 0, 1 -> arrivalRate(perSecond(rate)).hold(time);
-      case 2 -> arrivalRate(perSecond(rate)).hold(time).poisson();
-      case 3 -> arrivalRate(perSecond(rate / 5)).rampTo(perSecond(rate), time);
-      case 4 -> users(users).hold(time);
-      case 5 -> users(1).rampTo(users, time.dividedBy(4)).hold(time.minus(time.dividedBy(4)));
-      case 6 ->
-          users((int) Math.clamp(rate * longest, 1, 500))
-              .pacing(ofMillis((long) (1_000 * longest) + 100))
-              .hold(time);
-      default ->
-          iterations((long) Math.max(users, users * seconds / longest))
-              .users(users)
-              .maxDuration(time);
-    };
-  }
-
-  /** Returns the same design with a limit on a workload's iterations in flight. */
-  Design limited(Load load, int inFlight) {
-    LoadProfile profile =
-        ((ArrivalRate) load.profile).maxInFlight(inFlight, ArrivalRate.WhenFull.DROP);
-    List<Load> all =
-        loads.stream()
-            .map(each -> each == load ? new Load(load.name, profile, load.visits) : each)
+  private static Load load(RandomGenerator random, String name, int start, int seconds) {
+    boolean hasUsers = random.nextBoolean();
+    double think = pick(random, 0.0, 0.5, 2.0, seconds / 15.0);
+    List<Journey> journeys =
+        IntStream.range(0, pick(random, 1, 1, 2))
+            .mapToObj(i -> journey(random, name + "s" + i, think, hasUsers))
             .toList();
-    return new Design(all, seconds, warmUp, grace, drones);
+    double length = journeys.stream().mapToDouble(Design::length).average().orElseThrow();
+    double rate = logUniform(random, 200, 4_000) / seconds / journeys.getFirst().steps.size();
+    Duration up = Duration.ofSeconds(pick(random, 0, seconds / 10, seconds / 3));
+    Duration down = Duration.ofSeconds(pick(random, 0, 0, seconds / 4));
+    Duration hold = Duration.ofSeconds(seconds).minus(up).minus(down);
+    Duration warmUp = Duration.ofSeconds(pick(random, 0, seconds / 6));
+    Duration grace = Duration.ofSeconds(pick(random, 0, 0, 0, 5, 60));
+    if (hasUsers) {
+      double pacing = pick(random, 0.0, 0.0, 1 + 2 * length);
+      int count = (int) Math.clamp(rate * Math.max(length, pacing), 3, 200);
+      Users users = up.isZero() ? LoadProfile.users(count) : LoadProfile.users(1).rampTo(count, up);
+      users = down.isZero() ? users.hold(hold) : users.hold(hold).rampTo(0, down);
+      users = pacing == 0 ? users : users.pacing(Duration.ofMillis((long) (pacing * 1e3)));
+      users = grace.isZero() ? users : users.grace(grace);
+      return new Load(name, start, users.warmUp(warmUp), journeys);
+    }
+    Rate peak = Rate.perSecond(rate);
+    ArrivalRate arrivals =
+        up.isZero()
+            ? LoadProfile.arrivalRate(peak)
+            : LoadProfile.arrivalRate(peak.times(0.1)).rampTo(peak, up);
+    arrivals = arrivals.hold(hold);
+    arrivals = down.isZero() ? arrivals : arrivals.rampTo(peak.times(0.1), down);
+    arrivals = random.nextBoolean() ? arrivals : arrivals.poisson();
+    arrivals = grace.isZero() ? arrivals : arrivals.grace(grace);
+    if (random.nextInt(3) == 0) {
+      arrivals = arrivals.maxInFlight((int) (15 + 2 * rate * length), ArrivalRate.WhenFull.DROP);
+    }
+    return new Load(name, start, arrivals.warmUp(warmUp), journeys);
   }
 
-  RunPlan plan(List<Threshold> thresholds, long seed) {
+  private static Journey journey(
+      RandomGenerator random, String name, double think, boolean hasUsers) {
+    List<Step> steps = new ArrayList<>();
+    for (int i = pick(random, 1, 1, 2, 2, 3, 3, 5, 10); i > 0; i--) {
+      steps.add(
+          new Step(
+              name + "r" + steps.size(),
+              random.nextBoolean() ? Kind.REQUEST : pick(random, Kind.values()),
+              random.nextInt(8) == 0 ? logUniform(random, 0.5, 3) : logUniform(random, 0.03, 0.3),
+              pick(random, 0.1, 0.3, 0.3, 0.8),
+              think,
+              steps.isEmpty() ? 1 : pick(random, 1.0, 1.0, 1.0, 0.1)));
+    }
+    Loop loop = random.nextInt(12) == 0 ? Loop.FOREVER : Loop.WHILE_ACTIVE;
+    return new Journey(
+        name, steps, hasUsers && random.nextInt(3) == 0 ? loop : Loop.ONCE, random.nextInt(4) == 0);
+  }
+
+  /** Returns about how long one pass through a journey takes. */
+  private static double length(Journey journey) {
+    return journey.steps.stream()
+        .mapToDouble(
+            step ->
+                step.chance
+                    * (step.think
+                        + step.median * (step.kind == Kind.GROUP ? 2.5 : 1.25)
+                        + (step.kind == Kind.POLL ? Simulation.JOB : 0)))
+        .sum();
+  }
+
+  RunPlan plan(List<Threshold> thresholds) {
     Plan.Builder plan = Plan.named("model");
     for (Load load : loads) {
       plan.load(load.name, load.profile);
-      load.visits.forEach(visit -> plan.scenario(visit.name, visit.weight, it -> {}));
+      if (load.start > 0) {
+        plan.startAfter(Duration.ofSeconds(load.start));
+      }
+      load.journeys.forEach(journey -> plan.scenario(journey.name, it -> {}));
     }
     thresholds.forEach(plan::threshold);
     return RunPlan.of(
-        plan.build(), new PlanOverrides(seed, 1, Optional.empty()), Design.class.getClassLoader());
+        plan.build(), new PlanOverrides(0, 1, Optional.empty()), Design.class.getClassLoader());
   }
 
-  Stream<Visit> visits() {
-    return loads.stream().flatMap(load -> load.visits.stream());
+  Stream<Step> steps() {
+    return loads.stream().flatMap(load -> load.journeys.stream()).flatMap(it -> it.steps.stream());
   }
 
-  /** Returns the timeout of polls, which is too long to help during the load. */
-  double pollTimeout() {
-    return Math.max(seconds + 30, visits().mapToDouble(Visit::longest).max().orElseThrow());
-  }
-
-  /** Returns how long the load lasts after the warm-up. */
-  int measured() {
-    return seconds - warmUp;
+  /** Returns when the last load ends. */
+  double end() {
+    return loads.stream().mapToDouble(Load::end).max().orElseThrow();
   }
 
   static double logUniform(RandomGenerator random, double from, double to) {
-    return from * Math.pow(to / from, random.nextDouble());
+    return Math.exp(random.nextDouble(Math.log(from), Math.log(to)));
   }
 
   @SafeVarargs
@@ -213,7 +197,7 @@ record Design(List<Load> loads, int seconds, int warmUp, int grace, int drones) 
     return choices[random.nextInt(choices.length)];
   }
 
-  static <T> T pickOf(RandomGenerator random, List<T> choices) {
+  static <T> T oneOf(RandomGenerator random, List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 }

@@ -28,11 +28,14 @@ record Disturbance(
   static final Disturbance NONE = new Disturbance(new TreeMap<>(), 0, 0, 0, 0, false, 0);
 
   /** An idle machine with the default timer of Windows. */
-  static final Disturbance COARSE_TIMER =
+  private static final Disturbance COARSE_TIMER =
       new Disturbance(new TreeMap<>(), 0, 0, 0, 0, false, 0.015625);
 
   static Disturbance draw(RandomGenerator random, Design design) {
-    double end = design.seconds() + design.grace();
+    if (random.nextInt(8) == 0) {
+      return COARSE_TIMER;
+    }
+    double end = design.end() + 30;
     double from = random.nextBoolean() ? 0 : random.nextDouble(end);
     double to = random.nextBoolean() ? end : random.nextDouble(from, end);
     NavigableMap<Double, Double> freezes = new TreeMap<>();
@@ -48,7 +51,9 @@ record Disturbance(
     if (kind == 2) {
       // Late starts are not recorded during the warm-up, so nothing would explain the drops after
       // it.
-      from = Math.max(from, design.warmUp());
+      from =
+          Math.max(
+              from, design.loads().stream().mapToDouble(Design.Load::warmUpEnd).max().orElse(0));
     }
     return new Disturbance(
         freezes, kind == 2 ? delay : 0, kind == 3 ? delay : 0, from, to, random.nextInt(3) == 0, 0);
@@ -88,8 +93,10 @@ record Disturbance(
 
   @Override
   public String toString() {
-    return "%s freezes from %s, late starts %s, late wake-ups %s, %s to %s, only first: %s"
-        .formatted(
-            freezes.size(), freezes.firstEntry(), lateStarts, lateWakeUps, from, to, onlyFirst);
+    return this == NONE
+        ? "idle"
+        : "%s freezes from %s, late starts %s, late wake-ups %s, %s to %s, only first: %s"
+            .formatted(
+                freezes.size(), freezes.firstEntry(), lateStarts, lateWakeUps, from, to, onlyFirst);
   }
 }

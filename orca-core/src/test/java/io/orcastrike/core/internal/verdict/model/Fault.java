@@ -1,71 +1,84 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import java.util.Set;
+import static io.orcastrike.core.internal.verdict.model.Design.logUniform;
+import static io.orcastrike.core.internal.verdict.model.Design.pick;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
- * What goes wrong with the modelled target. Times are in seconds.
+ * What goes wrong with the simulated target. Times are in seconds.
  *
- * @param steps the steps that it strikes
- * @param culprit what a reason must name; empty if the whole target is broken
- * @param period if it flaps: it strikes in the first 60% of each period; otherwise 0
- * @param amount the length of a timeout or slow call, the share that fails or is served, or the
- *     answers per second
+ * @param step the only one that it strikes; empty for all
+ * @param amount see the types
  */
-record Fault(
-    Type type,
-    Set<String> steps,
-    String culprit,
-    double from,
-    double to,
-    double period,
-    double amount) {
-  static final Fault NONE = new Fault(Type.OUTAGE, Set.of(), "", 0, 0, 0, 0);
+record Fault(Type type, String step, double from, double to, double amount) {
+  static final Fault NONE = new Fault(Type.REFUSALS, "", 0, 0, 0);
 
   enum Type {
-    /** Calls fail at once. */
-    OUTAGE,
-    /** A share of the calls fail. */
+    /** Requests fail at once. */
+    REFUSALS,
+    /** That share of the requests gets an error status. */
     ERRORS,
-    /** Calls fail after a long time. */
-    TIMEOUTS,
-    /** Calls are never answered. */
+    /** Requests are never answered. */
     HANG,
-    /** Calls are answered when the fault is over. */
+    /** Requests are answered when the fault is over. */
     STALL,
-    /** Calls take longer. */
+    /** Requests take that much longer. */
     SLOW,
-    /** Jobs are accepted and never finished. */
+    /** Requests queue for a server with that many answers per second. */
+    QUEUE,
+    /** Jobs are accepted and never finished, so polls do not end. */
     LOST_JOBS,
     /** Answers have the wrong content. */
-    WRONG_ANSWERS,
-    /** Calls queue for a server that is too slow. */
-    OVERLOAD,
-    /** Calls queue for a server with a fixed number of answers per second. */
-    SATURATION
+    WRONG_ANSWERS
   }
 
-  boolean strikes(Design.Step step, double time) {
-    return steps.contains(step.name())
-        && time >= from
-        && time < to
-        && (period == 0 || (time - from) % period < 0.6 * period);
-  }
-
-  /** Returns when the target next works. */
-  double endAfter(double time) {
-    return period == 0 ? to : Math.min(to, time - (time - from) % period + 0.6 * period);
-  }
-
-  /** Returns for how long it strikes within a period of the run. */
-  double seconds(double start, double end) {
-    double sum = 0;
-    for (double begin = from; begin < Math.min(to, end); begin += period == 0 ? to : period) {
-      sum += Math.max(0, Math.min(end, endAfter(begin + 1e-9)) - Math.max(start, begin));
+  /** Draws a fault. A target that is evenly slow from the start is not one: nobody could tell. */
+  static Fault draw(RandomGenerator random, Design design, History healthy) {
+    Type type = pick(random, Type.values());
+    List<String> steps =
+        design.steps().filter(step -> canStrike(type, step)).map(Design.Step::name).toList();
+    if (steps.isEmpty()) {
+      return new Fault(Type.ERRORS, "", 0, Double.POSITIVE_INFINITY, logUniform(random, 0.01, 1));
     }
-    return sum;
+    String step = random.nextBoolean() ? "" : Design.oneOf(random, steps);
+    boolean mayBeginAtOnce =
+        type == Type.QUEUE
+            ? design.loads().stream().noneMatch(Design.Load::hasUsers)
+            : type != Type.SLOW && type != Type.STALL;
+    double end = design.end();
+    double from = mayBeginAtOnce && random.nextBoolean() ? 0 : end * random.nextDouble(0.15, 0.7);
+    double to =
+        type == Type.STALL || random.nextInt(3) == 0
+            ? from + end * random.nextDouble(0.05, 0.7)
+            : Double.POSITIVE_INFINITY;
+    Fault fault = new Fault(type, step, from, to, 0);
+    long struck =
+        healthy.requests().filter(call -> fault.strikes(call.step(), call.begin())).count();
+    double amount =
+        switch (type) {
+          case ERRORS -> logUniform(random, 0.03, 1);
+          case SLOW -> logUniform(random, 1, 20);
+          case QUEUE -> random.nextDouble(0.2, 0.9) * (1 + struck) / (Math.min(to, end) - from);
+          default -> 0;
+        };
+    return new Fault(type, step, from, to, amount);
   }
 
-  Fault during(double otherFrom, double otherTo) {
-    return new Fault(type, steps, culprit, otherFrom, otherTo, period, amount);
+  private static boolean canStrike(Type type, Design.Step step) {
+    return switch (type) {
+      case LOST_JOBS -> step.kind() == Design.Kind.POLL;
+      case WRONG_ANSWERS ->
+          step.kind() == Design.Kind.CHECKED || step.kind() == Design.Kind.REQUIRED;
+      default -> true;
+    };
+  }
+
+  boolean strikes(Design.Step other, double time) {
+    return (step.isEmpty() || step.equals(other.name()))
+        && canStrike(type, other)
+        && time >= from
+        && time < to;
   }
 }

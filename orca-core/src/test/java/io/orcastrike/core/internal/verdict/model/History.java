@@ -1,128 +1,108 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import io.orcastrike.core.internal.recorder.WorkloadRecorder;
-import io.orcastrike.result.IterationOutcome;
-import java.util.ArrayList;
+import io.orcastrike.core.internal.verdict.model.Design.Journey;
+import io.orcastrike.core.internal.verdict.model.Design.Load;
+import io.orcastrike.core.internal.verdict.model.Design.Step;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Everything that happened in a modelled run. Times are in seconds.
- *
- * @param stopped by workload, when no more iterations could start
- * @param end when the last iteration ended or was cut off
- */
-record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, double end) {
+/** All that happened in a simulation. Times are in seconds. */
+record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
+  enum Type {
+    REQUEST,
+    /** The request that a failure without a failed request counts as. */
+    UNTIMED,
+    GROUP,
+    ITERATION
+  }
+
+  enum Result {
+    SUCCEEDED,
+    REFUSED,
+    ERROR,
+    TIMEOUT,
+    STUCK,
+    CUT_OFF;
+
+    boolean failed() {
+      return this != SUCCEEDED && this != CUT_OFF;
+    }
+  }
+
+  /** What a fault did to a call, besides failing it. */
+  enum Harm {
+    NONE,
+    /** It took longer. */
+    DELAYED,
+    /** It took at least 2 s and four times as long as usual. */
+    SLOW,
+    /** It got a wrong answer, or its job was lost. */
+    WRONG
+  }
+
   /**
-   * A call of a step, or a whole poll. One that was never answered ends when it was given up or cut
-   * off.
+   * An iteration that began.
+   *
+   * @param user the number of its user or arrival
+   */
+  record Trip(Load load, Journey journey, int user, int drone, double due, double start) {}
+
+  /**
+   * A request, group or iteration that ended or was cut off.
+   *
+   * @param step for an iteration, the one that it had reached
+   * @param took without pauses
    */
   record Call(
-      Design.Step step,
+      Trip trip,
+      Type type,
+      Step step,
       double begin,
       double end,
-      IterationOutcome outcome,
-      boolean isRight,
-      boolean struck,
-      boolean answered) {
+      double took,
+      Result result,
+      Harm harm) {
+    String name() {
+      return switch (type) {
+        case REQUEST -> step.name();
+        case GROUP -> step.group();
+        case UNTIMED, ITERATION -> "";
+      };
+    }
+
+    boolean isWarmUp() {
+      return (type == Type.ITERATION ? end : begin) < trip.load.warmUpEnd();
+    }
+
+    boolean isRequest() {
+      return type == Type.REQUEST || type == Type.UNTIMED;
+    }
+
     boolean succeeded() {
-      return outcome == IterationOutcome.SUCCEEDED;
+      return result == Result.SUCCEEDED;
     }
 
     boolean failed() {
-      return outcome == IterationOutcome.FAILED;
+      return result.failed();
     }
 
-    Call unanswered(double time, IterationOutcome cut) {
-      return new Call(step, begin, time, cut, isRight, struck, false);
-    }
-
-    double seconds() {
-      return end - begin;
-    }
-  }
-
-  /** An iteration that was due and not started. */
-  record Drop(
-      Design.Load load, long number, double due, double time, WorkloadRecorder.Cause cause) {
-    boolean isWarmUp() {
-      return History.isWarmUp(load, due);
+    /** Tells whether its answer was checked, and the check counts. */
+    boolean isChecked() {
+      return type == Type.REQUEST
+          && step.kind() == Design.Kind.CHECKED
+          && succeeded()
+          && end >= trip.load.warmUpEnd();
     }
   }
 
-  /** An iteration. */
-  static final class Trip {
-    final Design.Load load;
-    final Design.Visit visit;
-    final long number;
+  /** An arrival that did not start, because of the plan's limit or else its drone's delay. */
+  record Drop(Load load, int drone, double due, double time, boolean isAtLimit) {}
 
-    /** Its iteration or user number, which assigns it to a drone. */
-    final long owner;
+  /** Think time, or a user's wait for its next turn, which was to end at some time. */
+  record Pause(Trip trip, double from, double to, double late, boolean isAfterFailure) {}
 
-    final double due;
-    final double start;
-    final List<Call> calls = new ArrayList<>();
-    final List<Call> polls = new ArrayList<>();
-
-    /** Whether the generator gave up on it after the load. */
-    boolean isStuck;
-
-    /** By how much the generator started it late. */
-    double lag;
-
-    double paused;
-    double end;
-    IterationOutcome outcome = IterationOutcome.INTERRUPTED;
-
-    Trip(Design.Load load, Design.Visit visit, long number, long owner, double due, double start) {
-      this.load = load;
-      this.visit = visit;
-      this.number = number;
-      this.owner = owner;
-      this.due = due;
-      this.start = start;
-    }
-
-    boolean isWarmUp() {
-      return History.isWarmUp(load, due);
-    }
-
-    double response() {
-      return end - due - paused;
-    }
-
-    /** Returns the calls that began after the warm-up. */
-    Stream<Call> measuredCalls() {
-      return calls.stream().filter(call -> !History.isWarmUp(load, call.begin));
-    }
-
-    boolean wasStruck() {
-      return calls.stream().anyMatch(Call::struck);
-    }
-  }
-
-  static boolean isWarmUp(Design.Load load, double due) {
-    return due < load.profile().bounds().warmUp().toSeconds();
-  }
-
-  /** Returns the iterations after the warm-up. */
-  Stream<Trip> measured() {
-    return trips.stream().filter(trip -> !trip.isWarmUp());
-  }
-
-  /** Returns the calls after the warm-up. */
-  Stream<Call> calls() {
-    return trips.stream().flatMap(Trip::measuredCalls);
-  }
-
-  /** Tells whether a time is between the end of a workload's warm-up and the end of its load. */
-  boolean isDuringLoad(Design.Load load, double time) {
-    return !isWarmUp(load, time) && time <= stopped.get(load.name());
-  }
-
-  /** Returns how long a workload's load lasted after the warm-up. */
-  double seconds(Design.Load load) {
-    return stopped.get(load.name()) - load.profile().bounds().warmUp().toSeconds();
+  /** Returns the requests that were sent. */
+  Stream<Call> requests() {
+    return calls.stream().filter(call -> call.type == Type.REQUEST);
   }
 }

@@ -2,30 +2,33 @@ package io.orcastrike.core.internal.verdict.model;
 
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
-import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
+import io.orcastrike.core.internal.verdict.model.Design.Load;
+import io.orcastrike.core.internal.verdict.model.History.Call;
+import io.orcastrike.core.internal.verdict.model.History.Result;
+import io.orcastrike.core.internal.verdict.model.History.Trip;
+import io.orcastrike.core.internal.verdict.model.History.Type;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,6 +39,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -44,40 +48,38 @@ import java.util.stream.IntStream;
  */
 final class Replay {
   private static final double SNAPSHOT_DELAY = 0.02;
+  private static final Map<Result, Throwable> FAILURES =
+      Map.of(
+          Result.REFUSED, new ConnectException("connection refused"),
+          Result.ERROR, new IOException("status 500"),
+          Result.TIMEOUT, new TimeoutException("no response"),
+          Result.STUCK, new StuckException());
+
+  static {
+    FAILURES.values().forEach(failure -> failure.setStackTrace(new StackTraceElement[0]));
+  }
 
   private final RunPlan plan;
   private final Design design;
   private final History history;
   private final Disturbance generator;
-  private final Mistake mistake;
 
   private record Event(double time, Runnable record) {}
 
   private record Sent(double time, int drone, MetricsSnapshot snapshot, boolean isLast) {}
 
-  private Replay(
-      RunPlan plan, Design design, History history, Disturbance generator, Mistake mistake) {
+  Replay(RunPlan plan, Design design, History history, Disturbance generator) {
     this.plan = plan;
     this.design = design;
     this.history = history;
     this.generator = generator;
-    this.mistake = mistake;
   }
 
-  static RunReport of(
-      RunPlan plan,
-      Design design,
-      History history,
-      Disturbance generator,
-      int drones,
-      Mistake mistake) {
-    return new Replay(plan, design, history, generator, mistake).report(drones);
-  }
-
-  private RunReport report(int drones) {
+  RunReport report() {
+    int drones = design.drones();
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
     RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
-    List<Drone> team = IntStream.range(0, drones).mapToObj(i -> new Drone(i, drones)).toList();
+    List<Drone> team = IntStream.range(0, drones).mapToObj(Drone::new).toList();
     PriorityQueue<Sent> inbox = new PriorityQueue<>(Comparator.comparingDouble(Sent::time));
     team.forEach(drone -> inbox.add(drone.next()));
     while (!inbox.isEmpty()) {
@@ -93,31 +95,14 @@ final class Replay {
 
     Map<String, Totals> workloads = new LinkedHashMap<>();
     Map<String, Long> stopped = new HashMap<>();
-    for (Schedule schedule : plan.schedules()) {
-      String name = schedule.workload().name();
-      Totals counted = results.aggregation().whole().totals(name::equals, true);
-      long planned = schedule.planned().orElse(counted.planned());
-      workloads.put(
-          name,
-          TotalsBuilder.builder(counted)
-              .planned(planned)
-              .notReached(planned - counted.planned())
-              .build());
-      stopped.put(name, nanos(history.stopped().get(name)) / 1_000);
+    for (Load load : design.loads()) {
+      workloads.put(load.name(), results.aggregation().whole().totals(load.name()::equals, true));
+      stopped.put(load.name(), nanos(load.end()) / 1_000);
     }
     RunEnd end =
         RunEndBuilder.builder()
             .verified(Verified.NOTHING)
-            .ending(
-                results
-                    .abortDemanded()
-                    .map(
-                        threshold ->
-                            new StopReason(
-                                Verdict.FAILED,
-                                Notice.Kind.THRESHOLD,
-                                "aborted by " + threshold,
-                                true)))
+            .ending(Optional.empty())
             .failure(Optional.empty())
             .complete(true)
             .workloads(workloads)
@@ -137,7 +122,8 @@ final class Replay {
     RunInfo info =
         RunInfoData.builder("run", "model").planned(plan.duration()).drones(names).build();
     return RunReportData.toBuilder(results.report(info, end, stopped, each))
-        .elapsed(Duration.ofNanos(nanos(history.end())))
+        .elapsed(
+            Duration.ofNanos(nanos(team.stream().mapToDouble(drone -> drone.end).max().orElse(0))))
         .build();
   }
 
@@ -152,32 +138,25 @@ final class Replay {
         new MetricsRecorder(0, plan.thresholdNames(), text -> text);
     private final PriorityQueue<Event> events =
         new PriorityQueue<>(Comparator.comparingDouble(Event::time));
-    private final NavigableSet<History.Trip> running =
+    private final NavigableSet<Trip> running =
         new TreeSet<>(
-            Comparator.comparingDouble((History.Trip trip) -> trip.due)
-                .thenComparing(trip -> trip.load.name())
-                .thenComparingLong(trip -> trip.number));
+            Comparator.comparingDouble(Trip::due)
+                .thenComparing(trip -> trip.load().name())
+                .thenComparingInt(Trip::user));
     private final RandomGenerator noise;
     private final double end;
     private double probeDue;
     private int second;
 
-    Drone(int index, int drones) {
+    Drone(int index) {
       this.index = index;
       this.noise = new SplittableRandom(index);
-      this.probeDue =
-          design.loads().stream()
-              .mapToLong(load -> load.profile().bounds().warmUp().toSeconds())
-              .min()
-              .orElseThrow();
-      history.trips().stream().filter(trip -> trip.owner % drones == index).forEach(this::schedule);
-      history.drops().stream()
-          .filter(drop -> drop.number() % drones == index)
-          .forEach(this::schedule);
+      this.probeDue = plan.measuredFrom();
+      history.calls().stream().filter(call -> call.trip().drone() == index).forEach(this::schedule);
+      history.drops().stream().filter(drop -> drop.drone() == index).forEach(this::schedule);
+      history.pauses().stream().filter(it -> it.trip().drone() == index).forEach(this::schedule);
       double last = events.stream().mapToDouble(Event::time).max().orElse(0);
-      this.end =
-          generator.thawed(
-              index, Math.max(last, Collections.max(history.stopped().values())) + 0.005);
+      this.end = generator.thawed(index, Math.max(last, design.end()) + 0.005);
     }
 
     Sent next() {
@@ -194,7 +173,7 @@ final class Replay {
             true);
       }
       second = (int) (now - SNAPSHOT_DELAY + 1e-9);
-      long oldest = running.isEmpty() ? 0 : nanos(now - running.first().due) / 1_000;
+      long oldest = running.isEmpty() ? 0 : nanos(now - running.first().due()) / 1_000;
       return new Sent(
           now,
           index,
@@ -207,118 +186,101 @@ final class Replay {
         double woke = generator.sleep(index, probeDue, noise);
         for (; probeDue <= Math.min(now, woke); probeDue += 0.01) {
           double late = Math.max(0, woke - probeDue - generator.tick()); // as TimerProbe does
-          recorder.probe(nanos(probeDue), mistake == Mistake.BLIND_PROBE ? 0 : nanos(late));
+          recorder.probe(nanos(probeDue), nanos(late));
         }
       }
     }
 
     private void schedule(History.Drop drop) {
-      boolean warm = drop.isWarmUp();
+      boolean warm = drop.due() < drop.load().warmUpEnd();
       WorkloadRecorder counts = recorder.workload(drop.load().name());
-      events.add(
-          new Event(
-              drop.time(),
-              () -> {
-                counts.planned(warm, nanos(drop.due()));
-                counts.dropped(warm, drop.cause(), nanos(drop.time()), 1);
-              }));
+      Cause cause = drop.isAtLimit() ? Cause.LIMIT : Cause.GENERATOR;
+      events.add(new Event(drop.time(), () -> counts.planned(warm, nanos(drop.due()))));
+      events.add(new Event(drop.time(), () -> counts.dropped(warm, cause, nanos(drop.time()), 1)));
     }
 
-    private void schedule(History.Trip trip) {
-      MeasuredPeriod period =
-          new MeasuredPeriod(
-              trip.load.profile().bounds().warmUp().toNanos(),
-              nanos(history.stopped().get(trip.load.name())));
-      ScenarioRecorder scenario = recorder.scenario(trip.load.name(), trip.visit.name(), period);
-      events.add(new Event(trip.start, () -> begin(trip)));
-      for (History.Call call : trip.calls) {
-        if (call.outcome() != IterationOutcome.INTERRUPTED && isNoticed(call)) {
-          events.add(new Event(call.end(), () -> record(scenario, trip, call)));
-        }
+    private void schedule(History.Pause pause) {
+      Load load = pause.trip().load();
+      WorkloadRecorder counts = recorder.workload(load.name());
+      double woke = pause.to() + pause.late();
+      if (pause.to() >= load.warmUpEnd() && pause.to() <= load.end()) {
+        long late = nanos(Math.max(0, pause.late() - generator.tick()));
+        events.add(new Event(woke, () -> counts.paused(late)));
       }
-      for (History.Call poll : trip.polls) {
-        if (isNoticed(poll)) {
-          events.add(new Event(poll.end(), () -> recordPoll(scenario, trip, poll)));
-        }
+      if (pause.isAfterFailure()) {
+        long lost = nanos(load.overlap(pause.from(), pause.to()));
+        events.add(new Event(woke, () -> counts.lostToFailure(lost)));
       }
-      events.add(new Event(trip.end, () -> end(scenario, trip)));
     }
 
-    private boolean isNoticed(History.Call call) {
-      return call.answered() || mistake != Mistake.STUCK_NEVER_FAIL;
+    private void schedule(Call call) {
+      if (call.type() == Type.ITERATION) {
+        events.add(new Event(call.trip().start(), () -> begin(call.trip())));
+      }
+      if (call.type() == Type.ITERATION || call.result() != Result.CUT_OFF) {
+        events.add(new Event(call.end(), () -> record(call)));
+      }
     }
 
-    private void begin(History.Trip trip) {
+    private void begin(Trip trip) {
       running.add(trip);
-      WorkloadRecorder counts = recorder.workload(trip.load.name());
-      counts.planned(trip.isWarmUp(), nanos(trip.due));
-      counts.started(trip.isWarmUp(), nanos(trip.start));
-      if (!trip.isWarmUp() && trip.lag > 0) {
-        recorder.lag(nanos(trip.start), nanos(trip.lag));
+      boolean warm = trip.due() < trip.load().warmUpEnd();
+      WorkloadRecorder counts = recorder.workload(trip.load().name());
+      counts.planned(warm, nanos(trip.due()));
+      counts.started(warm, nanos(trip.start()));
+      if (!warm && !trip.load().hasUsers()) {
+        recorder.lag(nanos(trip.start()), nanos(trip.start() - trip.due()));
       }
     }
 
-    private void record(ScenarioRecorder scenario, History.Trip trip, History.Call call) {
-      ScenarioRecorder.Step group =
-          call.step().kind() == Design.Kind.POLLED
-              ? scenario.step(null, call.step().poll(), null)
-              : null;
-      ScenarioRecorder.Step step = scenario.step(group, call.step().name(), null);
-      double delay = call == trip.calls.getFirst() ? trip.start - trip.due : 0;
-      scenario.recordRequest(step, recorded(call), nanos(delay));
+    private void record(Call call) {
+      Trip trip = call.trip();
+      Load load = trip.load();
+      MeasuredPeriod period = new MeasuredPeriod(nanos(load.warmUpEnd()), nanos(load.end()));
+      ScenarioRecorder scenario = recorder.scenario(load.name(), trip.journey().name(), period);
+      ScenarioRecorder.Call recorded = recorded(call);
+      switch (call.type()) {
+        case REQUEST -> recordRequest(scenario, call);
+        case UNTIMED -> scenario.recordUntimed(recorded, call.isWarmUp());
+        case GROUP -> scenario.recordGroup(scenario.step(null, call.name(), null), recorded);
+        case ITERATION -> {
+          running.remove(trip);
+          scenario.ended(recorded, call.isWarmUp(), nanos(trip.start() - trip.due()));
+          if (call.result() == Result.STUCK) {
+            scenario.stuck();
+          } else if (call.result() == Result.CUT_OFF) {
+            scenario.interrupted(nanos(call.end() - trip.start()));
+          }
+        }
+      }
+    }
+
+    private void recordRequest(ScenarioRecorder scenario, Call call) {
+      Load load = call.trip().load();
+      String group = call.step().group();
+      ScenarioRecorder.Step step =
+          scenario.step(
+              group.isEmpty() ? null : scenario.step(null, group, null), call.name(), null);
+      scenario.recordRequest(step, recorded(call), Reply.NONE);
       if (call.failed()) {
-        scenario.error(step, Errors.REFUSED, "", trip.number, trip.owner);
-        return;
+        scenario.error(step, FAILURES.get(call.result()), "", 0, call.trip().user());
       }
-      boolean warm = History.isWarmUp(trip.load, call.end());
-      if (call.step().kind() == Design.Kind.CHECKED) {
-        scenario.check(
-            call.step().check(), call.isRight() || mistake == Mistake.CHECKS_ALWAYS_PASS, warm);
+      if (call.failed() && load.hasUsers()) {
+        recorder.workload(load.name()).lostToFailure(nanos(load.overlap(call.begin(), call.end())));
       }
-      if (!warm && call.step() == trip.visit.steps().getFirst()) {
-        recorder.count(Thresholds.COUNTED, 1);
-        recorder.value(Thresholds.SIZE, nanos(call.end()), 100 + trip.number % 100);
-      }
-    }
-
-    /** A poll without an answer is a group's own failure, which counts as a request. */
-    private void recordPoll(ScenarioRecorder scenario, History.Trip trip, History.Call poll) {
-      ScenarioRecorder.Step group = scenario.step(null, poll.step().poll(), null);
-      if (poll.answered()) {
-        scenario.recordGroup(group, recorded(poll));
-      } else {
-        scenario.recordRequest(group, recorded(poll), 0);
-        scenario.error(group, Errors.REFUSED, "", trip.number, trip.owner);
-      }
-    }
-
-    private static ScenarioRecorder.Call recorded(History.Call call) {
-      return new ScenarioRecorder.Call(
-          call.outcome(), nanos(call.begin()), nanos(call.end()), nanos(call.seconds()));
-    }
-
-    private void end(ScenarioRecorder scenario, History.Trip trip) {
-      running.remove(trip);
-      scenario.ended(
-          mistake.outcomeOf(trip),
-          trip.isWarmUp(),
-          nanos(trip.end),
-          nanos(trip.response()),
-          nanos(trip.end - trip.start - trip.paused),
-          nanos(trip.paused));
-      if (trip.isStuck) {
-        scenario.stuck();
-      } else if (trip.outcome == IterationOutcome.INTERRUPTED) {
-        scenario.interrupted();
+      if (call.isChecked()) {
+        scenario.check(call.name(), call.harm() != History.Harm.WRONG, false);
       }
     }
   }
 
-  private static final class Errors {
-    static final IOException REFUSED = new IOException("connection refused");
-
-    static {
-      REFUSED.setStackTrace(new StackTraceElement[0]);
-    }
+  private static ScenarioRecorder.Call recorded(Call call) {
+    IterationOutcome ended = call.failed() ? IterationOutcome.FAILED : IterationOutcome.SUCCEEDED;
+    return new ScenarioRecorder.Call(
+        call.result() == Result.CUT_OFF ? IterationOutcome.INTERRUPTED : ended,
+        FAILURES.get(call.result()),
+        nanos(call.begin()),
+        nanos(call.end()),
+        nanos(call.took()));
   }
 }

@@ -1,0 +1,441 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import io.orcastrike.api.Stage;
+import io.orcastrike.api.Users;
+import io.orcastrike.core.internal.verdict.model.Design.Journey;
+import io.orcastrike.core.internal.verdict.model.Design.Load;
+import io.orcastrike.core.internal.verdict.model.History.Call;
+import io.orcastrike.core.internal.verdict.model.History.Harm;
+import io.orcastrike.core.internal.verdict.model.History.Result;
+import io.orcastrike.core.internal.verdict.model.History.Type;
+import io.orcastrike.core.internal.verdict.model.Limit.Figure;
+import io.orcastrike.core.internal.verdict.model.Limit.Scope;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Applies docs/verdict.md to a history, with none of Orca's code. Each rule is read both mildly and
+ * harshly; a run on which the two differ is too close to a limit to have one right verdict.
+ */
+final class Truth {
+  /** By how much the two readings move each limit. Orca's percentiles are rounded by less. */
+  private static final double MARGIN = 1.03;
+
+  private static final int MIN_CASES = 3;
+  private static final int CLEAR_CASES = 10;
+
+  private final Design design;
+  private final History history;
+  private final List<Limit> limits;
+
+  /** The outcomes of a valid run, from best to worst. */
+  enum Grade {
+    PASSED,
+    WARNING,
+    FAILED
+  }
+
+  /** The rules that a run broke, and what follows from each. */
+  record Ruling(Map<String, Grade> broken) {
+    Grade grade() {
+      return broken.values().stream().max(Comparator.naturalOrder()).orElse(Grade.PASSED);
+    }
+  }
+
+  Truth(Design design, History history, List<Limit> limits) {
+    this.design = design;
+    this.history = history;
+    this.limits = limits;
+  }
+
+  Ruling mild() {
+    return new Reading(false).ruling();
+  }
+
+  Ruling harsh() {
+    return new Reading(true).ruling();
+  }
+
+  /**
+   * Tells whether a fault broke the target, whatever the rules say. It did if it clearly harmed ten
+   * calls of a step, and these are 40% of its calls, or nearly all during 40% of the load; or if
+   * 10% of a scenario's requests failed.
+   */
+  boolean isBrokenBy(Fault fault) {
+    Predicate<Call> harmed =
+        call -> call.failed() || call.harm() == Harm.SLOW || call.harm() == Harm.WRONG;
+    List<Call> measured = calls(call -> !call.isWarmUp());
+    for (List<Call> step : byName(measured)) {
+      Load load = step.getFirst().trip().load();
+      List<Call> struck = only(step, call -> fault.strikes(call.step(), call.begin()));
+      int cases = only(struck, harmed).size();
+      boolean isLong = load.overlap(fault.from(), fault.to()) >= 0.4 * load.seconds();
+      if (cases >= CLEAR_CASES
+          && (cases >= 0.4 * step.size() || (isLong && cases >= 0.9 * struck.size()))) {
+        return true;
+      }
+    }
+    return fault != Fault.NONE
+        && by(only(measured, Call::isRequest), call -> call.trip().journey().name()).stream()
+            .anyMatch(
+                its -> only(its, Call::failed).size() >= Math.max(CLEAR_CASES, 0.1 * its.size()));
+  }
+
+  /** Returns the figure that a threshold judges, apart from its windows. */
+  OptionalDouble value(Limit limit) {
+    return switch (limit.figure()) {
+      case INTERRUPTED -> cutOff(limit.scenario());
+      case DROPPED -> OptionalDouble.of(dropped(limit.load()));
+      case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load()));
+      case THROUGHPUT -> OptionalDouble.of(throughput(limit));
+      default -> parts(limit).stream().flatMapToDouble(part -> value(limit, part).stream()).max();
+    };
+  }
+
+  private static OptionalDouble value(Limit limit, List<Call> calls) {
+    double[] times =
+        calls.stream()
+            .filter(call -> call.succeeded() && call.type() != Type.UNTIMED)
+            .mapToDouble(Call::took)
+            .sorted()
+            .toArray();
+    return switch (limit.figure()) {
+      case P95 -> Arrays.stream(times).skip(Math.max(0, (95 * times.length - 1) / 100)).findFirst();
+      case MEAN -> Arrays.stream(times).average();
+      case COUNT -> OptionalDouble.of(calls.size());
+      default -> calls.stream().mapToInt(call -> call.failed() ? 1 : 0).average();
+    };
+  }
+
+  /** Returns the sets of calls that a threshold judges separately. */
+  private List<List<Call>> parts(Limit limit) {
+    List<Call> calls = only(selected(limit), call -> !call.isWarmUp());
+    return limit.scope() == Scope.EACH_REQUEST ? by(calls, Call::name) : List.of(calls);
+  }
+
+  private List<Call> selected(Limit limit) {
+    return calls(
+        call ->
+            isRecorded(call)
+                && call.end() >= limit.from()
+                && (limit.until() == 0 || call.end() < limit.until())
+                && (limit.scenario().isEmpty() || isOf(limit.scenario(), call))
+                && switch (limit.scope()) {
+                  case REQUESTS -> call.isRequest();
+                  case STEP -> call.name().equals(limit.step());
+                  case EACH_REQUEST -> call.type() == Type.REQUEST;
+                  case ITERATIONS -> call.type() == Type.ITERATION;
+                });
+  }
+
+  private double throughput(Limit limit) {
+    double sum = 0;
+    for (Call call :
+        only(selected(limit), each -> each.succeeded() && each.type() != Type.UNTIMED)) {
+      Load load = call.trip().load();
+      if (call.end() >= load.warmUpEnd() && call.end() <= load.end()) {
+        sum += 1 / load.overlap(limit.from(), limit.until() == 0 ? load.end() : limit.until());
+      }
+    }
+    return sum;
+  }
+
+  /** Returns the share of a scenario's arrivals, or of its users' time, that was cut off. */
+  private OptionalDouble cutOff(String scenario) {
+    double all = 0;
+    double cut = 0;
+    for (Call call : calls(call -> call.type() == Type.ITERATION && isOf(scenario, call))) {
+      double weight = call.trip().load().hasUsers() ? call.end() - call.begin() : 1;
+      all += weight;
+      cut += call.result() == Result.CUT_OFF ? weight : 0;
+    }
+    return all == 0 ? OptionalDouble.empty() : OptionalDouble.of(cut / all);
+  }
+
+  private long drops(Load load) {
+    return history.drops().stream()
+        .filter(drop -> drop.load() == load && drop.due() >= load.warmUpEnd())
+        .count();
+  }
+
+  private double dropped(Load load) {
+    List<Call> started =
+        only(of(load), call -> call.type() == Type.ITERATION && call.begin() >= load.warmUpEnd());
+    return drops(load) / Math.max(1.0, drops(load) + started.size());
+  }
+
+  private double failedTime(Load load) {
+    double lost =
+        only(of(load), call -> call.type() == Type.REQUEST && call.failed()).stream()
+                .mapToDouble(call -> load.overlap(call.begin(), call.end()))
+                .sum()
+            + history.pauses().stream()
+                .filter(pause -> pause.trip().load() == load && pause.isAfterFailure())
+                .mapToDouble(pause -> load.overlap(pause.from(), pause.to()))
+                .sum();
+    Users users = (Users) load.profile();
+    double userSeconds = 0;
+    double begin = load.start();
+    double from = users.start();
+    for (Stage stage : users.stages()) {
+      double length = stage.duration().toSeconds();
+      double measured = load.overlap(begin, begin + length);
+      userSeconds += measured * (stage.target() - (stage.target() - from) * measured / length / 2);
+      begin += length;
+      from = stage.target();
+    }
+    return lost / userSeconds;
+  }
+
+  /** One reading of the rules. */
+  private final class Reading {
+    private final boolean isHarsh;
+    private final double slack;
+    private final Map<String, Grade> broken = new TreeMap<>();
+
+    Reading(boolean isHarsh) {
+      this.isHarsh = isHarsh;
+      this.slack = isHarsh ? 1 / MARGIN : MARGIN;
+    }
+
+    Ruling ruling() {
+      limits.forEach(limit -> rule(limit.toString(), breaks(limit), false));
+      rule("nothing measured", calls(call -> call.isRequest() && isCounted(call)).isEmpty(), false);
+      for (Load load : design.loads()) {
+        judge(load);
+        load.journeys().forEach(journey -> judge(load, journey));
+      }
+      return new Ruling(broken);
+    }
+
+    private void rule(String name, boolean isBroken, boolean isOnlyWarning) {
+      if (isBroken) {
+        broken.put(name, isOnlyWarning ? Grade.WARNING : Grade.FAILED);
+      }
+    }
+
+    private boolean breaks(Limit limit) {
+      OptionalDouble value = value(limit);
+      return value.isEmpty()
+          || exceeds(limit, value.getAsDouble())
+          || (limit.window() > 0
+              && parts(limit).stream().anyMatch(part -> breaksAWindow(limit, part)));
+    }
+
+    private boolean exceeds(Limit limit, double value) {
+      boolean allowsAll = limit.figure() == Figure.ERROR_RATE && limit.bound() == 1;
+      return limit.figure().isMinimum()
+          ? value < limit.bound() / slack
+          : !allowsAll && value > limit.bound() * slack;
+    }
+
+    private boolean breaksAWindow(Limit limit, List<Call> calls) {
+      double measured = design.loads().stream().mapToDouble(Load::warmUpEnd).min().orElseThrow();
+      NavigableMap<Integer, List<Call>> bySecond = new TreeMap<>();
+      calls.forEach(
+          call -> bySecond.computeIfAbsent((int) call.end(), key -> new ArrayList<>()).add(call));
+      double end = history.calls().getLast().end();
+      double last = (limit.until() == 0 ? end + (isHarsh ? 2 : 0) : limit.until()) - limit.window();
+      for (int from = (int) Math.max(measured, limit.from()); from <= last; from++) {
+        List<Call> window = new ArrayList<>();
+        bySecond.subMap(from, from + limit.window()).values().forEach(window::addAll);
+        Predicate<Call> isBad =
+            limit.figure() == Figure.ERROR_RATE
+                ? Call::failed
+                : call -> call.succeeded() && exceeds(limit, call.took());
+        if (only(window, isBad).size() >= MIN_CASES
+            && exceeds(limit, value(limit, window).orElse(0))) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    private void judge(Load load) {
+      List<Call> failed = only(of(load), call -> call.isRequest() && call.failed());
+      if (load.hasUsers()) {
+        boolean isEnough = only(failed, call -> isHarsh || !call.isWarmUp()).size() >= MIN_CASES;
+        boolean isLimited = hasLimit(Figure.FAILED_TIME, load);
+        double share = isEnough ? failedTime(load) : 0;
+        rule(load.name() + " failedTime 50%", share > 0.5 * slack && !isLimited, false);
+        rule(load.name() + " failedTime 20%", share > 0.2 * slack, limitsErrors(load.journeys()));
+      }
+      if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= MIN_CASES) {
+        rule(load.name() + " dropped", dropped(load) > 0.01 * slack, false);
+      }
+      for (Journey journey : load.journeys()) {
+        boolean isSoftened = limitsTime(isHarsh ? List.of(journey) : load.journeys());
+        rule(journey.name() + " stalled", hasStalled(load, journey), isSoftened);
+      }
+    }
+
+    private void judge(Load load, Journey journey) {
+      String name = journey.name();
+      List<Call> all = calls(call -> isOf(name, call));
+      List<Call> counted = only(all, Truth::isCounted);
+      List<Call> iterations = only(counted, call -> call.type() == Type.ITERATION);
+      boolean limitsErrors = limitsErrors(List.of(journey));
+      rule(name + " never succeeded", onlyFail(iterations) && !namesInErrorRate(name, ""), false);
+      rule(name + " iterations failed", fail(iterations, 0.05), limitsErrors);
+      rule(name + " requests failed", fail(only(counted, Call::isRequest), 0.05), limitsErrors);
+      for (List<Call> calls : byName(only(counted, call -> call.type() == Type.REQUEST))) {
+        String step = calls.getFirst().name();
+        rule(step + " never succeeded", onlyFail(calls) && !namesInErrorRate(name, step), false);
+        rule(step + " calls failed", fail(calls, 0.3), limitsErrors);
+      }
+      for (List<Call> checks : byName(only(all, Call::isChecked))) {
+        boolean neverPassed = checks.stream().allMatch(call -> call.harm() == Harm.WRONG);
+        rule(checks.getFirst().name() + " check", neverPassed && checks.size() >= MIN_CASES, false);
+      }
+      for (List<Call> calls : byName(only(all, Call::succeeded))) {
+        rule(calls.getFirst().name() + " slowed", hasSlowed(calls), limitsTime(List.of(journey)));
+      }
+      int cut =
+          only(all, it -> it.type() == Type.ITERATION && it.result() == Result.CUT_OFF).size();
+      if (cut >= MIN_CASES
+          && !hasLimit(it -> it.figure() == Figure.INTERRUPTED && it.covers(journey))) {
+        double ofArrivals = load.profile().bounds().grace().isPresent() ? 0.5 : 0.05;
+        double limit = load.hasUsers() ? 0.75 : ofArrivals;
+        rule(name + " cut off", cutOff(name).orElse(0) > limit * slack, false);
+      }
+    }
+
+    private boolean fail(List<Call> calls, double share) {
+      int failed = only(calls, Call::failed).size();
+      return failed >= MIN_CASES && failed > share * slack * calls.size();
+    }
+
+    /**
+     * Tells whether a step became twice as slow and took over 1 s. It cannot have if the target did
+     * not delay it. It surely has if, after ten normal calls, the target made nearly all calls much
+     * slower, at least ten of them, which began over at least 30% of the load.
+     */
+    private boolean hasSlowed(List<Call> calls) {
+      List<Call> measured = only(calls, call -> !call.isWarmUp());
+      if (isHarsh) {
+        Predicate<Call> delayed = call -> call.harm() == Harm.DELAYED || call.harm() == Harm.SLOW;
+        return only(measured, delayed.and(call -> call.took() > 1)).size() >= MIN_CASES;
+      }
+      List<Call> slow = only(measured, call -> call.harm() == Harm.SLOW);
+      double from = slow.stream().mapToDouble(Call::begin).min().orElse(0);
+      double to = slow.stream().mapToDouble(Call::begin).max().orElse(0);
+      Load load = calls.getFirst().trip().load();
+      int during = only(measured, call -> call.begin() >= from && call.begin() <= to).size();
+      int normal = only(calls, call -> call.begin() < from && call.harm() == Harm.NONE).size();
+      return normal >= CLEAR_CASES
+          && slow.size() >= Math.max(CLEAR_CASES, 0.9 * during)
+          && load.overlap(from, to) >= 0.3 * load.seconds();
+    }
+
+    /** Tells whether a scenario's requests waited while none of its workload's finished. */
+    private boolean hasStalled(Load load, Journey journey) {
+      List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
+      // Orca sees whole seconds, and so loses up to one at each end.
+      double limit = Math.max(5, 0.3 * load.seconds()) + (isHarsh ? -1 : 2);
+      double lastEnd = 0;
+      for (Call next : requests) { // in the order of their ends
+        double from = lastEnd;
+        if (load.overlap(from, next.end()) >= limit) {
+          List<Call> waiting =
+              only(
+                  requests,
+                  call ->
+                      call.end() >= next.end()
+                          && isOf(journey.name(), call)
+                          && load.overlap(Math.max(from, call.begin()), next.end()) >= limit);
+          if (waiting.size() >= (isHarsh ? 1 : MIN_CASES)) {
+            return true;
+          }
+        }
+        lastEnd = next.result() == Result.CUT_OFF ? lastEnd : next.end();
+      }
+      return false;
+    }
+  }
+
+  private boolean hasLimit(Predicate<Limit> which) {
+    return limits.stream().anyMatch(which);
+  }
+
+  private boolean hasLimit(Figure figure, Load load) {
+    return hasLimit(limit -> limit.figure() == figure && limit.load() == load);
+  }
+
+  private boolean limitsErrors(List<Journey> journeys) {
+    return hasLimit(
+        limit ->
+            limit.figure() == Figure.FAILED_TIME
+                ? journeys.stream().anyMatch(limit.load().journeys()::contains)
+                : limit.figure() == Figure.ERROR_RATE && covers(limit, journeys));
+  }
+
+  private boolean limitsTime(List<Journey> journeys) {
+    return hasLimit(
+        limit ->
+            (limit.figure() == Figure.P95 || limit.figure() == Figure.MEAN)
+                && covers(limit, journeys));
+  }
+
+  private boolean covers(Limit limit, List<Journey> journeys) {
+    return design.loads().stream()
+        .filter(
+            load -> load.overlap(limit.from(), limit.until() == 0 ? load.end() : limit.until()) > 0)
+        .flatMap(load -> load.journeys().stream())
+        .anyMatch(journey -> journeys.contains(journey) && limit.covers(journey));
+  }
+
+  private boolean namesInErrorRate(String scenario, String step) {
+    return hasLimit(
+        limit ->
+            limit.figure() == Figure.ERROR_RATE
+                && limit.step().equals(step)
+                && (!step.isEmpty() || limit.scenario().equals(scenario)));
+  }
+
+  private static boolean onlyFail(List<Call> calls) {
+    return only(calls, Call::failed).size() >= MIN_CASES
+        && calls.stream().noneMatch(Call::succeeded);
+  }
+
+  private static boolean isCounted(Call call) {
+    return !call.isWarmUp() && isRecorded(call);
+  }
+
+  /** Of what is cut off, only iterations are counted. */
+  private static boolean isRecorded(Call call) {
+    return call.type() == Type.ITERATION || call.result() != Result.CUT_OFF;
+  }
+
+  private static boolean isOf(String scenario, Call call) {
+    return call.trip().journey().name().equals(scenario);
+  }
+
+  private List<Call> of(Load load) {
+    return calls(call -> call.trip().load() == load);
+  }
+
+  private List<Call> calls(Predicate<Call> which) {
+    return only(history.calls(), which);
+  }
+
+  private static List<Call> only(List<Call> calls, Predicate<Call> which) {
+    return calls.stream().filter(which).toList();
+  }
+
+  private static List<List<Call>> byName(List<Call> calls) {
+    return by(only(calls, call -> !call.name().isEmpty()), Call::name);
+  }
+
+  private static List<List<Call>> by(List<Call> calls, Function<Call, String> key) {
+    return List.copyOf(calls.stream().collect(Collectors.groupingBy(key)).values());
+  }
+}
