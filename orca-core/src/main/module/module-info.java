@@ -29,6 +29,8 @@ module io.orcastrike.core {
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.loader to
       io.orcastrike.maven;
+  exports io.orcastrike.core.internal.metrics to
+      io.orcastrike.testkit;
   exports io.orcastrike.core.internal.profile to
       io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to

@@ -391,7 +391,7 @@ public record DebugRun(
       case IterationEvent.Count count ->
           new IterationEvent.Count(mask.apply(count.name()), count.amount());
       case IterationEvent.Value value ->
-          new IterationEvent.Value(mask.apply(value.name()), value.value());
+          new IterationEvent.Value(mask.apply(value.name()), value.value(), value.isShare());
       case IterationEvent.Trace trace -> new IterationEvent.Trace(mask.apply(trace.id()));
       case IterationEvent.Connection connection ->
           new IterationEvent.Connection(

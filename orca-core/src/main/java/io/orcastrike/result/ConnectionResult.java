@@ -29,7 +29,7 @@ public interface ConnectionResult {
 
   /**
    * Returns why they were lost and then why they ended, each with the most frequent first. A run
-   * keeps up to 50 reasons of each kind; the rest are counted last, as {@link SeriesKey#OTHER}.
+   * keeps up to 50 reasons of each kind; the rest are counted last, as {@link Stats#OTHER}.
    */
   List<Reason> reasons();
 

@@ -1,6 +1,5 @@
 package io.orcastrike.result;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,20 +21,26 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   /** Returns the number that identifies the interval within the process; all its parts share it. */
   long number();
 
-  /** Returns the iterations and steps that ended. */
-  List<SeriesStats> series();
+  /** Returns which part of the interval it is, from 0. One step can be in several parts. */
+  int part();
+
+  /** Returns the measured iterations and steps that ended. They have no throughput. */
+  Stats measured();
+
+  /** Returns those of the warm-up; otherwise as {@link #measured}. */
+  Stats warmUp();
 
   /** Returns the iterations that were due, begun, dropped and ended. */
   Totals totals();
 
-  /** Tells whether it is the last part of an interval with very many series. */
+  /** Tells whether it is the last part of an interval with very many steps. */
   boolean closes();
 
   /** Returns the drone's own statistics; only set in the last part. */
-  Stats stats();
+  DroneStats stats();
 
   /** A drone's own statistics. */
-  interface Stats {
+  interface DroneStats {
     /** Returns the microseconds that iterations started late, excluding warm-up. */
     Distribution lag();
 

@@ -59,26 +59,6 @@ public interface ErrorGroup {
     }
   }
 
-  /**
-   * Returns the share of calls, 0 to 1, that ended with this error: of its step, or else of its
-   * scenario's iterations.
-   *
-   * @param run the series of the run
-   */
-  default double share(List<SeriesStats> run) {
-    long calls =
-        run.stream()
-            .filter(
-                series ->
-                    key().equals(ErrorKey.OTHER)
-                        || series.key().scenario().equals(key().scenario()))
-            .filter(series -> series.key().isIteration() || series.key().isRequestOrGroup())
-            .filter(series -> series.key().step().equals(key().step()))
-            .mapToLong(SeriesStats::count)
-            .sum();
-    return (double) count() / Math.max(1, Math.max(count(), calls));
-  }
-
   /** Returns the first message. */
   default String message() {
     return samples().isEmpty() ? key().type() : samples().get(0);

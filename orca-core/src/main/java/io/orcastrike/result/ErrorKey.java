@@ -13,5 +13,5 @@ package io.orcastrike.result;
  */
 public record ErrorKey(String scenario, String step, String type, int status, String place) {
   /** The key for errors that exceed the limit on groups. */
-  public static final ErrorKey OTHER = new ErrorKey(SeriesKey.OTHER, "", SeriesKey.OTHER, 0, "");
+  public static final ErrorKey OTHER = new ErrorKey(Stats.OTHER, "", Stats.OTHER, 0, "");
 }

@@ -3,8 +3,8 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 
 /**
- * One interval of the run's timeline. Starts are counted when they actually happen, and outcomes
- * and latencies when the iteration ends.
+ * One interval of the run's timeline, warm-up included. Starts are counted when they actually
+ * happen, and outcomes and times when an iteration or a request ends.
  *
  * <p>Immutable.
  */
@@ -16,7 +16,7 @@ public interface Interval {
   int toSecond();
 
   /** Returns how many iterations were due. */
-  long target();
+  long due();
 
   /** Returns how many iterations began. */
   long started();
@@ -36,19 +36,18 @@ public interface Interval {
    */
   long users();
 
-  /** Returns the response times of successful iterations, in microseconds. */
-  Distribution response();
+  /** Returns the times of the iterations that succeeded, in microseconds. */
+  Distribution iterationTimes();
 
-  /** Returns the service times of successful iterations, in microseconds. */
-  Distribution service();
+  /** Returns the times of the requests that succeeded, in microseconds. */
+  Distribution requestTimes();
 
   /**
-   * Returns the response times of the requests that succeeded, in microseconds. For a scenario
-   * without steps, each iteration counts as a request.
+   * Returns how many requests succeeded, as a {@linkplain Stats#throughput throughput} counts them.
    */
-  Distribution requests();
+  long succeededRequests();
 
-  /** Returns how many {@linkplain #requests() requests} failed. */
+  /** Returns how many requests failed. */
   long failedRequests();
 
   /** Merges this interval with a later one. */

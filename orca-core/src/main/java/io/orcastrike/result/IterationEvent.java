@@ -51,9 +51,9 @@ public sealed interface IterationEvent {
   @Experimental
   record Count(String name, long amount) implements IterationEvent {}
 
-  /** A value of a distribution was recorded. */
+  /** A value of a distribution was recorded, or 1 or 0 for a share. */
   @Experimental
-  record Value(String name, long value) implements IterationEvent {}
+  record Value(String name, double value, boolean isShare) implements IterationEvent {}
 
   /**
    * A socket or stream was opened, or came to an end that the test did not ask for.

@@ -18,6 +18,12 @@ public record Notice(Kind kind, String subject, String text, String explanation)
   public enum Kind {
     /** A threshold did not pass. */
     THRESHOLD,
+    /**
+     * A default threshold failed. That is only a warning, because the plan has a limit of its own
+     * on that subject. Unless the run has failed anyway, the explanation has the line that would
+     * make it fail.
+     */
+    DEFAULT_THRESHOLD,
     /** The system under test stalled or failed. */
     TARGET,
     /** The test, its plan or its parameters need attention. */

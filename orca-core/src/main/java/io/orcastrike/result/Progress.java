@@ -51,8 +51,8 @@ public interface Progress {
   /** Returns the averages up to now. */
   Rates rates();
 
-  /** Returns the series up to now, excluding warm-up. */
-  List<SeriesStats> series();
+  /** Returns the figures up to now, excluding warm-up. */
+  Stats measured();
 
   /** Returns the last seconds that all drones have covered, latest last; at most 60. */
   List<Interval> recent();
@@ -77,8 +77,8 @@ public interface Progress {
   /** Returns the custom counters up to now, excluding warm-up. */
   Map<String, Long> counters();
 
-  /** Returns the custom distributions up to now, excluding warm-up. */
-  Map<String, Distribution> distributions();
+  /** Returns the custom distributions and shares up to now, excluding warm-up. */
+  Map<String, CustomValues> distributions();
 
   /** Returns the current status of each drone. */
   List<DroneStatus> drones();

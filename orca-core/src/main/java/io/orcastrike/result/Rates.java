@@ -5,8 +5,8 @@ import java.util.OptionalDouble;
 
 /**
  * The average rates of the measured load, which excludes warm-up and the wait for iterations that
- * are still running at the end. Every rate in a result uses these times. Without measured load, the
- * rates are empty.
+ * are still running at the end. Every rate in a result uses these times, and those of workloads are
+ * added. Without measured load, the rates are empty.
  *
  * <p>Immutable.
  */
@@ -25,26 +25,15 @@ public interface Rates {
    */
   Map<String, Double> workloadUsers();
 
+  /** Returns the mean rate that each workload with arrivals planned for its measured load. */
+  Map<String, Double> workloadArrivals();
+
+  /** Returns the planned share of each scenario, 0 to 1, for each workload with measured load. */
+  Map<String, Map<String, Double>> workloadScenarios();
+
   /** Returns the iterations per second that were due. For paced users, that is their pace. */
   OptionalDouble planned();
 
   /** Returns the iterations per second that started. */
   OptionalDouble started();
-
-  /**
-   * Returns the iterations per second, as {@link io.orcastrike.api.Metric#throughput()} defines it.
-   */
-  OptionalDouble throughput();
-
-  /** Returns the throughput of each scenario that had measured load. */
-  Map<String, Double> scenarioThroughput();
-
-  /** Returns the requests per second that succeeded and ended within the measured load. */
-  OptionalDouble requests();
-
-  /** Converts a count of a workload's iterations or steps to a rate, if it had measured load. */
-  default OptionalDouble perSecond(String workload, long count) {
-    double time = workloadSeconds().getOrDefault(workload, 0.0);
-    return time > 0 ? OptionalDouble.of(count / time) : OptionalDouble.empty();
-  }
 }

@@ -1,12 +1,10 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -47,11 +45,16 @@ public interface RunReport {
   Rates rates();
 
   /**
-   * Returns the times by workload, scenario, step and outcome; warm-up has series of its own.
-   * Within a scenario, its iterations come first, then all requests, then its steps in the order of
-   * the journey.
+   * Returns the figures of requests, steps and iterations after the warm-up, as thresholds judge
+   * them. They do not allow for lost data, so check the {@link #verdict} too.
    */
-  List<SeriesStats> series();
+  Stats measured();
+
+  /**
+   * Returns the figures of the warm-up: the steps that began in it, and the iterations that ended
+   * in it.
+   */
+  Stats warmUp();
 
   /**
    * Returns the thresholds on the load in the order of the plan, then the defaults, then those of
@@ -63,7 +66,7 @@ public interface RunReport {
   @Experimental
   List<LedgerResult> ledgers();
 
-  /** Returns the errors, most frequent first, in at most 100 groups. */
+  /** Returns the errors, warm-up included, most frequent first, in at most 100 groups. */
   List<ErrorGroup> errors();
 
   /** Returns the slowest iterations of each scenario, slowest first, excluding warm-up. */
@@ -80,8 +83,8 @@ public interface RunReport {
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */
   Map<String, Long> counters();
 
-  /** Returns the custom distributions, excluding warm-up. */
-  Map<String, Distribution> distributions();
+  /** Returns the custom distributions and shares, excluding warm-up. */
+  Map<String, CustomValues> distributions();
 
   /** Returns the drones, in the order of the team. */
   List<DroneResult> drones();
@@ -91,9 +94,6 @@ public interface RunReport {
 
   /** Returns the run over time, in at most 600 intervals. */
   List<Interval> timeline();
-
-  /** Returns each series over time. */
-  List<TimeSeries> timeSeries();
 
   /** Returns the probes, in the order in which they were added. */
   @Experimental
@@ -132,37 +132,6 @@ public interface RunReport {
   /** Returns what a reader should know, whatever the verdict. */
   List<Notice> warnings();
 
-  /**
-   * Returns a time that a threshold could limit, such as {@code p95().step("pay")}, over the whole
-   * run without its warm-up. With {@code eachRequest()} it is the longest. Unlike a threshold, it
-   * does not count dropped arrivals as slow, or allow for lost data: check the {@link #verdict}
-   * too.
-   *
-   * @return empty if nothing was measured, as when the name is unknown or every call failed
-   */
-  Optional<Duration> measured(Metric.Latency metric);
-
-  /**
-   * Returns an error rate, 0 to 1, such as {@code errorRate("buy")}. For the run or a scenario, it
-   * is the higher of the rates of iterations and of all requests, even those with a limit of their
-   * own. With {@code eachRequest()} it is the highest.
-   *
-   * <p>A threshold may observe a lower rate: it also counts interrupted iterations that began in
-   * the warm-up, and it judges a loop without an end by its requests alone.
-   *
-   * @return empty if nothing was measured
-   */
-  OptionalDouble measured(Metric.ErrorRate metric);
-
-  /**
-   * Returns a throughput per second, such as {@code throughput().allRequests()}. With {@code
-   * eachRequest()} it is the lowest. A step of several workloads is averaged over the whole
-   * measured load.
-   *
-   * @return empty if nothing was measured
-   */
-  OptionalDouble measured(Metric.Throughput metric);
-
   /** Returns the warnings that are not already among the reasons. */
   @Experimental
   default List<Notice> otherWarnings() {
@@ -184,11 +153,6 @@ public interface RunReport {
             each ->
                 setup.merge(each.getKey(), each.getValue(), (one, other) -> one + "; " + other));
     return setup;
-  }
-
-  /** Returns the stats of a series, if it has any measurements. */
-  default Optional<SeriesStats> find(SeriesKey key) {
-    return series().stream().filter(candidate -> candidate.key().equals(key)).findFirst();
   }
 
   /** Returns the cost of that {@linkplain CostResult#name name}, if a probe measured it. */

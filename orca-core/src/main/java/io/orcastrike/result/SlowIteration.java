@@ -27,14 +27,11 @@ public interface SlowIteration {
   /** Returns the index of its drone in the team. */
   int drone();
 
-  /** Returns when it really began, since the start of the run. */
+  /** Returns when it began, or was due if it is an arrival, since the start of the run. */
   long beganMicros();
 
-  /** Returns the time since it was due, without pauses. */
-  long responseMicros();
-
-  /** Returns the time since it began, without pauses. */
-  long serviceMicros();
+  /** Returns its time without pauses; for an arrival, from when it was due. */
+  long tookMicros();
 
   /** Returns how it ended. */
   IterationOutcome outcome();
@@ -59,7 +56,7 @@ public interface SlowIteration {
 
   /** The slowest first. */
   Comparator<SlowIteration> ORDER =
-      Comparator.comparingLong(SlowIteration::responseMicros)
+      Comparator.comparingLong(SlowIteration::tookMicros)
           .reversed()
           .thenComparing(SlowIteration::workload)
           .thenComparing(SlowIteration::scenario)

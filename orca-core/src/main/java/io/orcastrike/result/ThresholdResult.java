@@ -11,10 +11,10 @@ import java.util.OptionalLong;
  * <p>Immutable.
  */
 public interface ThresholdResult {
-  /** Returns the rule as people read it, such as {@code p95(checkout) < 800 ms}. */
+  /** Returns the rule as people read it, such as {@code p95(step pay) < 800 ms}. */
   String expression();
 
-  /** Returns the part of the rule before the operator, such as {@code p95(checkout)}. */
+  /** Returns the part of the rule before the operator, such as {@code p95(step pay)}. */
   String metric();
 
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
@@ -24,8 +24,8 @@ public interface ThresholdResult {
   Threshold.Kind kind();
 
   /**
-   * Returns the name of the step, check, custom metric, target's metric, cost, ledger or final
-   * check; may be empty.
+   * Returns the name of the step, check, workload, custom metric, target's metric, cost, ledger or
+   * final check; may be empty.
    */
   String subject();
 
@@ -46,7 +46,7 @@ public interface ThresholdResult {
 
   /**
    * Returns the evaluated value, in the bound's unit; with windows, the worst one. It is empty if
-   * it is unknown or beyond any bound.
+   * it is unknown.
    */
   OptionalDouble observed();
 
@@ -93,16 +93,12 @@ public interface ThresholdResult {
    */
   String text(double value);
 
-  /** Returns the observed value as text. An infinite value is shown as over the bound. */
+  /** Returns the observed value as text. */
   default String observedText() {
     if (observed().isPresent()) {
       return text(observed().getAsDouble());
     }
-    return switch (state()) {
-      case NO_DATA -> "no data";
-      case INCONCLUSIVE -> "unknown";
-      case PASSED, FAILED, UNDECIDED -> "over " + text(bound());
-    };
+    return state() == State.NO_DATA ? "no data" : "unknown";
   }
 
   /**

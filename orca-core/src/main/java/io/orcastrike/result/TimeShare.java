@@ -1,101 +1,65 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * One step's share of the total response time of all iterations. It covers all outcomes and
- * excludes warm-up. A group stands for the steps inside it. Time spent outside of steps has its own
- * share.
+ * One step's share of the total time of all iterations, those that failed too. A group stands for
+ * the steps inside it. Time spent outside of steps has its own share.
  *
  * <p>Immutable.
  *
  * @param scenario the scenario's name
- * @param step the step's name, or {@link SeriesKey#WAITING}; empty: outside of steps
+ * @param step the step's name; empty: outside of steps
  * @param share 0 to 1; those of a run add up to 1
  */
 @Experimental
 public record TimeShare(String scenario, String step, double share) {
-
-  /** Returns the shares of a run, the largest first; none where no time was measured. */
-  public static List<TimeShare> of(List<SeriesStats> run) {
-    Map<String, ScenarioTime> scenarios = new LinkedHashMap<>();
-    for (SeriesStats series : run) {
-      if (!series.key().warmUp()) {
-        scenarios.computeIfAbsent(series.key().scenario(), name -> new ScenarioTime()).add(series);
-      }
-    }
-    double all = scenarios.values().stream().mapToDouble(ScenarioTime::total).sum();
-    List<TimeShare> shares = new ArrayList<>();
-    scenarios.forEach(
-        (scenario, spent) ->
-            spent
-                .places()
-                .forEach((step, time) -> shares.add(new TimeShare(scenario, step, time / all))));
-    shares.removeIf(share -> !(share.share() > 0));
-    shares.sort(Comparator.comparingDouble((TimeShare share) -> -share.share()));
-    return shares;
+  /**
+   * Returns the shares of a run, the largest first; none where no time was measured.
+   *
+   * @param warmUp has the first steps of the iterations that began in it
+   */
+  public static List<TimeShare> of(Stats run, Stats warmUp) {
+    List<TimeShare> micros =
+        run.children().stream()
+            .flatMap(each -> micros(each, warmUp.scenario(each.name())))
+            .toList();
+    double all = micros.stream().mapToDouble(TimeShare::share).sum();
+    return micros.stream()
+        .filter(each -> each.share > 0)
+        .map(each -> new TimeShare(each.scenario, each.step, each.share / all))
+        .sorted(Comparator.comparingDouble((TimeShare each) -> -each.share))
+        .toList();
   }
 
-  /** The time of a scenario in microseconds. */
-  private static final class ScenarioTime {
-    private final Map<String, Double> steps = new LinkedHashMap<>();
-    private final Map<String, Double> byParent = new LinkedHashMap<>();
+  /** Returns the times of a scenario in place of shares. Parallel steps can exceed its own. */
+  private static Stream<TimeShare> micros(Stats scenario, Stats warmUp) {
+    Map<String, Double> steps = new LinkedHashMap<>();
+    steps(scenario).forEach(step -> steps.merge(step.name(), total(step), Double::sum));
+    steps.put("", outside(scenario) + Math.min(0, outside(warmUp)));
+    return steps.entrySet().stream()
+        .map(each -> new TimeShare(scenario.name(), each.getKey(), Math.max(0, each.getValue())));
+  }
 
-    /** The groups whose time is recorded, by themselves or by a group around them. */
-    private final Set<String> covered = new HashSet<>();
+  private static double outside(Stats scenario) {
+    return total(scenario.iterations()) - steps(scenario).mapToDouble(TimeShare::total).sum();
+  }
 
-    private double iterations;
+  /** A group that never succeeded, such as an endless loop, has at least the time of its steps. */
+  private static double total(Stats node) {
+    double own = node.times().sum() + node.failureTimes().sum();
+    return node.succeeded() > 0
+        ? own
+        : Math.max(own, steps(node).mapToDouble(TimeShare::total).sum());
+  }
 
-    void add(SeriesStats series) {
-      double micros = series.judged().sum();
-      SeriesKey key = series.key();
-      if (key.isIteration()) {
-        iterations += micros;
-      } else if (key.isRequestOrGroup() && !key.parent().isEmpty()) {
-        byParent.merge(key.parent(), micros, Double::sum);
-        covered.add(key.step());
-      } else if (key.isRequestOrGroup() || key.kind() == SeriesKey.Kind.WAITING) {
-        steps.merge(key.step(), micros, Double::sum);
-      }
-      if (key.kind() == SeriesKey.Kind.GROUP && key.outcome() == IterationOutcome.SUCCEEDED) {
-        covered.add(key.step());
-      }
-    }
-
-    /**
-     * A group that never succeeded, such as an endless loop, has at least the time of its steps.
-     */
-    private Map<String, Double> outermost() {
-      Map<String, Double> outermost = new LinkedHashMap<>(steps);
-      byParent.forEach(
-          (group, micros) -> {
-            if (!covered.contains(group)) {
-              outermost.merge(group, micros, Math::max);
-            }
-          });
-      return outermost;
-    }
-
-    /** Parallel steps may add up to more than their iteration. */
-    double total() {
-      return Math.max(iterations, inSteps());
-    }
-
-    Map<String, Double> places() {
-      Map<String, Double> places = outermost();
-      places.put("", total() - inSteps());
-      return places;
-    }
-
-    private double inSteps() {
-      return outermost().values().stream().mapToDouble(Double::doubleValue).sum();
-    }
+  private static Stream<Stats> steps(Stats parent) {
+    return parent.children().stream()
+        .filter(each -> each.kind() == Stats.Kind.REQUEST || each.kind() == Stats.Kind.GROUP);
   }
 }

@@ -36,7 +36,9 @@ public enum Validity {
       case UNKNOWN -> UNKNOWN;
       case NO_QUORUM, NOT_PREPARED -> NO_LOAD;
       case USAGE, INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
-          report.series().isEmpty() ? NO_LOAD : PARTIAL;
+          report.measured().children().isEmpty() && report.warmUp().children().isEmpty()
+              ? NO_LOAD
+              : PARTIAL;
       case INVALID -> report.invalid().isEmpty() && !isDecided(report) ? UNDECIDED : NOT_AS_PLANNED;
       case PASSED, FAILED, INCONCLUSIVE -> {
         if (!report.invalid().isEmpty()
@@ -50,7 +52,9 @@ public enum Validity {
           yield NOT_AS_PLANNED; // its data arrived, but it had stopped
         }
         GeneratorDelay delay = GeneratorDelay.of(report.drones());
-        yield delay.warnings(report.series(), report.info().maxLag()).isEmpty() ? AS_PLANNED : LATE;
+        yield delay.warnings(report.measured(), report.info().maxLag()).isEmpty()
+            ? AS_PLANNED
+            : LATE;
       }
     };
   }

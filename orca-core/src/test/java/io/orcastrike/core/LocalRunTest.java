@@ -14,10 +14,8 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.TotalsBuilder;
@@ -77,13 +75,14 @@ class LocalRunTest {
         .extracting(DroneResult::name)
         .containsExactly("drone-1", "drone-2", "drone-3");
     assertThat(report.drones()).extracting(DroneResult::process).doesNotHaveDuplicates();
-    SeriesKey step = new SeriesKey("load", "scenario", "ask", IterationOutcome.SUCCEEDED, false);
-    assertThat(report.find(step).orElseThrow().count()).isEqualTo(19);
+    assertThat(report.measured().step("ask").succeeded()).isEqualTo(19);
     assertThat(report.checks())
         .singleElement()
         .matches(check -> check.passed() == 10 && check.failed() == 9);
-    assertThat(report.reasons()).isEmpty();
-    assertThat(report.warnings()).isEmpty();
+    assertThat(report.warnings())
+        .isEqualTo(report.reasons())
+        .extracting(Notice::text)
+        .containsExactly("check \"even\" of \"scenario\" failed 9 of 19 times");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,11 +93,9 @@ class ProtocolSupportTest {
     RunReport report = script.run().start().await();
 
     assertThat(report.totals().succeeded()).isEqualTo(1);
-    assertThat(report.series())
-        .filteredOn(series -> series.key().step().equals("reply"))
-        .extracting(
-            series -> series.key().outcome() + " " + series.service().max().orElseThrow() / 1_000)
-        .containsExactlyInAnyOrder("SUCCEEDED 40", "FAILED 70");
+    Stats reply = report.measured().step("reply");
+    assertThat(reply.max().orElseThrow().toMillis()).isEqualTo(40);
+    assertThat(reply.failureTimes().max().orElseThrow() / 1_000).isEqualTo(70);
     assertThat(report.errors()).extracting(group -> group.key().step()).containsExactly("reply");
   }
 

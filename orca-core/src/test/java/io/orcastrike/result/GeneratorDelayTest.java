@@ -2,28 +2,34 @@ package io.orcastrike.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GeneratorDelayTest {
-  private static final SeriesKey CHECKOUT =
-      new SeriesKey("load", "checkout", "", IterationOutcome.SUCCEEDED, false);
-
-  private final List<SeriesStats> series =
-      List.of(new SeriesStatsData(CHECKOUT, micros(23_900), micros(12_000), 0));
+  private final Stats run =
+      StatsData.run(
+          List.of(
+              StatsData.builder(Stats.Kind.SCENARIO, "checkout")
+                  .times(micros(5_000).plus(micros(23_900)))
+                  .build()));
   private final GeneratorDelay delay = new GeneratorDelay(micros(11_900), Distribution.EMPTY);
 
   @Test
   void warnsWithRoundedTimes() {
-    assertThat(delay.warnings(series, Duration.ofMillis(10)))
-        .containsExactly("checkout: p95 is 24 ms, including about 12 ms of generator lag");
+    assertThat(delay.warnings(run, Duration.ofMillis(10)))
+        .containsExactly("checkout: p95 is 23.9 ms, including up to 11.9 ms of generator lag");
+  }
+
+  @Test
+  void addsLateStartsAndLateWakeUps() {
+    assertThat(new GeneratorDelay(micros(700), micros(200)).micros(95)).isEqualTo(900);
   }
 
   @Test
   void isSilentWithinTheAllowedLag() {
-    assertThat(delay.warnings(series, Duration.ofMillis(20))).isEmpty();
+    assertThat(delay.warnings(run, Duration.ofMillis(20))).isEmpty();
   }
 
   private static Distribution micros(long value) {

@@ -3,7 +3,10 @@ package io.orcastrike.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.core.internal.metrics.StatsTree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +14,7 @@ class TimeShareTest {
   @Test
   void computesStepSharesLargestFirst() {
     List<TimeShare> shares =
-        TimeShare.of(
+        shares(
             List.of(
                 series("browse", "", IterationOutcome.SUCCEEDED, 100, 30_000),
                 series("browse", "search", IterationOutcome.SUCCEEDED, 200, 10_000),
@@ -27,11 +30,11 @@ class TimeShareTest {
   void includesFailuresAndExcludesWarmUp() {
     SeriesKey warm = new SeriesKey("load", "pay", "card", IterationOutcome.SUCCEEDED, true);
     List<TimeShare> shares =
-        TimeShare.of(
+        shares(
             List.of(
                 series("pay", "", IterationOutcome.FAILED, 1, 40_000),
                 series("pay", "card", IterationOutcome.FAILED, 1, 40_000),
-                new SeriesStatsData(warm, Distribution.EMPTY, of(50, 90_000), 0),
+                new SeriesStats(warm, of(50, 90_000)),
                 series("browse", "", IterationOutcome.SUCCEEDED, 1, 10_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("card", "");
     assertThat(shares.get(0).share()).isCloseTo(0.8, within(1e-3));
@@ -40,7 +43,7 @@ class TimeShareTest {
   @Test
   void sumsToOneForConcurrentSteps() {
     List<TimeShare> shares =
-        TimeShare.of(
+        shares(
             List.of(
                 series("pay", "", IterationOutcome.SUCCEEDED, 1, 10_000),
                 series("pay", "left", IterationOutcome.SUCCEEDED, 1, 9_000),
@@ -52,10 +55,9 @@ class TimeShareTest {
   @Test
   void countsOnlyTheOutermostSteps() {
     List<TimeShare> shares =
-        TimeShare.of(
+        shares(
             List.of(
                 series("pay", "", IterationOutcome.SUCCEEDED, 1, 10_000),
-                inside(SeriesKey.Kind.ALL_REQUESTS, "", "", 8_000),
                 inside(SeriesKey.Kind.GROUP, "", "card", 9_000),
                 inside(SeriesKey.Kind.REQUEST, "card", "charge", 8_000),
                 inside(SeriesKey.Kind.PHASE, "charge", "charge > first byte", 7_000)));
@@ -66,8 +68,9 @@ class TimeShareTest {
   @Test
   void creditsAGroupThatNeverEndedWithItsSteps() {
     List<TimeShare> shares =
-        TimeShare.of(
+        shares(
             List.of(
+                series("browse", "", IterationOutcome.SUCCEEDED, 1, 1_000),
                 series("pay", "", IterationOutcome.INTERRUPTED, 1, 10_000),
                 inside(SeriesKey.Kind.GROUP, "loop", "card", 9_000),
                 inside(SeriesKey.Kind.REQUEST, "card", "charge", 8_000)));
@@ -77,24 +80,39 @@ class TimeShareTest {
 
   @Test
   void isEmptyWithoutMeasurements() {
-    assertThat(TimeShare.of(List.of())).isEmpty();
+    assertThat(shares(List.of())).isEmpty();
   }
 
   private static SeriesStats series(
       String scenario, String step, IterationOutcome outcome, int count, long micros) {
-    Distribution times = of(count, micros);
-    return new SeriesStatsData(
-        new SeriesKey("load", scenario, step, outcome, false),
-        step.isEmpty() ? times : Distribution.EMPTY,
-        times,
-        0);
+    return new SeriesStats(
+        new SeriesKey("load", scenario, step, outcome, false), of(count, micros));
+  }
+
+  @Test
+  void doesNotTakeStepsOfTheWarmUpForTimeOutsideOfSteps() {
+    SeriesKey iteration = new SeriesKey("load", "buy", "", IterationOutcome.SUCCEEDED, false);
+    SeriesKey first = new SeriesKey("load", "buy", "first", IterationOutcome.SUCCEEDED, true);
+    SeriesKey second = new SeriesKey("load", "buy", "second", IterationOutcome.SUCCEEDED, false);
+
+    assertThat(
+            shares(
+                List.of(
+                    new SeriesStats(iteration, Slices.micros(1_000)),
+                    new SeriesStats(first, Slices.micros(600)),
+                    new SeriesStats(second, Slices.micros(400)))))
+        .containsExactly(new TimeShare("buy", "second", 1));
+  }
+
+  private static List<TimeShare> shares(List<SeriesStats> series) {
+    StatsTree tree = new StatsTree(series);
+    return TimeShare.of(tree.measured(workload -> 1), tree.warmUp(workload -> 1));
   }
 
   private static SeriesStats inside(SeriesKey.Kind kind, String parent, String step, long micros) {
     SeriesKey key =
         new SeriesKey("load", "pay", kind, parent, step, IterationOutcome.SUCCEEDED, false);
-    return new SeriesStatsData(
-        key, key.hasResponseTimes() ? of(1, micros) : Distribution.EMPTY, of(1, micros), 0);
+    return new SeriesStats(key, of(1, micros));
   }
 
   private static Distribution of(int count, long micros) {

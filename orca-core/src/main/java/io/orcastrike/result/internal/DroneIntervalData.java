@@ -1,10 +1,9 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.List;
 
 /** The implementation of {@link DroneInterval}. */
 @RecordBuilder
@@ -13,15 +12,12 @@ public record DroneIntervalData(
     String name,
     String process,
     long number,
+    int part,
     int fromSecond,
     int toSecond,
-    List<SeriesStats> series,
+    Stats measured,
+    Stats warmUp,
     Totals totals,
     boolean closes,
-    Stats stats)
-    implements DroneInterval {
-  /** Copies the series. */
-  public DroneIntervalData {
-    series = List.copyOf(series);
-  }
-}
+    DroneStats stats)
+    implements DroneInterval {}

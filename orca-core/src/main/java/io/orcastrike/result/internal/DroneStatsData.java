@@ -5,7 +5,7 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
 import java.util.Optional;
 
-/** The implementation of {@link DroneInterval.Stats}. */
+/** The implementation of {@link DroneInterval.DroneStats}. */
 public record DroneStatsData(
     Distribution lag, Distribution probe, Optional<DroneHealth> health, long users)
-    implements DroneInterval.Stats {}
+    implements DroneInterval.DroneStats {}

@@ -9,15 +9,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 public record IntervalData(
     int fromSecond,
     int toSecond,
-    long target,
+    long due,
     long started,
     long succeeded,
     long failed,
     long dropped,
     long users,
-    Distribution response,
-    Distribution service,
-    Distribution requests,
+    Distribution iterationTimes,
+    Distribution requestTimes,
+    long succeededRequests,
     long failedRequests)
     implements Interval {
   @Override
@@ -25,15 +25,15 @@ public record IntervalData(
     return IntervalDataBuilder.builder()
         .fromSecond(fromSecond)
         .toSecond(later.toSecond())
-        .target(target + later.target())
+        .due(due + later.due())
         .started(started + later.started())
         .succeeded(succeeded + later.succeeded())
         .failed(failed + later.failed())
         .dropped(dropped + later.dropped())
         .users(later.users())
-        .response(response.plus(later.response()))
-        .service(service.plus(later.service()))
-        .requests(requests.plus(later.requests()))
+        .iterationTimes(iterationTimes.plus(later.iterationTimes()))
+        .requestTimes(requestTimes.plus(later.requestTimes()))
+        .succeededRequests(succeededRequests + later.succeededRequests())
         .failedRequests(failedRequests + later.failedRequests())
         .build();
   }
@@ -41,9 +41,8 @@ public record IntervalData(
   @Override
   public Interval packed() {
     return IntervalDataBuilder.builder(this)
-        .response(response.packed())
-        .service(service.packed())
-        .requests(requests.packed())
+        .iterationTimes(iterationTimes.packed())
+        .requestTimes(requestTimes.packed())
         .build();
   }
 }

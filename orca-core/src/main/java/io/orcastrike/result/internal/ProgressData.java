@@ -1,13 +1,13 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Distribution;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
@@ -29,7 +29,7 @@ public record ProgressData(
     double rateFactor,
     Totals totals,
     Rates rates,
-    List<SeriesStats> series,
+    Stats measured,
     List<Interval> recent,
     List<TargetSeries> targetSeries,
     Duration oldestRunning,
@@ -37,14 +37,13 @@ public record ProgressData(
     List<ErrorGroup> errors,
     List<CheckResult> checks,
     Map<String, Long> counters,
-    Map<String, Distribution> distributions,
+    Map<String, CustomValues> distributions,
     List<DroneStatus> drones,
     List<DroneLoss> losses,
     List<String> invalid)
     implements Progress {
   /** Copies the collections. */
   public ProgressData {
-    series = List.copyOf(series);
     recent = List.copyOf(recent);
     targetSeries = List.copyOf(targetSeries);
     thresholds = List.copyOf(thresholds);

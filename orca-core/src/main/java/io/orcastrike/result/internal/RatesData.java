@@ -14,11 +14,10 @@ public record RatesData(
     Map<String, Double> workloadSeconds,
     Map<String, Double> workloadStarts,
     Map<String, Double> workloadUsers,
+    Map<String, Double> workloadArrivals,
+    Map<String, Map<String, Double>> workloadScenarios,
     OptionalDouble planned,
-    OptionalDouble started,
-    OptionalDouble throughput,
-    Map<String, Double> scenarioThroughput,
-    OptionalDouble requests)
+    OptionalDouble started)
     implements Rates {
   /** The rates of a run without measured load. */
   public static final Rates NONE = RatesDataBuilder.builder().build();
@@ -28,6 +27,9 @@ public record RatesData(
     workloadSeconds = Collections.unmodifiableMap(new TreeMap<>(workloadSeconds));
     workloadStarts = Collections.unmodifiableMap(new TreeMap<>(workloadStarts));
     workloadUsers = Collections.unmodifiableMap(new TreeMap<>(workloadUsers));
-    scenarioThroughput = Collections.unmodifiableMap(new TreeMap<>(scenarioThroughput));
+    workloadArrivals = Collections.unmodifiableMap(new TreeMap<>(workloadArrivals));
+    Map<String, Map<String, Double>> shares = new TreeMap<>(workloadScenarios);
+    shares.replaceAll((workload, its) -> Collections.unmodifiableMap(new TreeMap<>(its)));
+    workloadScenarios = Collections.unmodifiableMap(shares);
   }
 }

@@ -1,11 +1,10 @@
 package io.orcastrike.result.internal;
 
-import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
@@ -18,13 +17,12 @@ import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.StatementResult;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -33,8 +31,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
 
 /** The implementation of {@link RunReport}. */
 @RecordBuilder
@@ -48,7 +44,8 @@ public record RunReportData(
     Totals totals,
     Map<String, Totals> workloads,
     Rates rates,
-    List<SeriesStats> series,
+    Stats measured,
+    Stats warmUp,
     List<ThresholdResult> thresholds,
     List<LedgerResult> ledgers,
     List<ErrorGroup> errors,
@@ -56,11 +53,10 @@ public record RunReportData(
     List<CheckResult> checks,
     List<ConnectionResult> connections,
     Map<String, Long> counters,
-    Map<String, Distribution> distributions,
+    Map<String, CustomValues> distributions,
     List<DroneResult> drones,
     List<DroneLoss> losses,
     List<Interval> timeline,
-    List<TimeSeries> timeSeries,
     List<ProbeResult> probes,
     List<CostResult> costs,
     List<StatementResult> statements,
@@ -76,7 +72,6 @@ public record RunReportData(
     reasons = List.copyOf(reasons);
     invalid = List.copyOf(invalid);
     workloads = inOrder(workloads);
-    series = List.copyOf(series);
     thresholds = List.copyOf(thresholds);
     ledgers = List.copyOf(ledgers);
     errors = List.copyOf(errors);
@@ -88,7 +83,6 @@ public record RunReportData(
     drones = List.copyOf(drones);
     losses = List.copyOf(losses);
     timeline = List.copyOf(timeline);
-    timeSeries = List.copyOf(timeSeries);
     probes = List.copyOf(probes);
     costs = List.copyOf(costs);
     statements = List.copyOf(statements);
@@ -98,21 +92,6 @@ public record RunReportData(
     steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
     warnings = List.copyOf(warnings);
-  }
-
-  @Override
-  public Optional<Duration> measured(Metric.Latency metric) {
-    return new MetricValues(series, rates).latency(metric);
-  }
-
-  @Override
-  public OptionalDouble measured(Metric.ErrorRate metric) {
-    return new MetricValues(series, rates).errorRate(metric.of());
-  }
-
-  @Override
-  public OptionalDouble measured(Metric.Throughput metric) {
-    return new MetricValues(series, rates).throughput(metric.of());
   }
 
   /** Returns a builder that begins with the values of another. */
@@ -131,6 +110,8 @@ public record RunReportData(
         .verdict(verdict)
         .elapsed(Duration.ZERO)
         .totals(Totals.ZERO)
-        .rates(RatesData.NONE);
+        .rates(RatesData.NONE)
+        .measured(StatsData.NONE)
+        .warmUp(StatsData.NONE);
   }
 }

@@ -15,8 +15,7 @@ public record SlowIterationData(
     long user,
     int drone,
     long beganMicros,
-    long responseMicros,
-    long serviceMicros,
+    long tookMicros,
     IterationOutcome outcome,
     String trace,
     List<Step> steps,
@@ -27,8 +26,7 @@ public record SlowIterationData(
     steps = List.copyOf(steps);
     check("drone", drone);
     check("beganMicros", beganMicros);
-    check("responseMicros", responseMicros);
-    check("serviceMicros", serviceMicros);
+    check("tookMicros", tookMicros);
     check("moreSteps", moreSteps);
     checkLength("trace", trace);
     if (steps.size() > MAX_STEPS) {

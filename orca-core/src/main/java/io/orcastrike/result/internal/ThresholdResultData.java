@@ -66,7 +66,8 @@ public record ThresholdResultData(
       return "";
     }
     if (observed.getAsDouble() == bound) {
-      return "equal to the limit";
+      boolean neverSucceeded = origin == Origin.DEFAULT && state == State.FAILED;
+      return neverSucceeded ? "never succeeded" : "equal to the limit";
     }
     if (unit == Threshold.Unit.SHARE) { // a percentage of a percentage is easily misread
       return "limit " + text(bound);

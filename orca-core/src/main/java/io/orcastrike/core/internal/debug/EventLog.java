@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.debug;
 
 import io.orcastrike.core.internal.engine.IterationListener;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationEvent;
-import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -232,7 +232,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   }
 
   @Override
-  public void record(String distribution, long value) {
+  public void record(String distribution, double value) {
     background.record(distribution, value);
   }
 

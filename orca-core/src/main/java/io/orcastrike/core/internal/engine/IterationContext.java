@@ -10,8 +10,9 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationEvent;
-import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -117,12 +118,12 @@ final class IterationContext implements Iteration {
 
   @Override
   public void recordRequest(String name, Duration took) {
-    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), null), null);
+    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), null), Reply.NONE);
   }
 
   @Override
   public void recordPhase(String request, String phase, Duration took) {
-    steps.recordPhase(request, phase, steps.endedAgo(0, took.toNanos(), null), null);
+    steps.recordPhase(request, phase, steps.endedAgo(0, took.toNanos(), null));
   }
 
   @Override
@@ -161,11 +162,21 @@ final class IterationContext implements Iteration {
   }
 
   @Override
-  public void record(String distribution, long value) {
+  public void record(String distribution, double value) {
     checkValue(distribution, value);
+    record(new IterationEvent.Value(distribution, value, false));
+  }
+
+  @Override
+  public void record(String share, boolean isHit) {
+    checkName("share", share);
+    record(new IterationEvent.Value(share, isHit ? 1 : 0, true));
+  }
+
+  private void record(IterationEvent.Value event) {
     if (!run.hasEnded() && !workload.isWarmingUp()) {
-      workload.value(distribution, value);
+      workload.value(event.name(), event.value(), event.isShare());
     }
-    listener.happened(new IterationEvent.Value(distribution, value));
+    listener.happened(event);
   }
 }

@@ -4,11 +4,10 @@ import static io.orcastrike.core.internal.metrics.Shortage.outcomeOf;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.WeightedScenario;
-import io.orcastrike.core.internal.engine.IterationTimer.Times;
 import io.orcastrike.core.internal.load.Grace;
-import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationOutcome;
@@ -61,11 +60,6 @@ public final class IterationRun {
   /** Whether a client has asked for the end of the load. */
   private volatile boolean holds;
 
-  /** Whether the scenario has asked if the load goes on. */
-  private volatile boolean loops;
-
-  private volatile boolean wasToldToLeave;
-
   /** Confined to the thread that cuts off iterations. */
   private long cutOffAt;
 
@@ -101,8 +95,8 @@ public final class IterationRun {
    */
   public @Nullable Throwable run(long now) {
     thread = Thread.currentThread();
-    steps.trail().own();
     start = now;
+    steps.trail().own(delay());
     try {
       return hasEnded() ? null : runScenario();
     } finally {
@@ -127,9 +121,6 @@ public final class IterationRun {
       record(outcomeOf(failure), failure);
       if (failure == null && !failedWithoutPause()) {
         thinkTime.succeeded();
-      }
-      if (loops && (failure != null || !wasToldToLeave)) {
-        recorder.leftLoopEarly(failure != null);
       }
     }
     return failure;
@@ -183,8 +174,8 @@ public final class IterationRun {
       case WAIT -> {}
       case STUCK -> cutOff(now, () -> recordStuck(result.step(), now));
       case INTERRUPT -> {
-        if (cutOff(now) && !holds && !isStopped && !workload.schedule().endsJourneys()) {
-          recorder.interrupted();
+        if (cutOff(now) && !holds && !isStopped && !workload.schedule().isTrial()) {
+          recorder.interrupted(now - start);
         }
       }
     }
@@ -231,34 +222,22 @@ public final class IterationRun {
   }
 
   private void record(IterationOutcome outcome, @Nullable Throwable failure) {
-    Times times = timer.times(start - delay(), start);
-    boolean warm = !isJudged(outcome, times.end());
-    recorder.ended(outcome, warm, times.end(), times.response(), times.service(), times.paused());
-    if (recorder.isSlow(warm, times.response())) {
-      recorder.slow(
-          number,
-          user.number(),
-          outcome,
-          start,
-          times.end(),
-          times.response(),
-          times.service(),
-          steps.trail());
+    Call call = timer.call(outcome, failure, start - delay());
+    boolean warm =
+        workload.isWarmUp(call.end())
+            || (outcome == IterationOutcome.INTERRUPTED
+                && workload.schedule().ignoresInterrupted());
+    recorder.ended(call, warm, delay());
+    steps.recordUnnamed(call, warm);
+    if (recorder.isSlow(warm, call.took())) {
+      recorder.slow(number, user.number(), call, steps.trail());
     }
     steps.recordError(null, failure, steps.trail().trace());
   }
 
-  private boolean isJudged(IterationOutcome outcome, long end) {
-    Schedule schedule = workload.schedule();
-    if (outcome == IterationOutcome.INTERRUPTED && schedule.ignoresInterrupted()) {
-      return false;
-    }
-    return !(schedule.endsJourneys() ? workload.isWarmUp(end) : isWarmUp());
-  }
-
-  /** An iteration that holds a connection or loops is warm-up only while the load is. */
+  /** Tells whether it was due in the warm-up. Its outcome belongs to the time in which it ends. */
   boolean isWarmUp() {
-    return workload.isWarmUp(holds || loops ? workload.clock().nanos() : due);
+    return workload.isWarmUp(due);
   }
 
   /** Tells whether a step failed and the scenario never paused, as when it returns on a failure. */
@@ -268,17 +247,13 @@ public final class IterationRun {
 
   /** Tells whether the scenario should go on looping. */
   boolean isActive() {
-    loops = true;
-    boolean isActive =
-        !hasEnded()
-            && !workload.loadEnd().isOver()
-            && workload.isActive(user, workload.clock().nanos());
-    wasToldToLeave = !isActive;
-    return isActive;
+    return !hasEnded()
+        && !workload.loadEnd().isOver()
+        && workload.isActive(user, workload.clock().nanos());
   }
 
   /** Returns by how much the iteration started after it was due. */
-  long delay() {
+  private long delay() {
     return workload.schedule().hasDueTimes() ? Math.max(0, start - due) : 0;
   }
 
@@ -324,6 +299,10 @@ public final class IterationRun {
 
   boolean isOwnThread() {
     return Thread.currentThread().equals(thread);
+  }
+
+  WorkloadRun workload() {
+    return workload;
   }
 
   long number() {

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.engine;
 
-import static io.orcastrike.core.internal.metrics.Shortage.outcomeOf;
 import static io.orcastrike.core.internal.recorder.Arguments.checkName;
 import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 
@@ -9,6 +8,8 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
@@ -17,7 +18,6 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +49,11 @@ final class IterationSteps implements ClientIteration {
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
 
-  /** Whether a request has ended. Only the first one includes a late start. */
-  private final AtomicBoolean hasRequest = new AtomicBoolean();
+  /** When the last failed request ended. Guarded by this. */
+  private OptionalLong lostUntil = OptionalLong.empty();
+
+  private volatile boolean hasMeasuredRequest;
+  private volatile boolean hasFailedRequest;
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
@@ -109,38 +111,107 @@ final class IterationSteps implements ClientIteration {
     }
   }
 
-  private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
-    long end = workload.clock().nanos();
-
-    long arrived = failure == null ? mark.endOr(end) : end;
-    long took = Math.max(0, arrived - mark.begin() - mark.paused());
-    listener.stepEnded(name, took, failure);
+  private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
+    Call call = mark.call(thrown, workload.clock().nanos());
+    listener.stepEnded(name, call.took(), call.failure());
     if (run.hasEnded()) {
       if (run.hasReturned()) {
         workload.unsent().add(name);
       }
       return;
     }
+    record(mark, call);
+    recordError(mark.step(), thrown, trail.end(mark, call));
+  }
 
-    Call call = new Call(outcomeOf(failure), mark.begin(), end, took);
-    RequestDetails details = mark.details();
-    boolean isOwnFailure = recordError(mark.step(), failure, trail.end(mark, call));
-    if (mark.isGroup() && !isOwnFailure) {
+  /** Records a call of a request or a group. */
+  private void record(StepRecorder.Mark mark, Call call) {
+    if (mark.isGroup()) {
       recorder.recordGroup(mark.step(), call);
+      if (call.outcome() == IterationOutcome.FAILED && mark.innerFailure() == null) {
+        recordUntimed(mark, call, recorder.isWarmUp(atEnd(call)));
+      }
     } else {
-      recorder.recordRequest(mark.step(), call, takeDelay());
-      log(mark.step(), call, failure, details);
+      recordRequest(mark.step(), mark, call);
+      count(mark.group(), call, recorder.isWarmUp(call));
     }
   }
 
-  private void log(
-      ScenarioRecorder.Step step,
-      Call call,
-      @Nullable Throwable failure,
-      @Nullable RequestDetails details) {
+  /**
+   * Records the request that an iteration stands for, if any: it has no steps, it has no measured
+   * request, or it failed without a failed request.
+   */
+  void recordUnnamed(Call iteration, boolean warm) {
+    if (iteration.outcome() == IterationOutcome.INTERRUPTED) {
+      return;
+    }
+    if (!trail.hasSteps()) {
+      recordRequest(null, null, iteration);
+      count(null, iteration, recorder.isWarmUp(iteration));
+    }
+    if ((!warm && !hasMeasuredRequest)
+        || (iteration.outcome() == IterationOutcome.FAILED && !hasFailedRequest)) {
+      recordUntimed(null, iteration, warm);
+    }
+  }
+
+  private void recordRequest(
+      ScenarioRecorder.@Nullable Step step, StepRecorder.@Nullable Mark mark, Call call) {
+    Reply reply = recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.reply());
+    if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasDueTimes()) {
+      lose(call);
+    }
     RequestLog log = workload.requestLog();
     if (log != null) {
-      log.add(workload, run.user().number(), step.name(), call, failure, details);
+      log.add(
+          new RequestLog.Row(
+              run,
+              step == null ? RequestLog.WITHOUT_STEPS : step.name(),
+              mark == null ? null : mark.group(),
+              call,
+              recorder.isWarmUp(call),
+              reply,
+              mark == null ? null : mark.details()));
+    }
+  }
+
+  private void recordUntimed(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
+    recorder.recordUntimed(call, warm);
+    count(group, call, warm);
+    RequestLog log = workload.requestLog();
+    if (log != null) {
+      log.add(
+          new RequestLog.Row(run, RequestLog.UNTIMED, group, atEnd(call), warm, Reply.NONE, null));
+    }
+  }
+
+  /** A request without a time happens when its iteration or group ends. */
+  private static Call atEnd(Call call) {
+    return new Call(call.failure(), call.end(), call.end(), 0);
+  }
+
+  /**
+   * Counts the time of a user's failed request, but only what follows the end of the previous one.
+   * So requests that overlap never count twice.
+   */
+  private synchronized void lose(Call call) {
+    long begin = call.end() - call.took();
+    long from = lostUntil.isPresent() ? Math.max(begin, lostUntil.getAsLong()) : begin;
+    workload.lostToFailure(from, call.end());
+    lostUntil = OptionalLong.of(Math.max(from, call.end()));
+  }
+
+  /** Notes that the iteration has had a request, which the groups around it fail with. */
+  private void count(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
+    if (!warm && !hasMeasuredRequest) { // reading is cheaper than writing
+      hasMeasuredRequest = true;
+    }
+    Throwable failure = call.failure();
+    if (failure != null && call.outcome() == IterationOutcome.FAILED) {
+      hasFailedRequest = true;
+      if (group != null) {
+        group.failedInside(failure);
+      }
     }
   }
 
@@ -148,46 +219,53 @@ final class IterationSteps implements ClientIteration {
   public <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action)
       throws Exception {
     checkName("step", name);
-    ScenarioRecorder.Step step = trail.detached(name);
-    long begin = workload.clock().nanos();
+    StepRecorder.Mark mark = trail.beginShared(name, workload.clock().nanos());
     try {
       T result = action.call();
-      recordShared(name, step, begin, null);
+      recordShared(name, mark, null);
       return result;
     } catch (CancellationException e) {
       throw e;
     } catch (Throwable e) {
-      recordShared(name, step, begin, e);
+      recordShared(name, mark, e);
       throw e;
+    } finally {
+      trail.endShared(mark);
     }
   }
 
-  private void recordShared(
-      String name, ScenarioRecorder.Step step, long begin, @Nullable Throwable failure) {
-    Call call = endedAgo(0, workload.clock().nanos() - begin, failure);
-    recorder.recordRequest(step, call, 0);
-    log(step, call, failure, null);
-    recordError(step, failure, "");
+  private void recordShared(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
+    Call call = endedAgo(0, workload.clock().nanos() - mark.begin(), failure);
+    recordRequest(mark.step(), mark, call);
+    count(null, call, recorder.isWarmUp(call));
+    recordError(mark.step(), failure, "");
     listener.requestRecorded(name, call.took(), failure);
   }
 
   @Override
   public void recordRequest(
-      String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+      String name,
+      long beginNanos,
+      long endNanos,
+      @Nullable Throwable failure,
+      String status,
+      long sentBytes,
+      long receivedBytes) {
     run.user().requireCurrent(run, name);
     recordRequest(
-        name, endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure), failure);
+        name,
+        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure),
+        new Reply(status, sentBytes, receivedBytes, false));
   }
 
-  void recordRequest(String name, Call call, @Nullable Throwable failure) {
+  void recordRequest(String name, Call call, Reply reply) {
     checkStep(name, call.took());
     if (!run.hasEnded()) {
-      ScenarioRecorder.Step step = trail.request(name, call, workload.clock().nanos());
-      recorder.recordRequest(step, call, takeDelay());
-      log(step, call, failure, null);
-      recordError(step, failure, trail.trace());
+      StepRecorder.Mark mark = trail.request(name, call, reply, workload.clock().nanos());
+      record(mark, StepRecorder.delayed(mark, call));
+      recordError(mark.step(), call.failure(), trail.trace());
     }
-    listener.requestRecorded(name, call.took(), failure);
+    listener.requestRecorded(name, call.took(), call.failure());
   }
 
   @Override
@@ -197,68 +275,47 @@ final class IterationSteps implements ClientIteration {
     recordPhase(
         request,
         phase,
-        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure),
-        failure);
+        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure));
   }
 
-  void recordPhase(String request, String phase, Call call, @Nullable Throwable failure) {
+  void recordPhase(String request, String phase, Call call) {
     Arguments.checkPhase(request, phase, call.took());
     if (!run.hasEnded()) {
       ScenarioRecorder.Step step = recorder.phase(request, phase);
       recorder.recordPhase(step, call);
       trail.phase(step, call);
-      recordError(step, failure, trail.trace());
+      recordError(step, call.failure(), trail.trace());
     }
-    listener.phaseRecorded(request, phase, call.took(), failure);
+    listener.phaseRecorded(request, phase, call.took(), call.failure());
   }
 
   Call endedAgo(long ago, long took, @Nullable Throwable failure) {
     long end = workload.clock().nanos() - Math.max(0, ago);
     // What seems older than its iteration must not fall into the warm-up.
-    return new Call(outcomeOf(failure), Math.max(run.start(), end - took), end, took);
+    return new Call(failure, Math.max(run.start(), end - took), end, took);
   }
 
   /** Records the step that the iteration is stuck in, if any, and the groups around it. */
   void recordStuck(StepRecorder.@Nullable Mark step, Throwable failure, long now) {
-    boolean isInnermost = true;
     for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
-      Call call =
-          new Call(
-              IterationOutcome.FAILED,
-              mark.begin(),
-              now,
-              Math.max(0, now - mark.begin() - mark.paused()));
-      if (isInnermost) {
-        recorder.recordRequest(mark.step(), call, takeDelay());
-        log(mark.step(), call, failure, mark.details());
-        recordError(mark.step(), failure, trail.trace());
-      } else {
-        recorder.recordGroup(mark.step(), call);
-      }
-      isInnermost = false;
+      record(mark, mark.call(failure, now));
+      recordError(mark.step(), failure, trail.trace());
     }
   }
 
-  /** Returns by how much the iteration started late, for its first request only. */
-  private long takeDelay() {
-    boolean isFirst = !hasRequest.get() && hasRequest.compareAndSet(false, true);
-    return isFirst ? run.delay() : 0;
-  }
-
-  /** Records an error of a step or else of the iteration, and tells whether it is a new one. */
-  boolean recordError(
+  /** Records an error of a step or else of the iteration, unless it has been counted. */
+  void recordError(
       ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure, String trace) {
     if (failure != null && step != null) {
       failedAt = OptionalLong.of(workload.clock().nanos());
     }
     if (failure == null || !counted.isNew(failure)) {
-      return false;
+      return;
     }
     if (!workload.schedule().hasDueTimes()) {
       workload.counts().error(run.user().number());
     }
     recorder.error(step, failure, trace, run.number(), run.user().number());
-    return true;
   }
 
   @Override
@@ -269,6 +326,16 @@ final class IterationSteps implements ClientIteration {
   @Override
   public void stepEnded(Duration ago) {
     trail.arrived(workload.clock().nanos() - ago.toNanos());
+  }
+
+  @Override
+  public Duration stepDelay() {
+    return Duration.ofNanos(trail.delay());
+  }
+
+  @Override
+  public void responded(String status, long sentBytes, long receivedBytes) {
+    trail.responded(new Reply(status, sentBytes, receivedBytes, false));
   }
 
   @Override

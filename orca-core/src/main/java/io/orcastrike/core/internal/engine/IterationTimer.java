@@ -1,7 +1,10 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an iteration's pauses out of its times.
@@ -19,9 +22,6 @@ final class IterationTimer {
 
   /** When the last pause ended. */
   private volatile long resumedAt = NOT_PAUSING;
-
-  /** The times of an iteration that ends at the clock time {@code end}, in nanoseconds. */
-  record Times(long end, long response, long service, long paused) {}
 
   IterationTimer(Clock clock) {
     this.clock = clock;
@@ -55,17 +55,12 @@ final class IterationTimer {
         : OptionalLong.of(resumedAt == NOT_PAUSING ? start : resumedAt);
   }
 
-  /**
-   * Returns the times up to now.
-   *
-   * @param from when the response time began
-   * @param start when the service time began
-   */
-  Times times(long from, long start) {
+  /** Returns the call of an iteration that counts from a time, and ends now. */
+  Call call(IterationOutcome outcome, @Nullable Throwable failure, long from) {
     long earlierPauses = pausedNanos; // read first, so that no pause counts twice
     long since = pausingSince;
     long end = clock.nanos();
     long paused = earlierPauses + (since == NOT_PAUSING ? 0 : end - since);
-    return new Times(end, end - from - paused, end - start - paused, paused);
+    return new Call(outcome, failure, from, end, end - from - paused);
   }
 }

@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -75,8 +74,7 @@ final class OpenConnection implements ConnectionRecorder {
     Arguments.checkPhase(request, phase, took);
     long end = workload.clock().nanos() - Math.max(0, Clock.system().nanos() - endNanos);
     recorder.recordPhase(
-        recorder.phase(request, phase),
-        new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, end - took, end, took));
+        recorder.phase(request, phase), new ScenarioRecorder.Call(null, end - took, end, took));
     listener.phaseRecorded(request, phase, took, null);
   }
 

@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
+import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -11,21 +14,31 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A drone's file with a row for each request of a run, in the default columns of JMeter's CSV.
+ * A drone's file with a row for each request of a run, in the default columns of JMeter's CSV and
+ * four more.
  *
  * <p>Safe for use by many threads.
  */
 public final class RequestLog {
+  /** The label of an iteration without steps. */
+  static final String WITHOUT_STEPS = "(iteration)";
+
+  /** The label of a request without a name or a time. */
+  static final String UNTIMED = "(not timed)";
+
+  /** JMeter rejects a column that it does not know, unless its name is quoted. */
   private static final String HEADER =
       "timeStamp,elapsed,label,responseCode,responseMessage,threadName,dataType,success,"
-          + "failureMessage,bytes,sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect\n";
+          + "failureMessage,bytes,sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect,"
+          + "\"scenario\",\"iteration\",\"group\",\"warmUp\"\n";
 
-  private static final RequestDetails UNKNOWN = new RequestDetails("", "");
+  private static final RequestDetails UNKNOWN = new RequestDetails("");
 
   /**
    * The start of a cell that a spreadsheet would run (OWASP, "CSV Injection"): = + - @ or their
@@ -78,42 +91,64 @@ public final class RequestLog {
         "requests-" + runId.replaceAll("[^\\w-]", "_") + "-" + (number + 1) + ".csv");
   }
 
-  void add(
-      WorkloadRun workload,
-      long user,
-      String step,
+  /**
+   * A request.
+   *
+   * @param group the innermost one around it, if any
+   */
+  record Row(
+      IterationRun iteration,
+      String label,
+      StepRecorder.@Nullable Mark group,
       Call call,
-      @Nullable Throwable failure,
-      @Nullable RequestDetails described) {
-    RequestDetails details = described == null ? UNKNOWN : described;
+      boolean warmUp,
+      Reply reply,
+      @Nullable RequestDetails details) {}
+
+  void add(Row row) {
+    RequestDetails details = Objects.requireNonNullElse(row.details, UNKNOWN);
+    WorkloadRun workload = row.iteration.workload();
+    String name = workload.schedule().workload().name();
+    Call call = row.call;
+    Throwable failure = call.failure();
+    // A time that was reported may be longer than its iteration; the row must still end with it.
+    long begin = Math.min(call.begin(), call.end() - call.took());
     // JMeter reads host and thread group from what precedes the last space.
-    String thread = field(drone + "-" + workload.schedule().workload().name() + " 1-" + user);
+    String thread = field(drone + "-" + name + " 1-" + row.iteration.user().number());
     file.add(
         String.join(
                 ",",
-                Long.toString((call.begin() + toWallNanos) / 1_000_000),
+                Long.toString((begin + toWallNanos) / 1_000_000),
                 millis(call.took()),
-                field(step),
-                field(status(details, failure)),
-                "",
+                field(row.label),
+                field(row.reply.status()),
+                kindOfFailure(call),
                 thread,
                 "",
                 Boolean.toString(failure == null),
                 failure == null ? "" : field(reader.message(failure)),
-                Long.toString(details.receivedBytes()),
-                Long.toString(details.sentBytes()),
+                Long.toString(row.reply.receivedBytes()),
+                Long.toString(row.reply.sentBytes()),
                 Integer.toString(workload.inFlight().users()),
                 Integer.toString(workloads.stream().mapToInt(InFlight::users).sum()),
                 field(details.address()),
                 millis(details.firstByte().toNanos()),
-                "0",
-                millis(details.connect().toNanos()))
+                millis(call.end() - begin - call.took()),
+                millis(details.connect().toNanos()),
+                field(row.iteration.scenario().name()),
+                field(name + ":" + row.iteration.number()),
+                row.group == null ? "" : field(row.group.step().name()),
+                Boolean.toString(row.warmUp))
             + "\n");
   }
 
-  private String status(RequestDetails details, @Nullable Throwable failure) {
-    int ofFailure = failure == null || !details.status().isEmpty() ? 0 : reader.status(failure);
-    return ofFailure == 0 ? details.status() : Integer.toString(ofFailure);
+  /** Names the failures that a result counts separately. */
+  private static String kindOfFailure(Call call) {
+    if (call.outcome() == IterationOutcome.INTERRUPTED) {
+      return "interrupted";
+    }
+    Throwable failure = call.failure();
+    return failure != null && ErrorReader.isTimeout(failure) ? "timeout" : "";
   }
 
   private static String millis(long nanos) {

@@ -207,7 +207,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     run.inFlight().pausing().incrementAndGet();
     long begin = run.clock().nanos();
     awaitTurn(slot, begin + length);
-    run.waitedAfterFailure(begin, Math.min(begin + length, run.clock().nanos()));
+    run.lostToFailure(begin, Math.min(begin + length, run.clock().nanos()));
     run.inFlight().pausing().decrementAndGet();
   }
 

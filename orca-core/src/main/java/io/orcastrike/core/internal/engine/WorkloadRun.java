@@ -120,9 +120,12 @@ public final class WorkloadRun {
     }
   }
 
-  /** Counts the time between two instants in which a user waited after a failure. */
-  void waitedAfterFailure(long begin, long end) {
-    counts.waitedAfterFailure(measured.overlap(begin, end));
+  /**
+   * Counts the time between two instants that a user spent in a failed request, or waiting after a
+   * failure.
+   */
+  void lostToFailure(long begin, long end) {
+    counts.lostToFailure(measured.overlap(begin, end));
   }
 
   /** Tells whether the load goes on for a user. */
@@ -224,7 +227,7 @@ public final class WorkloadRun {
     recorder.count(counter, amount);
   }
 
-  void value(String distribution, long value) {
-    recorder.value(distribution, clock.nanos(), value);
+  void value(String name, double value, boolean isShare) {
+    recorder.value(name, clock.nanos(), value, isShare);
   }
 }

@@ -2,16 +2,20 @@ package io.orcastrike.core.internal.export;
 
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The names and attributes of the metrics that every monitoring system receives. */
 public final class CommonMetrics {
@@ -29,7 +33,7 @@ public final class CommonMetrics {
     CommonMetrics metrics = new CommonMetrics(out);
     metrics.totals(progress.totals());
     progress.thresholds().forEach(metrics::threshold);
-    progress.series().forEach(metrics::series);
+    progress.measured().children().forEach(metrics::scenario);
     progress.checks().forEach(metrics::check);
     progress.counters().forEach(metrics::counter);
     progress.distributions().forEach(metrics::distribution);
@@ -41,7 +45,7 @@ public final class CommonMetrics {
     metrics.outcome(report);
     metrics.totals(report.totals());
     report.thresholds().forEach(metrics::threshold);
-    report.series().stream().filter(series -> !series.key().warmUp()).forEach(metrics::series);
+    report.measured().children().forEach(metrics::scenario);
     report.checks().forEach(metrics::check);
     report.counters().forEach(metrics::counter);
     report.distributions().forEach(metrics::distribution);
@@ -50,6 +54,13 @@ public final class CommonMetrics {
 
   private void outcome(RunReport report) {
     out.gauge("verdict", Map.of("verdict", word(report.verdict())), 1);
+    out.gauge(
+        "verdict.warnings",
+        Map.of(),
+        (double)
+            report.warnings().stream()
+                .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
+                .count());
     out.gauge("complete", Map.of(), report.complete() ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.totals().notReached());
     out.count("iterations.undelivered", ITERATION, Map.of(), report.totals().undelivered());
@@ -77,25 +88,43 @@ public final class CommonMetrics {
     }
   }
 
-  private void series(SeriesStats series) {
-    SeriesKey key = series.key();
-    Map<String, String> its = new HashMap<>();
-    its.put("workload", key.workload());
-    its.put("scenario", key.scenario());
-    its.put("outcome", word(key.outcome()));
-    if (!key.hasResponseTimes()) {
-      its.put("kind", word(key.kind()));
-      its.put("parent", key.parent());
-      its.put("step", key.step());
+  private void scenario(Stats scenario) {
+    Map<String, String> its = Map.of("scenario", scenario.name());
+    figures("request", its, scenario);
+    figures("iteration", its, scenario.iterations());
+    out.count("requests.sent.bytes", "By", its, scenario.sentBytes());
+    out.count("requests.received.bytes", "By", its, scenario.receivedBytes());
+    steps(its, "", scenario);
+  }
+
+  private void steps(Map<String, String> scenario, String parent, Stats within) {
+    for (Stats step : within.children()) {
+      if (!step.name().isEmpty()) {
+        Map<String, String> its = new HashMap<>(scenario);
+        its.putAll(Map.of("kind", word(step.kind()), "parent", parent, "step", step.name()));
+        figures("step", its, step);
+        step.statuses()
+            .forEach(
+                (status, count) ->
+                    out.count("responses", "{response}", with(its, "status", status), count));
+        steps(scenario, step.name(), step);
+      }
     }
-    String unit =
-        switch (key.kind()) {
-          case ITERATION -> "iteration";
-          case ALL_REQUESTS -> "request";
-          case REQUEST, GROUP, PHASE, WAITING -> "step";
-        };
-    out.count(unit + "s", "{" + unit + "}", its, series.count());
-    out.times(unit + "s", its, series);
+  }
+
+  private void figures(String unit, Map<String, String> its, Stats node) {
+    outcome(unit, with(its, "outcome", "succeeded"), node.succeeded(), node.times());
+    outcome(unit, with(its, "outcome", "failed"), node.failed(), node.failureTimes());
+    outcome(unit, with(its, "outcome", "interrupted"), node.interrupted(), Distribution.EMPTY);
+  }
+
+  private void outcome(String unit, Map<String, String> its, long count, Distribution micros) {
+    if (count > 0) {
+      out.count(unit + "s", "{" + unit + "}", its, count);
+    }
+    if (!micros.isEmpty()) {
+      out.times(unit + "s.duration", its, micros);
+    }
   }
 
   private void check(CheckResult check) {
@@ -109,8 +138,24 @@ public final class CommonMetrics {
     out.sum("custom.counter", Map.of("name", name), sum);
   }
 
-  private void distribution(String name, Distribution values) {
-    out.distribution("custom.distribution", Map.of("name", name), values);
+  private void distribution(String name, CustomValues values) {
+    Map<String, String> its = Map.of("name", name);
+    if (values.isShare()) {
+      long hits = Math.round(values.sum());
+      out.count("custom.share", "{value}", with(its, "outcome", "hit"), hits);
+      out.count("custom.share", "{value}", with(its, "outcome", "miss"), values.count() - hits);
+    } else {
+      out.distribution("custom.distribution", its, values);
+    }
+  }
+
+  /** Returns how often each value of a custom distribution was recorded. */
+  public static SortedMap<Double, Long> counts(CustomValues values) {
+    SortedMap<Double, Long> counts = new TreeMap<>();
+    for (Distribution.Bucket bucket : ((CustomValuesData) values).scaled().buckets()) {
+      counts.merge(CustomValuesData.value(bucket.upTo()), bucket.count(), Long::sum);
+    }
+    return counts;
   }
 
   private void connections(ConnectionResult result) {

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.export;
 
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.SeriesStats;
 import java.util.Map;
 
 /**
@@ -18,9 +18,9 @@ public interface MetricWriter {
   /** Sets a current value, which is NaN if it is unknown. */
   void gauge(String name, Map<String, String> attributes, double value);
 
-  /** Sets the times of a series. The name and attributes are those of its count. */
-  void times(String name, Map<String, String> attributes, SeriesStats series);
+  /** Sets some times. The attributes are those of their count. */
+  void times(String name, Map<String, String> attributes, Distribution micros);
 
   /** Sets a distribution whose unit is unknown. */
-  void distribution(String name, Map<String, String> attributes, Distribution values);
+  void distribution(String name, Map<String, String> attributes, CustomValues values);
 }

@@ -3,6 +3,8 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.core.internal.metrics.UserErrors;
@@ -12,7 +14,6 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -150,31 +151,39 @@ final class MessageLimits {
     names.requireScenario(series.key().workload(), series.key().scenario());
     text("step name", series.key().step(), MAX_NAME_LENGTH);
     text("step name", series.key().parent(), MAX_NAME_LENGTH);
-    count("series count", series.count(), series.response().count());
-    rule(
-        series.duringLoad() >= 0 && series.duringLoad() <= series.count(),
-        "duringLoad",
-        series.count(),
-        series.duringLoad());
-    rule(series.pausedMicros() >= 0, "pausedMicros", Long.MAX_VALUE, series.pausedMicros());
-    if (series.key().hasResponseTimes()) {
-      text("step name", series.key().parent() + series.key().step(), 0);
+    long count = series.count();
+    count("series count", count);
+    part("duringLoad", series.duringLoad(), count);
+    part("afterLoad", series.afterLoad(), count - series.duringLoad());
+    part("timeouts", series.timeouts(), count);
+    part("statuses", series.statuses().size(), SeriesStats.MAX_STATUSES + 1);
+    series.statuses().keySet().forEach(status -> text("status", status, MAX_NAME_LENGTH));
+    series.statuses().values().forEach(times -> part("status count", times, count));
+    part("status count", series.statuses().values().stream().reduce(0L, Long::sum), count);
+    sum("bytes", series.sentBytes(), series.receivedBytes());
+    totalTime("pausedMicros", series.pausedMicros(), count);
+    if (series.key().isIteration() || series.key().kind() == SeriesKey.Kind.UNTIMED) {
+      text("step name", series.key().step(), 0);
     }
-    if (series.key().isIteration()) {
-      longest("service time", series.service());
-      longest("response time", series.response());
-    } else if (!series.key().hasResponseTimes()) {
-      rule(series.response().isEmpty(), "step response time count", 0, series.response().count());
+    if (!series.key().isNamed()) {
+      longest("time of an iteration", series.times());
+      text("step name", series.key().parent(), 0);
     }
+  }
+
+  /** Checks the sum of some times, none of which is longer than the run so far. */
+  private void totalTime(String what, long micros, long count) {
+    part(what, micros, (long) Math.min(MAX_SUM * 100.0, count * (latestNanos / 1e3)));
+  }
+
+  private static void part(String what, long part, long all) {
+    rule(part >= 0 && part <= all, what, all, part);
   }
 
   private void check(Unfinished unfinished) {
     names.requireScenario(unfinished.workload(), unfinished.scenario());
-    count(
-        "unfinished iterations",
-        unfinished.stuck(),
-        unfinished.interrupted(),
-        unfinished.failedLoops());
+    count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
+    totalTime("interruptedMicros", unfinished.interruptedMicros(), unfinished.interrupted());
   }
 
   private void check(MetricsSnapshot.Journey journey) {
@@ -216,8 +225,7 @@ final class MessageLimits {
     checkIteration(
         iteration.workload(), iteration.scenario(), iteration.number(), iteration.user());
     micros("beganMicros", iteration.beganMicros());
-    micros("responseMicros", iteration.responseMicros());
-    micros("serviceMicros", iteration.serviceMicros());
+    micros("tookMicros", iteration.tookMicros());
   }
 
   private void check(String workload, UserErrors errors) {
@@ -240,11 +248,7 @@ final class MessageLimits {
         .forEach(
             (workload, pauses) -> {
               names.requireWorkload(workload);
-              sum(
-                  "sum of pauses",
-                  pauses.count(),
-                  pauses.lateMillis(),
-                  pauses.afterFailuresMillis());
+              sum("sum of pauses", pauses.count(), pauses.lateMillis(), pauses.failedMillis());
             });
     DroneHealth health = generator.health();
     share("cpuShare", health.cpuShare());

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +51,7 @@ final class PlanNames {
   /** Checks that some workload has the scenario. */
   void requireScenario(String scenario) {
     boolean isKnown =
-        scenario.equals(SeriesKey.OTHER)
+        scenario.equals(Stats.OTHER)
             || scenarios.values().stream().anyMatch(names -> names.contains(scenario));
     require(isKnown, "scenario", scenario);
   }

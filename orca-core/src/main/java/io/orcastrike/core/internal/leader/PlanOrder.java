@@ -3,10 +3,9 @@ package io.orcastrike.core.internal.leader;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.TimeSeries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +26,6 @@ record PlanOrder(List<Place> places, Comparator<SeriesKey> withinScenario) {
 
   List<SeriesStats> series(List<SeriesStats> series) {
     return series.stream().sorted(Comparator.comparing(SeriesStats::key, keys())).toList();
-  }
-
-  List<TimeSeries> timeSeries(List<TimeSeries> timeSeries) {
-    return timeSeries.stream().sorted(Comparator.comparing(TimeSeries::key, keys())).toList();
   }
 
   private Comparator<SeriesKey> keys() {

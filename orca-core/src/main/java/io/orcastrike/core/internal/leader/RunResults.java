@@ -5,6 +5,8 @@ import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
@@ -12,6 +14,7 @@ import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.Statements;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
+import io.orcastrike.core.internal.verdict.LoadPeriods;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEvaluator;
@@ -25,7 +28,6 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
@@ -78,7 +80,10 @@ public final class RunResults {
     RunAggregator.Listener listener =
         (second, interval) -> {
           evaluator.add(plan.get(), second);
-          target.add(interval, second.counts().judged(second.requests()), parts.times(second));
+          target.add(
+              interval,
+              second.counts().times(key -> key.kind() == SeriesKey.Kind.REQUEST),
+              parts.times(second));
           seconds.accept(interval);
         };
     this.plan = plan;
@@ -150,7 +155,7 @@ public final class RunResults {
                       sum.lag().percentile(99).stream(), sum.probe().percentile(99).stream())
                   .max()));
     }
-    Measurements run = measurements(Map.of());
+    Measurements run = measurements();
     return ProgressDataBuilder.builder()
         .elapsed(elapsed)
         .planned(planned)
@@ -158,8 +163,8 @@ public final class RunResults {
         .state(state)
         .rateFactor(rateFactor)
         .totals(run.whole().totals(workload -> true, true))
-        .rates(evaluator.rates(run))
-        .series(order().series(run.whole().series(key -> !key.warmUp())))
+        .rates(run.rates())
+        .measured(run.measured())
         .recent(aggregation.recent())
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
@@ -176,7 +181,7 @@ public final class RunResults {
 
   /** Evaluates only the thresholds of ledgers and final checks, for iterations outside of a run. */
   public List<ThresholdResult> finalThresholds(Verified verified) {
-    return evaluator.finalThresholds(measurements(Map.of()), verified);
+    return evaluator.finalThresholds(verified);
   }
 
   /** Begins a drone's result with what was measured of the drone itself. */
@@ -198,10 +203,9 @@ public final class RunResults {
   public RunReport report(
       RunInfo info, RunEnd end, Map<String, Long> stoppedMicros, List<DroneResult> drones) {
     costs.end();
-    Measurements run = measurements(stoppedMicros);
+    StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
+    Measurements run = measurements(tree, stoppedMicros);
     Evaluation evaluation = evaluator.evaluate(run, end);
-    PlanOrder order = order();
-    List<SeriesStats> series = order.series(aggregation.series());
     List<Notice> warnings = new ArrayList<>(evaluation.warnings());
     if (aggregation.namesOverflowed()) {
       warnings.add(
@@ -209,7 +213,7 @@ public final class RunResults {
               Notice.Kind.TEST,
               "more than 200 step names; the rest are grouped under \"(other)\""));
     }
-    for (String text : GeneratorDelay.of(drones).warnings(series, maxLag)) {
+    for (String text : GeneratorDelay.of(drones).warnings(run.measured(), maxLag)) {
       warnings.add(Notice.of(Notice.Kind.DRONE, text));
     }
     Diagnosis diagnosis =
@@ -227,18 +231,18 @@ public final class RunResults {
         .complete(end.complete())
         .totals(end.totals())
         .workloads(end.workloads())
-        .rates(evaluator.rates(run))
-        .series(series)
+        .rates(run.rates())
+        .measured(run.measured())
+        .warmUp(tree.warmUp(run.periods()::warmUpSeconds))
         .thresholds(evaluation.thresholds())
         .errors(aggregation.errorGroups())
         .slowest(aggregation.slowest())
-        .checks(order.checks(aggregation.checks()))
+        .checks(order().checks(aggregation.checks()))
         .connections(run.whole().connections())
         .counters(aggregation.counters())
         .distributions(aggregation.distributions())
         .drones(drones)
         .timeline(aggregation.intervals())
-        .timeSeries(order.timeSeries(aggregation.timeSeries()))
         .probes(probed.probes())
         .costs(run.costs())
         .statements(Statements.of(probed, costs))
@@ -253,14 +257,21 @@ public final class RunResults {
     return PlanOrder.of(plan.get().plan(), aggregation.journeyOrder());
   }
 
-  private Measurements measurements(Map<String, Long> stoppedMicros) {
+  private Measurements measurements() {
+    return measurements(new StatsTree(order().series(aggregation.series())), Map.of());
+  }
+
+  private Measurements measurements(StatsTree tree, Map<String, Long> stoppedMicros) {
     long covered = aggregation.covered() * 1_000_000L;
+    LoadPeriods periods =
+        new LoadPeriods(
+            plan.get(), workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6);
     return new Measurements(
-        plan.get(),
+        periods,
+        tree.measured(periods::seconds),
         aggregation.whole(),
         aggregation.drones(),
         names,
-        workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6,
         aggregation::usersIn,
         target,
         costs.results(probed));

@@ -203,6 +203,11 @@ public final class Schedule {
     return profile instanceof ArrivalRate ? usual.awaitingJourneys() : usual;
   }
 
+  /** Tells whether a capacity search has chosen the load and its duration. */
+  public boolean isTrial() {
+    return overrides.steady().isPresent();
+  }
+
   /**
    * Tells whether the load measures a part of a steady stream of journeys: it judges what ends
    * after the warm-up, and cuts off the last journeys on purpose.

@@ -5,7 +5,7 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.ConnectionResultData;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class ConnectionAggregator {
   private static final Comparator<Reason> ORDER =
       Comparator.comparing((Reason each) -> !each.lost())
-          .thenComparing(each -> each.text().equals(SeriesKey.OTHER))
+          .thenComparing(each -> each.text().equals(Stats.OTHER))
           .thenComparingLong(each -> -each.count())
           .thenComparing(Reason::text);
 

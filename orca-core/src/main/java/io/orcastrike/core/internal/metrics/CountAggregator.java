@@ -1,8 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.nio.charset.StandardCharsets;
@@ -160,28 +159,21 @@ public final class CountAggregator {
 
   private static SeriesCount count(SeriesStats part) {
     return new SeriesCount(
-        part.key(),
-        part.count(),
-        part.service().max().orElse(0),
-        part.pausedMicros(),
-        part.duringLoad());
+        part.key(), part.count(), part.times().max().orElse(0), part.pausedMicros());
   }
 
   private void add(SeriesCount part) {
     boolean isKept =
-        series.size() < MAX_SERIES
-            || part.key().hasResponseTimes()
-            || series.containsKey(part.key());
+        series.size() < MAX_SERIES || !part.key().isNamed() || series.containsKey(part.key());
     series.merge(
-        isKept ? part.key() : part.key().withStep(part.key().kind(), "", SeriesKey.OTHER),
+        isKept ? part.key() : part.key().withStep("", Stats.OTHER),
         part,
         (a, b) ->
             new SeriesCount(
                 a.key(),
                 a.count() + b.count(),
                 Math.max(a.maxMicros(), b.maxMicros()),
-                a.pausedMicros() + b.pausedMicros(),
-                a.duringLoad() + b.duringLoad()));
+                a.pausedMicros() + b.pausedMicros()));
   }
 
   private void add(MetricsSnapshot.WorkloadCounts load) {

@@ -2,26 +2,25 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
-import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -36,6 +35,7 @@ public final class MetricsAggregator {
   private final Map<CheckKey, CheckResult> checks = new HashMap<>();
   private final Map<String, Long> counters = new TreeMap<>();
   private final Map<String, DistributionBuilder> values = new TreeMap<>();
+  private final Set<String> shares = new HashSet<>();
   private final ErrorAggregator errors = new ErrorAggregator();
   private final ConnectionAggregator connections = new ConnectionAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
@@ -62,7 +62,7 @@ public final class MetricsAggregator {
     snapshot
         .counters()
         .forEach(counter -> counters.merge(counter.name(), counter.amount(), Long::sum));
-    snapshot.distributions().forEach(part -> values(part.name()).add(part.distribution()));
+    snapshot.distributions().forEach(this::add);
     snapshot.connections().forEach(connections::add);
     errors.add(snapshot);
     slow.add(snapshot);
@@ -88,16 +88,9 @@ public final class MetricsAggregator {
     return unfinished.values().stream().anyMatch(each -> each.stuck() > 0);
   }
 
-  /** Returns how many iterations of a scenario were {@linkplain Unfinished#interrupted cut off}. */
-  public long interrupted(String workload, String scenario) {
-    Unfinished found = unfinished.get(new ScenarioKey(workload, scenario));
-    return found == null ? 0 : found.interrupted();
-  }
-
-  /** Returns how many {@linkplain Unfinished#failedLoops failed loops} a scenario has had. */
-  public long failedLoops(String workload, String scenario) {
-    Unfinished found = unfinished.get(new ScenarioKey(workload, scenario));
-    return found == null ? 0 : found.failedLoops();
+  /** Returns the iterations that did not finish, for each scenario that has any. */
+  public List<Unfinished> unfinished() {
+    return List.copyOf(unfinished.values());
   }
 
   /** Returns the end of the latest snapshot, in seconds of the run. */
@@ -154,7 +147,9 @@ public final class MetricsAggregator {
                 .map(
                     value ->
                         new MetricsSnapshot.CustomDistribution(
-                            value.getKey(), value.getValue().build()))
+                            value.getKey(),
+                            shares.contains(value.getKey()),
+                            value.getValue().build()))
                 .toList())
         .connections(connections.sums())
         .errors(errors.failures())
@@ -163,9 +158,9 @@ public final class MetricsAggregator {
         .build();
   }
 
-  /** Adds every series to sums of others. */
-  void addSeriesTo(Map<SeriesKey, SeriesAggregator> sums) {
-    series.forEach((key, part) -> sums.computeIfAbsent(key, SeriesAggregator::new).add(part));
+  /** Hands the times of every series to an action, which must not change them. */
+  void forEachSeries(BiConsumer<SeriesKey, DistributionBuilder> action) {
+    series.forEach((key, sum) -> action.accept(key, sum.times()));
   }
 
   /** Returns the errors, most frequent first. */
@@ -173,51 +168,23 @@ public final class MetricsAggregator {
     return errors.groups();
   }
 
-  /** Returns how many errors of the selected scenarios no step accounts for, warm-up included. */
-  public long errorsOutsideOfSteps(Predicate<String> scenarios) {
-    return errors().stream()
-        .filter(error -> error.key().step().isEmpty() && !error.key().equals(ErrorKey.OTHER))
-        .filter(error -> scenarios.test(error.key().scenario()))
-        .mapToLong(ErrorGroup::count)
-        .sum();
-  }
-
-  /** Returns how many requests of the selected scenarios failed, warm-up included. */
-  public long failedRequests(Predicate<String> scenarios) {
-    return count(
-        key ->
-            key.kind() == SeriesKey.Kind.ALL_REQUESTS
-                && key.outcome() == IterationOutcome.FAILED
-                && scenarios.test(key.scenario()));
-  }
-
   List<SlowIteration> slowest() {
     return slow.slowest();
   }
 
-  /** Merges the selected series' times that latency thresholds evaluate. */
-  public Distribution judged(Predicate<SeriesKey> selected) {
-    return merge(selected, SeriesAggregator::judged);
-  }
-
-  /** Returns one series' times that latency thresholds evaluate, without searching all series. */
-  public Distribution judgedOf(SeriesKey key) {
+  /** Returns the times of one series, without searching all series. */
+  public Distribution timesOf(SeriesKey key) {
     SeriesAggregator found = series.get(key);
-    return found == null ? Distribution.EMPTY : found.judged().build();
+    return found == null ? Distribution.EMPTY : found.times().build();
   }
 
-  /** Returns the sum of series' service times. */
-  Distribution service(Predicate<SeriesKey> selected) {
-    return merge(selected, SeriesAggregator::service);
-  }
-
-  private Distribution merge(
-      Predicate<SeriesKey> selected, Function<SeriesAggregator, DistributionBuilder> times) {
+  /** Merges the times of the selected series. */
+  public Distribution times(Predicate<SeriesKey> selected) {
     DistributionBuilder sum = new DistributionBuilder();
     series.forEach(
         (key, part) -> {
           if (selected.test(key)) {
-            sum.add(times.apply(part));
+            sum.add(part.times());
           }
         });
     return sum.build();
@@ -226,16 +193,6 @@ public final class MetricsAggregator {
   /** Returns how many iterations or steps ended in series. */
   public long count(Predicate<SeriesKey> selected) {
     return sums.count(selected);
-  }
-
-  /**
-   * Returns how many of them {@linkplain SeriesStats#duringLoad ended during the measured load}.
-   */
-  public long duringLoad(Predicate<SeriesKey> selected) {
-    return sums.series().stream()
-        .filter(each -> selected.test(each.key()))
-        .mapToLong(SeriesCount::duringLoad)
-        .sum();
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */
@@ -273,21 +230,26 @@ public final class MetricsAggregator {
     return Collections.unmodifiableMap(counters);
   }
 
-  /** Returns a custom distribution; empty if nothing was recorded. */
+  /**
+   * Returns the {@linkplain CustomValuesData scaled} values of a name; empty if nothing was
+   * recorded.
+   */
   public Distribution distribution(String name) {
     DistributionBuilder recorded = values.get(name);
     return recorded == null ? Distribution.EMPTY : recorded.build();
   }
 
-  /** Returns the names of the custom distributions. */
-  public Set<String> distributionNames() {
-    return Collections.unmodifiableSet(values.keySet());
+  /** Returns the custom distributions and shares. */
+  public Map<String, CustomValues> distributions() {
+    Map<String, CustomValues> result = new TreeMap<>();
+    values.forEach((name, sum) -> result.put(name, values(name, sum.build())));
+    return result;
   }
 
-  Map<String, Distribution> distributions() {
-    Map<String, Distribution> result = new TreeMap<>();
-    values.forEach((name, builder) -> result.put(name, builder.build()));
-    return result;
+  /** A name that was also used for a distribution may have values that no share has. */
+  private CustomValues values(String name, Distribution scaled) {
+    boolean isShare = shares.contains(name) && CustomValuesData.value(scaled.max().orElse(0)) <= 1;
+    return new CustomValuesData(isShare, scaled);
   }
 
   /** Returns the selected series, in order. */
@@ -316,7 +278,10 @@ public final class MetricsAggregator {
     return series.computeIfAbsent(key, SeriesAggregator::new);
   }
 
-  private DistributionBuilder values(String name) {
-    return values.computeIfAbsent(name, key -> new DistributionBuilder());
+  private void add(MetricsSnapshot.CustomDistribution part) {
+    values.computeIfAbsent(part.name(), key -> new DistributionBuilder()).add(part.distribution());
+    if (part.isShare()) {
+      shares.add(part.name());
+    }
   }
 }

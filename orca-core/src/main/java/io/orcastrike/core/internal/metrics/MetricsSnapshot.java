@@ -7,9 +7,9 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationData;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -105,8 +105,8 @@ public record MetricsSnapshot(
   /** What was added to a counter. */
   public record Counter(String name, long amount) {}
 
-  /** What was recorded of a distribution. */
-  public record CustomDistribution(String name, Distribution distribution) {}
+  /** The {@linkplain CustomValuesData scaled} values of a distribution or share. */
+  public record CustomDistribution(String name, boolean isShare, Distribution distribution) {}
 
   /**
    * Errors that are counted together.
@@ -206,7 +206,7 @@ public record MetricsSnapshot(
   /** Returns how much memory the distributions of this take, in bytes. */
   public long unpackedBytes() {
     return Stream.of(
-            series.stream().flatMap(part -> Stream.of(part.response(), part.service())),
+            series.stream().map(SeriesStats::times),
             distributions.stream().map(CustomDistribution::distribution),
             Stream.of(drone.lag(), drone.probe()))
         .flatMap(distributions -> distributions)

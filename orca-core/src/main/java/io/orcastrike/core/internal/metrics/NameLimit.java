@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import java.util.Set;
 
 /**
@@ -42,7 +42,7 @@ public final class NameLimit {
       return given;
     }
     String name = TextClipper.text(given, MAX_LENGTH);
-    return room.admits(from, name, 1) ? name : SeriesKey.OTHER;
+    return room.admits(from, name, 1) ? name : Stats.OTHER;
   }
 
   /** Tells whether any name was put under "other". */

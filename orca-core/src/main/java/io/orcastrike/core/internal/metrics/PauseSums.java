@@ -3,14 +3,16 @@ package io.orcastrike.core.internal.metrics;
 import java.time.Duration;
 
 /**
- * The pauses of one drone's share of a workload that were due to end during its measured load.
+ * The pauses of one drone's share of a workload that were due to end during its measured load, and
+ * the time that its users lost to failures.
  *
  * <p>Immutable.
  *
  * @param lateMillis by how much they ended late, in total
- * @param afterFailuresMillis the part of the measured load that users waited after failures
+ * @param failedMillis the part of the measured load that users spent in failed requests, and in the
+ *     waits after failures
  */
-public record PauseSums(long count, long lateMillis, long afterFailuresMillis) {
+public record PauseSums(long count, long lateMillis, long failedMillis) {
   /** No pauses. */
   public static final PauseSums NONE = new PauseSums(0, 0, 0);
 
@@ -19,7 +21,7 @@ public record PauseSums(long count, long lateMillis, long afterFailuresMillis) {
     return new PauseSums(
         Math.max(0, count - earlier.count),
         Math.max(0, lateMillis - earlier.lateMillis),
-        Math.max(0, afterFailuresMillis - earlier.afterFailuresMillis));
+        Math.max(0, failedMillis - earlier.failedMillis));
   }
 
   /** Returns the total delay in seconds, or 0 if the mean delay is within the tolerated lag. */

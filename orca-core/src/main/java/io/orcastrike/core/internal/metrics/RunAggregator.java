@@ -1,14 +1,12 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Distribution;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
@@ -127,7 +125,14 @@ public final class RunAggregator {
           Objects.requireNonNullElse(pauses.remove(covered), List.of());
       Second second =
           new Second(
-              covered, counts, whole, delays, losses, paused, coveredSnapshotsEnd <= covered + 1);
+              covered,
+              counts,
+              new StatsTree(counts.series(key -> true)).measured(workload -> 1),
+              whole,
+              delays,
+              losses,
+              paused,
+              coveredSnapshotsEnd <= covered + 1);
 
       Interval interval = interval(second);
       timeline.add(interval);
@@ -162,22 +167,19 @@ public final class RunAggregator {
     return whole.series(key -> true);
   }
 
-  /** Orders the series of one scenario: iterations, all requests, then the steps of its journey. */
+  /** Orders the series of one scenario: iterations, the steps of its journey, unnamed requests. */
   public Comparator<SeriesKey> journeyOrder() {
     Map<List<String>, Map<StepOrder.Place, Integer>> positions = new HashMap<>();
     journeys.forEach((scenario, order) -> positions.put(scenario, order.positions()));
     return Comparator.comparingInt(
-        key ->
-            switch (key.kind()) {
-              case ITERATION -> -3;
-              case ALL_REQUESTS -> -2;
-              case WAITING -> -1;
-              case REQUEST, GROUP, PHASE ->
-                  positions
-                      .getOrDefault(List.of(key.workload(), key.scenario()), Map.of())
-                      .getOrDefault(
-                          new StepOrder.Place(key.parent(), key.step()), Integer.MAX_VALUE);
-            });
+        key -> {
+          if (key.isIteration() || key.step().equals(Stats.WAITING)) {
+            return -1;
+          }
+          return positions
+              .getOrDefault(List.of(key.workload(), key.scenario()), Map.of())
+              .getOrDefault(new StepOrder.Place(key.parent(), key.step()), Integer.MAX_VALUE);
+        });
   }
 
   /** Returns the check results. */
@@ -191,7 +193,7 @@ public final class RunAggregator {
   }
 
   /** Returns the custom distributions. */
-  public Map<String, Distribution> distributions() {
+  public Map<String, CustomValues> distributions() {
     return whole.distributions();
   }
 
@@ -215,8 +217,8 @@ public final class RunAggregator {
     return timeline.usersIn(second);
   }
 
-  /** Returns the time series of every series, in order. */
-  public List<TimeSeries> timeSeries() {
+  /** Returns the points of every series over time. */
+  public Map<SeriesKey, List<Stats.Point>> points() {
     return timeSeries.with(seconds.tailMap(covered));
   }
 
@@ -243,24 +245,21 @@ public final class RunAggregator {
   private Interval interval(Second second) {
     MetricsAggregator counts = second.counts();
     Totals totals = counts.totals(workload -> true, true);
-    Predicate<SeriesKey> requests = second.requests();
+    Predicate<SeriesKey> succeeded = key -> key.outcome() == IterationOutcome.SUCCEEDED;
     return IntervalDataBuilder.builder()
         .fromSecond(second.number())
         .toSecond(second.end())
-        .target(totals.planned())
+        .due(totals.planned())
         .started(totals.started())
         .succeeded(totals.succeeded())
         .failed(totals.failed())
         .dropped(totals.dropped().total())
         .users(drones.stream().mapToLong(drone -> drone.last().users()).sum())
-        .response(counts.judged(RunAggregator::isSuccess))
-        .service(counts.service(RunAggregator::isSuccess))
-        .requests(counts.judged(requests.and(key -> key.outcome() == IterationOutcome.SUCCEEDED)))
-        .failedRequests(counts.count(requests.and(key -> key.outcome() == IterationOutcome.FAILED)))
+        .iterationTimes(counts.times(succeeded.and(SeriesKey::isIteration)))
+        .requestTimes(counts.times(succeeded.and(key -> key.kind() == SeriesKey.Kind.REQUEST)))
+        .succeededRequests(counts.count(key -> key.isRequest() && key.isServed()))
+        .failedRequests(
+            counts.count(key -> key.isRequest() && key.outcome() == IterationOutcome.FAILED))
         .build();
-  }
-
-  private static boolean isSuccess(SeriesKey key) {
-    return key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED;
   }
 }

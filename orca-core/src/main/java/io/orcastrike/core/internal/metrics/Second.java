@@ -1,17 +1,16 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.ConnectionResult;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.internal.RequestSeries;
+import io.orcastrike.result.Stats;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * A second of a run that all drones have reported. Valid only during the call that receives it.
  *
  * @param number from 0
  * @param counts what ended in it
+ * @param measured the figures of that, without the warm-up; a throughput is that of this second
  * @param whole the run so far
  * @param delays how late the drones were, up to and including this second
  * @param losses of each drone that lost connections in it
@@ -21,6 +20,7 @@ import java.util.function.Predicate;
 public record Second(
     int number,
     MetricsAggregator counts,
+    Stats measured,
     MetricsAggregator whole,
     DelayHistory delays,
     List<Losses> losses,
@@ -41,10 +41,5 @@ public record Second(
   /** Estimates the second in which something began that took this long and ended in this one. */
   public int start(long micros) {
     return (int) Math.max(0, number + 0.5 - micros / 1e6);
-  }
-
-  /** Matches the series of all requests, and the iterations of scenarios that have no steps. */
-  public Predicate<SeriesKey> requests() {
-    return RequestSeries.among(whole.counts().stream().map(SeriesCount::key).toList());
   }
 }

@@ -1,15 +1,17 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.TimeSeries;
-import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 
-/** The sum of one series over drones and time. */
+/**
+ * The sum of one series: of its calls on a drone, or of its parts over drones and time.
+ *
+ * <p>Used by one thread at a time.
+ */
 public final class SeriesAggregator {
-  /** The order in which series are shown and sent. */
+  /** The order in which series are sent. */
   static final Comparator<SeriesKey> ORDER =
       Comparator.comparing(SeriesKey::workload)
           .thenComparing(SeriesKey::scenario)
@@ -20,48 +22,89 @@ public final class SeriesAggregator {
           .thenComparing(SeriesKey::warmUp);
 
   private final SeriesKey key;
-  private final DistributionBuilder response = new DistributionBuilder();
-  private final DistributionBuilder service = new DistributionBuilder();
+  private final DistributionBuilder times = new DistributionBuilder();
+
+  /** Each count is an array of one, so that a call allocates nothing. */
+  private final Map<String, long[]> statuses = new HashMap<>();
+
   private long pausedMicros;
   private long duringLoad;
+  private long afterLoad;
+  private long timeouts;
+  private long sentBytes;
+  private long receivedBytes;
+
+  /** When something ended. */
+  public enum Ended {
+    IN_WARM_UP,
+    DURING_LOAD,
+    AFTER_LOAD
+  }
 
   public SeriesAggregator(SeriesKey key) {
     this.key = key;
   }
 
+  /** Adds one call. */
+  public void record(long micros, long paused, Ended ended, Reply reply) {
+    times.record(micros);
+    pausedMicros += paused;
+    duringLoad += ended == Ended.DURING_LOAD ? 1 : 0;
+    afterLoad += ended == Ended.AFTER_LOAD ? 1 : 0;
+    timeouts += reply.timedOut() ? 1 : 0;
+    sentBytes += reply.sentBytes();
+    receivedBytes += reply.receivedBytes();
+    if (!reply.status().isEmpty()) {
+      count(reply.status(), 1);
+    }
+  }
+
   public void add(SeriesStats part) {
-    response.add(part.response());
-    service.add(part.service());
+    times.add(part.times());
     pausedMicros += part.pausedMicros();
     duringLoad += part.duringLoad();
+    afterLoad += part.afterLoad();
+    timeouts += part.timeouts();
+    sentBytes += part.sentBytes();
+    receivedBytes += part.receivedBytes();
+    part.statuses().forEach(this::count);
   }
 
-  void add(SeriesAggregator other) {
-    response.add(other.response);
-    service.add(other.service);
-    pausedMicros += other.pausedMicros;
-    duringLoad += other.duringLoad;
+  private void count(String status, long count) {
+    statuses.computeIfAbsent(status, first -> new long[1])[0] += count;
   }
 
-  void add(TimeSeries.Point block) {
-    response.add(block.response());
-    service.add(block.service());
-  }
-
-  /** Returns the times for latency thresholds, as {@link SeriesStats#judged} does. */
-  DistributionBuilder judged() {
-    return key.hasResponseTimes() ? response : service;
-  }
-
-  DistributionBuilder service() {
-    return service;
-  }
-
-  TimeSeries.Point block(int from, int to) {
-    return new TimeSeries.Point(from, to, response.build(), service.build());
+  public DistributionBuilder times() {
+    return times;
   }
 
   public SeriesStats build() {
-    return new SeriesStatsData(key, response.build(), service.build(), pausedMicros, duringLoad);
+    Map<String, Long> counts = new HashMap<>();
+    statuses.forEach((status, count) -> counts.put(status, count[0]));
+    return SeriesStatsBuilder.builder()
+        .key(key)
+        .times(times.build())
+        .pausedMicros(pausedMicros)
+        .duringLoad(duringLoad)
+        .afterLoad(afterLoad)
+        .timeouts(timeouts)
+        .statuses(counts)
+        .sentBytes(sentBytes)
+        .receivedBytes(receivedBytes)
+        .build();
+  }
+
+  /** Returns the sum and begins anew, with the same memory. */
+  public SeriesStats take() {
+    SeriesStats taken = build();
+    times.clear();
+    statuses.clear();
+    pausedMicros = 0;
+    duringLoad = 0;
+    afterLoad = 0;
+    timeouts = 0;
+    sentBytes = 0;
+    receivedBytes = 0;
+    return taken;
   }
 }

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.core.internal.metrics.StepOrder.Place;
-import io.orcastrike.result.SeriesKey;
 import java.util.Set;
 
 /**

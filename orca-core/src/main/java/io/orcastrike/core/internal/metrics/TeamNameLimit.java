@@ -3,10 +3,10 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.Stats;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -26,6 +26,7 @@ final class TeamNameLimit {
   private final NameLimit checks;
   private final NameLimit counters;
   private final NameLimit values;
+  private final NameLimit statuses;
   private final ConnectionLimit connections;
   private final FairQuota<ErrorKey> errors;
   private final FairQuota<Object> distributions;
@@ -42,6 +43,7 @@ final class TeamNameLimit {
     checks = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
     counters = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
     values = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    statuses = new NameLimit(SeriesStats.MAX_STATUSES, team, Set.of());
     connections = new ConnectionLimit(team);
     errors = new FairQuota<>(MetricLimits.MAX_ERROR_GROUPS, team);
     distributions = new FairQuota<>(memory / SHARE, team);
@@ -87,30 +89,28 @@ final class TeamNameLimit {
   }
 
   private SeriesStats limited(int drone, SeriesStats part) {
-    SeriesKey key = part.key();
-    if (key.hasResponseTimes()) {
-      return part;
-    }
+    Map<String, Long> counts = new HashMap<>();
+    part.statuses()
+        .forEach((status, count) -> counts.merge(statuses.admit(drone, status), count, Long::sum));
+    SeriesKey key = part.key().isNamed() ? limited(drone, part.key(), part.times()) : part.key();
+    return SeriesStatsBuilder.builder(part).key(key).statuses(counts).build();
+  }
+
+  private SeriesKey limited(int drone, SeriesKey key, Distribution times) {
     StepOrder.Place place =
         key.kind() == SeriesKey.Kind.PHASE
             ? steps.phase(drone, key.parent(), key.label())
             : steps.step(drone, key.parent(), key.step());
-    SeriesKey kept = key.withStep(key.kind(), place.parent(), place.step());
-    if (!isKept(drone, kept, kept.step(), part.service())) {
-      kept = key.withStep(key.kind(), "", SeriesKey.OTHER);
-    }
-    return kept.equals(key)
-        ? part
-        : new SeriesStatsData(
-            kept, part.response(), part.service(), part.pausedMicros(), part.duringLoad());
+    SeriesKey kept = key.withStep(place.parent(), place.step());
+    return isKept(drone, kept, kept.step(), times) ? kept : key.withStep("", Stats.OTHER);
   }
 
   private MetricsSnapshot.CustomDistribution limited(
       int drone, MetricsSnapshot.CustomDistribution part) {
     String name = values.admit(drone, part.name());
-    boolean isKept = isKept(drone, name, name, part.distribution());
+    String kept = isKept(drone, name, name, part.distribution()) ? name : Stats.OTHER;
     return new MetricsSnapshot.CustomDistribution(
-        isKept ? name : SeriesKey.OTHER, part.distribution());
+        kept, part.isShare() && !kept.equals(Stats.OTHER), part.distribution());
   }
 
   /** Tells whether a distribution fits in memory. Those with reserved names are always kept. */

@@ -1,29 +1,30 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Stats.Point;
+import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * Builds a time series for every series. Points start at one second and are merged as the run
+ * Builds the points of every series over time. Points start at one second and are merged as the run
  * grows. All resolutions nest, and from ten seconds on they align with hours, so runs of different
  * lengths can be compared.
  *
  * <p>Used by one thread at a time.
  */
 final class TimeSeriesAggregator {
-  /** The maximum number of points in a time series. */
+  /** The maximum number of points of a series. */
   static final int MAX_POINTS = 120;
 
   private static final List<Integer> GRAINS = List.of(1, 5, 10, 30, 60, 300, 900, 3_600);
 
-  private final TreeMap<SeriesKey, List<TimeSeries.Point>> closed =
-      new TreeMap<>(SeriesAggregator.ORDER);
-  private final Map<SeriesKey, SeriesAggregator> open = new HashMap<>();
+  private final Map<SeriesKey, List<Point>> closed = new HashMap<>();
+  private final Map<SeriesKey, DistributionBuilder> open = new HashMap<>();
   private int grain = 1;
   private int openFrom;
   private int end;
@@ -41,62 +42,63 @@ final class TimeSeriesAggregator {
       openFrom = second;
     }
     end = second + 1;
-    ended.addSeriesTo(open);
+    ended.forEachSeries(this::addOpen);
   }
 
-  /** Returns the time series of every series up to now, with seconds that may still change. */
-  List<TimeSeries> with(Map<Integer, MetricsAggregator> unsettled) {
+  private void addOpen(SeriesKey key, DistributionBuilder times) {
+    if (key.isServed() || key.outcome() == IterationOutcome.FAILED) {
+      open.computeIfAbsent(key, first -> new DistributionBuilder()).add(times);
+    }
+  }
+
+  /** Returns the points of every series up to now, with seconds that may still change. */
+  Map<SeriesKey, List<Point>> with(Map<Integer, MetricsAggregator> unsettled) {
     TimeSeriesAggregator all = new TimeSeriesAggregator();
-    closed.forEach((key, blocks) -> all.closed.put(key, new ArrayList<>(blocks)));
-    open.forEach((key, sum) -> all.open.computeIfAbsent(key, SeriesAggregator::new).add(sum));
+    closed.forEach((key, points) -> all.closed.put(key, new ArrayList<>(points)));
+    open.forEach(all::addOpen);
     all.grain = grain;
     all.openFrom = openFrom;
     all.end = end;
     unsettled.forEach(all::add);
     all.close();
-    return all.closed.entrySet().stream()
-        .map(overTime -> new TimeSeries(overTime.getKey(), all.ended(overTime.getValue())))
-        .toList();
-  }
-
-  /** Trims the last point to the end of the run. */
-  private List<TimeSeries.Point> ended(List<TimeSeries.Point> blocks) {
-    TimeSeries.Point last = blocks.getLast();
-    if (last.toSecond() > end) {
-      blocks.set(
-          blocks.size() - 1,
-          new TimeSeries.Point(last.fromSecond(), end, last.response(), last.service()));
+    for (List<Point> points : all.closed.values()) {
+      Point last = points.removeLast();
+      points.add(moved(last, last.fromSecond(), Math.min(all.end, last.toSecond())));
     }
-    return blocks;
+    return all.closed;
   }
 
   private void close() {
     int from = openFrom / grain * grain;
     open.forEach(
-        (key, sum) -> {
-          TimeSeries.Point block = sum.block(from, from + grain);
-          if (block.count() > 0) {
-            closed.computeIfAbsent(key, unused -> new ArrayList<>()).add(block);
+        (key, times) -> {
+          if (times.count() > 0) {
+            closed.computeIfAbsent(key, unused -> new ArrayList<>()).add(point(key, from, times));
           }
         });
     open.clear();
+  }
+
+  private Point point(SeriesKey key, int from, DistributionBuilder times) {
+    return key.isServed()
+        ? new Point(from, from + grain, times.count(), 0, times.build())
+        : new Point(from, from + grain, 0, times.count(), Distribution.EMPTY);
   }
 
   private void coarsen() {
     int place = GRAINS.indexOf(grain);
     boolean isLast = place < 0 || place == GRAINS.size() - 1;
     grain = isLast ? 2 * grain : GRAINS.get(place + 1);
-    closed.replaceAll(this::joined);
+    closed.replaceAll(
+        (key, points) -> new ArrayList<>(StatsData.sumPoints(points.stream().map(this::widened))));
   }
 
-  private List<TimeSeries.Point> joined(SeriesKey key, List<TimeSeries.Point> blocks) {
-    TreeMap<Integer, SeriesAggregator> sums = new TreeMap<>();
-    for (TimeSeries.Point block : blocks) {
-      int from = block.fromSecond() / grain * grain;
-      sums.computeIfAbsent(from, unused -> new SeriesAggregator(key)).add(block);
-    }
-    List<TimeSeries.Point> joined = new ArrayList<>();
-    sums.forEach((from, sum) -> joined.add(sum.block(from, from + grain)));
-    return joined;
+  private Point widened(Point point) {
+    int from = point.fromSecond() / grain * grain;
+    return moved(point, from, from + grain);
+  }
+
+  private static Point moved(Point point, int from, int to) {
+    return new Point(from, to, point.succeeded(), point.failed(), point.times());
   }
 }

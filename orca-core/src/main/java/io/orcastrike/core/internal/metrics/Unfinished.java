@@ -6,13 +6,12 @@ package io.orcastrike.core.internal.metrics;
  * <p>Immutable.
  *
  * @param stuck those that failed because a request got no answer after the load
- * @param interrupted those that were cut off while making progress, without holds and unless the
- *     run was stopped
- * @param failedLoops those that failed while they were meant to loop until the end of the load
+ * @param interrupted those that were cut off while making progress, without holds, and unless the
+ *     run was stopped or is a trial
+ * @param interruptedMicros how long those had run in total, pauses included
  */
 public record Unfinished(
-    String workload, String scenario, long stuck, long interrupted, long failedLoops) {
-
+    String workload, String scenario, long stuck, long interrupted, long interruptedMicros) {
   /** Returns the sum of both counts of a scenario. */
   public Unfinished plus(Unfinished other) {
     return new Unfinished(
@@ -20,6 +19,6 @@ public record Unfinished(
         scenario,
         stuck + other.stuck,
         interrupted + other.interrupted,
-        failedLoops + other.failedLoops);
+        interruptedMicros + other.interruptedMicros);
   }
 }

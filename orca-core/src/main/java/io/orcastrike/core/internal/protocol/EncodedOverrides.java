@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import java.time.Duration;
@@ -9,8 +8,7 @@ import java.util.Optional;
 
 /**
  * {@link PlanOverrides} as messages and journals hold them. Reading a message does not decode them:
- * a drone does that while it prepares, so that it can refuse a run that it does not understand, and
- * a leader never parses thresholds that a drone has sent.
+ * a drone does that while it prepares, so that it can refuse a run that it does not understand.
  *
  * <p>Immutable.
  *
@@ -19,7 +17,7 @@ import java.util.Optional;
  * @param settleMillis the time to reach that rate
  * @param journeyMillis the time to hold it before it is measured
  * @param holdMillis the time to measure it
- * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
+ * @param thresholds replacements for the plan's thresholds; empty to keep them
  */
 public record EncodedOverrides(
     long seed,
@@ -30,7 +28,7 @@ public record EncodedOverrides(
     long settleMillis,
     long journeyMillis,
     long holdMillis,
-    List<String> thresholds) {
+    List<EncodedThreshold> thresholds) {
   /** Copies the thresholds. */
   public EncodedOverrides {
     thresholds = List.copyOf(thresholds);
@@ -48,7 +46,7 @@ public record EncodedOverrides(
         steady.map(load -> load.settle().toMillis()).orElse(0L),
         steady.map(load -> load.journey().toMillis()).orElse(0L),
         steady.map(load -> load.hold().toMillis()).orElse(0L),
-        overrides.thresholds().stream().map(Threshold::toString).toList());
+        overrides.thresholds().stream().map(EncodedThreshold::of).toList());
   }
 
   /**
@@ -72,6 +70,6 @@ public record EncodedOverrides(
                     Duration.ofMillis(settleMillis),
                     Duration.ofMillis(journeyMillis),
                     Duration.ofMillis(holdMillis))),
-        thresholds.stream().map(Threshold::parse).toList());
+        thresholds.stream().map(EncodedThreshold::decode).toList());
   }
 }

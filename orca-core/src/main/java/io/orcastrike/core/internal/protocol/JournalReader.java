@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -27,6 +28,7 @@ public final class JournalReader implements AutoCloseable {
   private final Path file;
   private final FileChannel channel;
   private final Codec codec = new Codec();
+  private int nextPart;
 
   private JournalReader(Path file, FileChannel channel) {
     this.file = file;
@@ -96,17 +98,22 @@ public final class JournalReader implements AutoCloseable {
     };
   }
 
-  private static DroneInterval interval(JournalEntry.DroneMetrics of) {
+  private DroneInterval interval(JournalEntry.DroneMetrics of) {
     MetricsSnapshot part = of.part();
     MetricsSnapshot.DroneStats generator = part.drone();
+    int index = nextPart;
+    nextPart = of.closes() ? 0 : index + 1;
+    StatsTree tree = new StatsTree(part.series());
     return DroneIntervalDataBuilder.builder()
         .drone(of.drone())
         .name(of.member().name())
         .process(of.member().process())
         .number(of.number())
+        .part(index)
         .fromSecond(part.from())
         .toSecond(part.to())
-        .series(part.series())
+        .measured(tree.measured(workload -> 0))
+        .warmUp(tree.warmUp(workload -> 0))
         .totals(part.totals())
         .closes(of.closes())
         .stats(

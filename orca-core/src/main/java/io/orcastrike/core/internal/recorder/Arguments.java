@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.internal.CustomValuesData;
 import java.time.Duration;
 
 /** Checks what a test passes to be recorded. Throws {@link IllegalArgumentException}. */
@@ -31,11 +33,12 @@ public final class Arguments {
   }
 
   /** Checks a value of a custom distribution. */
-  public static void checkValue(String distribution, long value) {
+  public static void checkValue(String distribution, double value) {
     checkName("distribution", distribution);
-    if (value < 0) {
+    if (!(value >= 0 && value <= CustomValuesData.MAX_VALUE)) {
       throw new IllegalArgumentException(
-          "value must be >= 0, was %s (distribution \"%s\")".formatted(value, distribution));
+          "value must be between 0 and 4 trillion, was %s (distribution \"%s\")"
+              .formatted(Double.isFinite(value) ? Formats.exact(value) : value, distribution));
     }
   }
 }

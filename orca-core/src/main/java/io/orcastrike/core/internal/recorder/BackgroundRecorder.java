@@ -29,13 +29,13 @@ public final class BackgroundRecorder {
   }
 
   /** Records a value in a custom distribution. */
-  public void record(String distribution, long value) {
+  public void record(String distribution, double value) {
     Arguments.checkValue(distribution, value);
     Run current = run;
     if (current != null) {
       long now = current.clock.nanos();
       if (current.isMeasured.test(now)) {
-        current.recorder.value(distribution, now, value);
+        current.recorder.value(distribution, now, value, false);
       }
     }
   }

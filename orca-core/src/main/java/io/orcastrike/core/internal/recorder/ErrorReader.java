@@ -104,8 +104,23 @@ public final class ErrorReader {
     return causes;
   }
 
+  /**
+   * Tells whether a call failed because it took too long. Libraries have no common type for that,
+   * but a common name; gRPC has a status. An HTTP status such as 504 is an answer, and no timeout.
+   */
+  public static boolean isTimeout(Throwable error) {
+    List<Throwable> causes = causes(error);
+    return status(causes) < 400
+        && causes.stream()
+            .anyMatch(
+                each ->
+                    each instanceof StuckException
+                        || nameOf(each).contains("Timeout")
+                        || messageOf(each).startsWith("DEADLINE_EXCEEDED"));
+  }
+
   /** Returns the status of the response that an error was thrown for; 0 if none is known. */
-  public int status(Throwable error) {
+  int status(Throwable error) {
     return status(causes(error));
   }
 

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.metrics.SeriesAggregator;
+
 /**
  * The time from the end of a workload's warm-up to the end of its load, in nanoseconds of the run's
  * clock.
@@ -40,6 +42,14 @@ public final class MeasuredPeriod {
   /** Tells whether a call is evaluated. Others are recorded as warm-up. */
   boolean judges(long begin, long end) {
     return judgesByEnd ? !isWarmUp(end) && begin - to <= 0 : !isWarmUp(begin);
+  }
+
+  /** Tells on which side of the period an instant is. */
+  SeriesAggregator.Ended ended(long nanos) {
+    if (isWarmUp(nanos)) {
+      return SeriesAggregator.Ended.IN_WARM_UP;
+    }
+    return contains(nanos) ? SeriesAggregator.Ended.DURING_LOAD : SeriesAggregator.Ended.AFTER_LOAD;
   }
 
   /** Returns how much of the time between two instants is within the period. */

@@ -9,6 +9,9 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.NameLimit;
 import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepNameLimit;
 import io.orcastrike.core.internal.metrics.UserErrors;
@@ -17,8 +20,9 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent.Connection;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.CustomValuesData;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -29,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records one drone's metrics for a run and produces snapshots. Secrets are masked in all names,
@@ -45,6 +50,8 @@ public final class MetricsRecorder {
   private final NameLimit checkNames;
   private final NameLimit counterNames;
   private final NameLimit valueNames;
+  private final NameLimit statuses = new NameLimit(SeriesStats.MAX_STATUSES, Set.of());
+  private final Set<String> shares = ConcurrentHashMap.newKeySet();
   private final Map<SeriesKey, SeriesRecorder> cells = new ConcurrentHashMap<>();
   private final Map<String, WorkloadRecorder> workloads = new ConcurrentHashMap<>();
   private final Map<CheckKey, CheckCell> checks = new ConcurrentHashMap<>();
@@ -159,14 +166,18 @@ public final class MetricsRecorder {
     counter.add(amount);
   }
 
-  /** Records a value in a custom distribution. */
-  public void value(String given, long nowNanos, long value) {
+  /** Records a value in a custom distribution, or 1 or 0 in a share. */
+  public void value(String given, long nowNanos, double value, boolean isShare) {
     String name = name(given);
     SeriesRecorder cell = values.get(name);
     if (cell == null) {
-      cell = values.computeIfAbsent(valueNames.admit(name), MetricsRecorder::ownCell);
+      String admitted = valueNames.admit(name);
+      if (isShare && !admitted.equals(Stats.OTHER)) {
+        shares.add(admitted);
+      }
+      cell = values.computeIfAbsent(admitted, MetricsRecorder::ownCell);
     }
-    cell.record(second(nowNanos), value);
+    cell.record(second(nowNanos), CustomValuesData.scale(value));
   }
 
   /**
@@ -217,8 +228,8 @@ public final class MetricsRecorder {
             .writes(writes.cut(all))
             .drone(
                 DroneStatsBuilder.builder()
-                    .lag(lag.cut(second).service())
-                    .probe(probe.cut(second).service())
+                    .lag(lag.cut(second).times())
+                    .probe(probe.cut(second).times())
                     .health(health)
                     .inFlight(inFlight)
                     .users(users)
@@ -260,6 +271,17 @@ public final class MetricsRecorder {
 
   SeriesRecorder cell(SeriesKey key) {
     return cells.computeIfAbsent(key, SeriesRecorder::new);
+  }
+
+  /** Completes a client's report with what a failure tells, and limits the distinct statuses. */
+  Reply reply(Reply reported, @Nullable Throwable failure) {
+    int ofFailure = failure == null || !reported.status().isEmpty() ? 0 : reader.status(failure);
+    String status = ofFailure == 0 ? reported.status() : Integer.toString(ofFailure);
+    return new Reply(
+        status.isEmpty() ? "" : statuses.admit(withoutSecrets(status)),
+        Math.max(0, reported.sentBytes()),
+        Math.max(0, reported.receivedBytes()),
+        failure != null && ErrorReader.isTimeout(failure));
   }
 
   StepNameLimit stepNames() {
@@ -330,9 +352,10 @@ public final class MetricsRecorder {
     List<MetricsSnapshot.CustomDistribution> result = new ArrayList<>();
     values.forEach(
         (name, cell) -> {
-          Distribution distribution = cell.cut(second).service();
+          Distribution distribution = cell.cut(second).times();
           if (!distribution.isEmpty()) {
-            result.add(new MetricsSnapshot.CustomDistribution(name, distribution));
+            result.add(
+                new MetricsSnapshot.CustomDistribution(name, shares.contains(name), distribution));
           }
         });
     return result;
@@ -340,7 +363,6 @@ public final class MetricsRecorder {
 
   /** Creates a recorder for values that are not a series of the test. */
   private static SeriesRecorder ownCell(String name) {
-    return new SeriesRecorder(
-        new SeriesKey("", "", name, io.orcastrike.result.IterationOutcome.SUCCEEDED, false));
+    return new SeriesRecorder(new SeriesKey("", "", name, IterationOutcome.SUCCEEDED, false));
   }
 }

@@ -1,15 +1,18 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
+import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.StepOrder.Place;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,16 +42,15 @@ public final class ScenarioRecorder {
   private final MeasuredPeriod period;
   private final SlowIterationRecorder slowest = new SlowIterationRecorder();
   private final LongAccumulator longestMicros = new LongAccumulator(Math::max, -1);
-  private final LongAdder stuck = new LongAdder();
-  private final LongAdder interrupted = new LongAdder();
-  private final LongAdder failedLoops = new LongAdder();
   private final StepOrder order = new StepOrder();
-  private volatile boolean endsByItself;
 
-  /** Stands for the scenario itself, and is the parent of the steps outside of groups. */
+  /** Since the last snapshot. Guarded by this. */
+  private @Nullable Unfinished unfinished;
+
+  /** Stands for the iterations and the unnamed requests. */
   private final Step whole = new Step(new Place("", ""));
 
-  private final Step waiting = new Step(new Place("", SeriesKey.WAITING));
+  private final Step waiting = new Step(new Place("", Stats.WAITING));
 
   /** By the name of a group, the steps inside it. */
   private final Map<String, Map<String, Step>> steps = new ConcurrentHashMap<>();
@@ -73,7 +74,8 @@ public final class ScenarioRecorder {
       return longestSuccess.get();
     }
 
-    private void ended(IterationOutcome outcome, long took) {
+    /** Notes how long a call waited for the target. */
+    void ended(IterationOutcome outcome, long took) {
       if (outcome == IterationOutcome.SUCCEEDED && took >= longestSuccess.get()) {
         longestSuccess.accumulateAndGet(Math.max(1, took), Math::max);
       }
@@ -101,11 +103,19 @@ public final class ScenarioRecorder {
   }
 
   /**
-   * One call of a step or phase.
+   * One iteration, or one call of a step or phase.
    *
+   * @param failure why it failed, if it did
+   * @param begin for an arrival and its first request, when the arrival was due
    * @param took without pauses
    */
-  public record Call(IterationOutcome outcome, long begin, long end, long took) {}
+  public record Call(
+      IterationOutcome outcome, @Nullable Throwable failure, long begin, long end, long took) {
+    /** Creates a call whose outcome follows from its failure. */
+    public Call(@Nullable Throwable failure, long begin, long end, long took) {
+      this(Shortage.outcomeOf(failure), failure, begin, end, took);
+    }
+  }
 
   ScenarioRecorder(
       MetricsRecorder recorder, String workload, String scenario, MeasuredPeriod period) {
@@ -115,58 +125,37 @@ public final class ScenarioRecorder {
     this.period = period;
   }
 
-  /** Records an iteration that ended. */
-  public void ended(
-      IterationOutcome outcome,
-      boolean warm,
-      long endNanos,
-      long responseNanos,
-      long serviceNanos,
-      long pausedNanos) {
-    whole.ended(outcome, serviceNanos);
-    whole
-        .cell(Kind.ITERATION, outcome, warm)
-        .record(
-            recorder.second(endNanos),
-            responseNanos / 1_000,
-            serviceNanos / 1_000,
-            pausedNanos / 1_000,
-            period.contains(endNanos));
-    if (outcome == IterationOutcome.SUCCEEDED) {
-      longestMicros.accumulate((serviceNanos + pausedNanos) / 1_000);
+  /**
+   * Records an iteration that ended.
+   *
+   * @param delayNanos the part of its time by which it started late
+   */
+  public void ended(Call call, boolean warm, long delayNanos) {
+    whole.ended(call.outcome, call.took - delayNanos);
+    long paused = call.end - call.begin - call.took;
+    record(whole.cell(Kind.ITERATION, call.outcome, warm), call, paused, timeout(call));
+    if (call.outcome == IterationOutcome.SUCCEEDED) {
+      longestMicros.accumulate((call.end - call.begin - delayNanos) / 1_000);
     }
   }
 
   /** Counts an iteration as {@linkplain Unfinished#stuck stuck}, besides its end. */
   public void stuck() {
-    stuck.increment();
+    add(new Unfinished(workload, scenario, 1, 0, 0));
   }
 
   /** Counts an iteration as {@linkplain Unfinished#interrupted cut off}, besides its end. */
-  public void interrupted() {
-    interrupted.increment();
+  public void interrupted(long ranNanos) {
+    add(new Unfinished(workload, scenario, 0, 1, ranNanos / 1_000));
   }
 
-  /**
-   * Records that an iteration that called {@code isActive()} failed, or returned while that was
-   * still true. Such a return shows that the scenario ends by itself, so later failures are not
-   * counted as {@linkplain Unfinished#failedLoops failed loops}.
-   */
-  public void leftLoopEarly(boolean failed) {
-    if (!failed) {
-      endsByItself = true;
-    } else if (!endsByItself) {
-      failedLoops.increment();
-    }
+  private synchronized void add(Unfinished more) {
+    unfinished = unfinished == null ? more : unfinished.plus(more);
   }
 
   /** Records how long an iteration waited for the in-flight limit. */
   public void waited(long dueNanos, long endNanos, long waitedNanos) {
-    record(
-        waiting,
-        Kind.WAITING,
-        new Call(IterationOutcome.SUCCEEDED, dueNanos, endNanos, waitedNanos),
-        0);
+    recordPhase(waiting, new Call(null, dueNanos, endNanos, waitedNanos));
   }
 
   /**
@@ -221,35 +210,59 @@ public final class ScenarioRecorder {
     return steps.isEmpty() ? Optional.of(whole) : Optional.empty();
   }
 
+  /** Tells whether a call of a step belongs to the warm-up. */
+  public boolean isWarmUp(Call call) {
+    return !period.judges(call.begin, call.end);
+  }
+
   /**
-   * Records a request, by its name and among all requests.
+   * Records a request.
    *
-   * @param delayNanos by how much its iteration started late if it is the first request, or else 0
+   * @param step null for an iteration without steps
+   * @param reported by its client
+   * @return the reply as it was recorded
    */
-  public void recordRequest(Step step, Call call, long delayNanos) {
-    record(step, Kind.REQUEST, call, 0);
-    record(whole, Kind.ALL_REQUESTS, call, delayNanos + call.took);
+  public Reply recordRequest(@Nullable Step step, Call call, Reply reported) {
+    Reply reply = recorder.reply(reported, call.failure);
+    record(
+        (step == null ? whole : step).cell(Kind.REQUEST, call.outcome, isWarmUp(call)),
+        call,
+        0,
+        reply);
+    return reply;
+  }
+
+  /** Records a request without a name or a time, for an iteration or a group. */
+  public void recordUntimed(Call call, boolean warm) {
+    whole
+        .cell(Kind.UNTIMED, call.outcome, warm)
+        .record(recorder.second(call.end), 0, 0, period.ended(call.end), timeout(call));
   }
 
   /** Records a step around others. */
   public void recordGroup(Step step, Call call) {
-    record(step, Kind.GROUP, call, 0);
+    record(step.cell(Kind.GROUP, call.outcome, isWarmUp(call)), call, 0, timeout(call));
   }
 
   /** Records a phase. */
   public void recordPhase(Step phase, Call call) {
-    record(phase, Kind.PHASE, call, 0);
+    record(phase.cell(Kind.PHASE, call.outcome, isWarmUp(call)), call, 0, timeout(call));
   }
 
-  private void record(Step step, Kind kind, Call call, long responseNanos) {
-    step.ended(call.outcome, call.took);
-    step.cell(kind, call.outcome, !period.judges(call.begin, call.end))
-        .record(
-            recorder.second(call.end),
-            responseNanos / 1_000,
-            call.took / 1_000,
-            0,
-            period.contains(call.end));
+  private void record(SeriesRecorder cell, Call call, long pausedNanos, Reply reply) {
+    cell.record(
+        recorder.second(call.end),
+        call.took / 1_000,
+        pausedNanos / 1_000,
+        period.ended(call.end),
+        reply);
+  }
+
+  /** Only requests have a status and sizes, but anything can time out. */
+  private static Reply timeout(Call call) {
+    return call.failure == null
+        ? Reply.NONE
+        : new Reply("", 0, 0, ErrorReader.isTimeout(call.failure));
   }
 
   List<MetricsSnapshot.LongestSuccess> cutLongest() {
@@ -259,15 +272,10 @@ public final class ScenarioRecorder {
         : List.of(new MetricsSnapshot.LongestSuccess(workload, scenario, micros));
   }
 
-  List<Unfinished> cutUnfinished() {
-    Unfinished cut =
-        new Unfinished(
-            workload,
-            scenario,
-            stuck.sumThenReset(),
-            interrupted.sumThenReset(),
-            failedLoops.sumThenReset());
-    return cut.stuck() + cut.interrupted() + cut.failedLoops() == 0 ? List.of() : List.of(cut);
+  synchronized List<Unfinished> cutUnfinished() {
+    List<Unfinished> cut = unfinished == null ? List.of() : List.of(unfinished);
+    unfinished = null;
+    return cut;
   }
 
   List<MetricsSnapshot.Journey> cutJourney() {
@@ -294,32 +302,23 @@ public final class ScenarioRecorder {
   }
 
   /** Tells whether an iteration is among the slowest; those of a warm-up are not. */
-  public boolean isSlow(boolean warm, long responseNanos) {
-    return !warm && slowest.admits(responseNanos / 1_000);
+  public boolean isSlow(boolean warm, long tookNanos) {
+    return !warm && slowest.admits(tookNanos / 1_000);
   }
 
   /** Keeps what a slow iteration did. */
-  public void slow(
-      long number,
-      long user,
-      IterationOutcome outcome,
-      long startNanos,
-      long endNanos,
-      long responseNanos,
-      long serviceNanos,
-      StepRecorder trail) {
+  public void slow(long number, long user, Call call, StepRecorder trail) {
     StepRecorder.RecordedSteps recorded =
-        trail.recorded(outcome, startNanos, endNanos, recorder::name);
+        trail.recorded(call.outcome, call.begin, call.end, recorder::name);
     slowest.add( // the leader knows the drone's index
         SlowIterationDataBuilder.builder()
             .workload(workload)
             .scenario(scenario)
             .number(number)
             .user(user)
-            .beganMicros(recorder.micros(startNanos))
-            .responseMicros(responseNanos / 1_000)
-            .serviceMicros(Math.max(0, serviceNanos / 1_000))
-            .outcome(outcome)
+            .beganMicros(recorder.micros(call.begin))
+            .tookMicros(Math.max(0, call.took / 1_000))
+            .outcome(call.outcome)
             .trace(recorded.trace())
             .steps(recorded.steps())
             .moreSteps(recorded.more())

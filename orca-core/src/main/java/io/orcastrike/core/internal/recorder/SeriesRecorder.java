@@ -1,10 +1,12 @@
 package io.orcastrike.core.internal.recorder;
 
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesAggregator;
+import io.orcastrike.core.internal.metrics.SeriesAggregator.Ended;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -23,16 +25,15 @@ final class SeriesRecorder {
 
   SeriesRecorder(SeriesKey key) {
     this.key = key;
-    stripes.set(0, new Stripe(key.hasResponseTimes()));
+    stripes.set(0, new Stripe(key));
   }
 
   /** Records a value that is not a time of the test. */
   void record(int second, long value) {
-    record(second, 0, value, 0, false);
+    record(second, value, 0, Ended.DURING_LOAD, Reply.NONE);
   }
 
-  void record(
-      int second, long responseMicros, long serviceMicros, long pausedMicros, boolean duringLoad) {
+  void record(int second, long micros, long pausedMicros, Ended ended, Reply reply) {
     int place = (int) Thread.currentThread().threadId() & (STRIPES - 1);
     Stripe first = stripes.get(place);
     Stripe stripe = first == null ? stripe(0) : first;
@@ -42,7 +43,7 @@ final class SeriesRecorder {
       Thread.onSpinWait();
     }
     try {
-      stripe.record(second, responseMicros, serviceMicros, pausedMicros, duringLoad);
+      stripe.record(second, micros, pausedMicros, ended, reply);
     } finally {
       stripe.unlock();
     }
@@ -50,27 +51,25 @@ final class SeriesRecorder {
 
   /** Drains the values before a second, and those of later seconds that are already closed. */
   SeriesStats cut(int second) {
-    Distribution response = Distribution.EMPTY;
-    Distribution service = Distribution.EMPTY;
-    long paused = 0;
-    long duringLoad = 0;
+    List<SeriesStats> parts = new ArrayList<>();
     for (int i = 0; i < STRIPES; i++) {
       Stripe stripe = stripes.get(i);
       if (stripe != null) {
-        SeriesStats part = stripe.cut(key, second);
-        response = response.plus(part.response());
-        service = service.plus(part.service());
-        paused += part.pausedMicros();
-        duringLoad += part.duringLoad();
+        parts.add(stripe.cut(second));
       }
     }
-    return new SeriesStatsData(key, response, service, paused, duringLoad);
+    if (parts.size() == 1) {
+      return parts.getFirst();
+    }
+    SeriesAggregator sum = new SeriesAggregator(key);
+    parts.forEach(sum::add);
+    return sum.build();
   }
 
   private Stripe stripe(int index) {
     Stripe stripe = stripes.get(index);
     if (stripe == null) {
-      stripes.compareAndSet(index, null, new Stripe(key.hasResponseTimes()));
+      stripes.compareAndSet(index, null, new Stripe(key));
       stripe = stripes.get(index);
     }
     return stripe;
@@ -79,13 +78,13 @@ final class SeriesRecorder {
   /** Holds the current second and the sum of earlier ones, for one writer at a time. */
   private static final class Stripe {
     private final AtomicBoolean locked = new AtomicBoolean();
-    private final boolean withResponse;
-    private Values open = new Values();
-    private Values closed = new Values();
+    private SeriesAggregator open;
+    private SeriesAggregator closed;
     private int second;
 
-    Stripe(boolean withResponse) {
-      this.withResponse = withResponse;
+    Stripe(SeriesKey key) {
+      open = new SeriesAggregator(key);
+      closed = new SeriesAggregator(key);
     }
 
     boolean tryLock() {
@@ -96,22 +95,15 @@ final class SeriesRecorder {
       locked.setRelease(false);
     }
 
-    void record(
-        int at, long responseMicros, long serviceMicros, long pausedMicros, boolean duringLoad) {
+    void record(int at, long micros, long pausedMicros, Ended ended, Reply reply) {
       if (at > second) {
         close();
         second = at;
       }
-      Values values = at == second ? open : closed;
-      values.service.record(serviceMicros);
-      values.pausedMicros += pausedMicros;
-      values.duringLoad += duringLoad ? 1 : 0;
-      if (withResponse) {
-        values.response.record(responseMicros);
-      }
+      (at == second ? open : closed).record(micros, pausedMicros, ended, reply);
     }
 
-    SeriesStats cut(SeriesKey key, int upTo) {
+    SeriesStats cut(int upTo) {
       while (!tryLock()) {
         Thread.onSpinWait();
       }
@@ -119,52 +111,20 @@ final class SeriesRecorder {
         if (second < upTo) {
           close();
         }
-        return closed.take(key);
+        return closed.take();
       } finally {
         unlock();
       }
     }
 
     private void close() {
-      if (closed.service.count() == 0) {
-        Values empty = closed;
+      if (closed.times().count() == 0) {
+        SeriesAggregator empty = closed;
         closed = open;
         open = empty;
       } else {
-        closed.add(open);
-        open.clear();
+        closed.add(open.take());
       }
-    }
-  }
-
-  private static final class Values {
-    private final DistributionBuilder response = new DistributionBuilder();
-    private final DistributionBuilder service = new DistributionBuilder();
-    private long pausedMicros;
-    private long duringLoad;
-
-    void add(Values other) {
-      response.add(other.response);
-      service.add(other.service);
-      pausedMicros += other.pausedMicros;
-      duringLoad += other.duringLoad;
-    }
-
-    void clear() {
-      response.clear();
-      service.clear();
-      pausedMicros = 0;
-      duringLoad = 0;
-    }
-
-    SeriesStats take(SeriesKey key) {
-      if (service.count() == 0) {
-        return new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0);
-      }
-      SeriesStats taken =
-          new SeriesStatsData(key, response.build(), service.build(), pausedMicros, duringLoad);
-      clear();
-      return taken;
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Keeps a scenario's slowest iterations on one drone. Most iterations cost only one read of the
- * cutoff response time.
+ * cutoff time.
  *
  * <p>Safe for use by many threads.
  */
@@ -19,14 +19,14 @@ final class SlowIterationRecorder {
   private volatile long floorMicros = -1;
 
   /** Tells whether an iteration is among the slowest. */
-  boolean admits(long responseMicros) {
-    return responseMicros > floorMicros;
+  boolean admits(long tookMicros) {
+    return tookMicros > floorMicros;
   }
 
   void add(SlowIteration iteration) {
     lock.lock();
     try {
-      if (!admits(iteration.responseMicros())) {
+      if (!admits(iteration.tookMicros())) {
         return; // slower iterations were recorded meanwhile
       }
       slowest.add(iteration);
@@ -35,7 +35,7 @@ final class SlowIterationRecorder {
         fresh.remove(slowest.pollLast());
       }
       if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
-        floorMicros = slowest.last().responseMicros();
+        floorMicros = slowest.last().tookMicros();
       }
     } finally {
       lock.unlock();

@@ -2,9 +2,10 @@ package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.load.Grace;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
 import java.lang.invoke.MethodHandles;
@@ -53,6 +54,14 @@ public final class StepRecorder {
   private volatile @Nullable ConcurrentSteps others;
   private String trace = "";
 
+  /** By how much the iteration started after it was due. */
+  private long delay;
+
+  /**
+   * The innermost step that includes that delay: the first step, the first inside it, and so on.
+   */
+  private @Nullable Mark delayed;
+
   /** Creates a recorder for an iteration of a scenario. */
   public StepRecorder(ScenarioRecorder scenario) {
     this.scenario = scenario;
@@ -69,12 +78,21 @@ public final class StepRecorder {
     private boolean isCall;
     private boolean isPhase;
     private boolean isPoll;
+    private boolean isShared;
     private volatile boolean isGroup;
 
     /** When it last made progress, counted from its beginning. */
     private volatile long progress;
 
     private volatile long timeout;
+
+    /** The part of its time that had passed when it began. */
+    private long delay;
+
+    /** The first failure of a request inside it. */
+    private volatile @Nullable Throwable innerFailure;
+
+    private volatile Reply reply = Reply.NONE;
     private long paused;
     private long tookNanos;
     private long arrived = Long.MAX_VALUE;
@@ -108,9 +126,32 @@ public final class StepRecorder {
       return begin + Math.max(0, progress);
     }
 
-    /** Returns for how long its thread has paused inside it. */
-    public long paused() {
-      return paused;
+    /** Returns the first failure of a request inside it, if any. */
+    public @Nullable Throwable innerFailure() {
+      return innerFailure;
+    }
+
+    /** Notes that a request inside it has failed, and so inside the groups around it. */
+    public void failedInside(Throwable failure) {
+      for (Mark mark = this; mark != null && mark.innerFailure == null; mark = mark.group) {
+        mark.innerFailure = failure;
+      }
+    }
+
+    /** Returns what its client has reported of the response. */
+    public Reply reply() {
+      return reply;
+    }
+
+    /**
+     * Returns its call, if that ends now. A group fails with a request inside it. A success is
+     * timed until its response arrived, if that was reported.
+     */
+    public ScenarioRecorder.Call call(@Nullable Throwable thrown, long now) {
+      long end = thrown == null ? Math.min(arrived, now) : now;
+      long took = delay + Math.max(0, end - begin - paused);
+      return new ScenarioRecorder.Call(
+          thrown == null ? innerFailure : thrown, begin - delay, now, took);
     }
 
     /** Returns the timeout that its client applies; 0 if there is none. */
@@ -133,11 +174,6 @@ public final class StepRecorder {
     /** Returns when the step began, in nanoseconds of the run's clock. */
     public long begin() {
       return begin;
-    }
-
-    /** Returns when its response arrived, if that was reported, or else the given time. */
-    public long endOr(long now) {
-      return Math.min(arrived, now);
     }
   }
 
@@ -207,8 +243,13 @@ public final class StepRecorder {
     }
   }
 
-  /** Marks the calling thread as the iteration's own. */
-  public void own() {
+  /**
+   * Marks the calling thread as the iteration's own.
+   *
+   * @param lateNanos by how much the iteration started after it was due
+   */
+  public void own(long lateNanos) {
+    delay = lateNanos;
     owner = Thread.currentThread();
   }
 
@@ -240,6 +281,9 @@ public final class StepRecorder {
     Mark mark =
         new Mark(scenario.step(group == null ? null : group.step, name, previous), around, nanos);
     previous = mark.step;
+    if (delay > 0 && Objects.equals(group, delayed)) {
+      takeDelay(mark, group);
+    }
     if (group != null) {
       mark.group = group;
       group.isGroup = true;
@@ -248,9 +292,32 @@ public final class StepRecorder {
     return mark;
   }
 
-  /** Returns a step that is inside no other, and that this does not follow. */
-  public ScenarioRecorder.Step detached(String name) {
-    return scenario.step(null, name, previous);
+  /** Of several steps that begin at once, only one is the first. */
+  private synchronized void takeDelay(Mark mark, @Nullable Mark group) {
+    if (Objects.equals(group, delayed)) {
+      mark.delay = delay;
+      delayed = mark;
+    }
+  }
+
+  /** Tells whether the iteration has begun a step. */
+  public boolean hasSteps() {
+    return previous != null;
+  }
+
+  /** Begins a request that is inside no step, and that the iteration does not wait for. */
+  public Mark beginShared(String name, long nanos) {
+    Mark mark = new Mark(scenario.step(null, name, previous), open(), nanos);
+    mark.isCall = true;
+    mark.isShared = true;
+    mark.progress = Mark.IDLE;
+    open(mark);
+    return mark;
+  }
+
+  /** Ends a request from {@link #beginShared}. */
+  public void endShared(Mark mark) {
+    open(mark.around);
   }
 
   /**
@@ -259,6 +326,7 @@ public final class StepRecorder {
    * @return the id of its trace, or an empty string
    */
   public String end(Mark mark, ScenarioRecorder.Call call) {
+    mark.step.ended(call.outcome(), call.took() - mark.delay);
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
     mark.details = null; // it may hold on to a response
@@ -275,6 +343,20 @@ public final class StepRecorder {
     Mark mark = open();
     if (mark != null) {
       mark.arrived = nanos;
+    }
+  }
+
+  /** Returns the late start that the thread's open request includes, or else its next one will. */
+  public long delay() {
+    Mark mark = open();
+    return Objects.equals(mark == null ? OPEN.getAcquire(this) : mark, delayed) ? delay : 0;
+  }
+
+  /** Notes the response to the thread's open step. */
+  public void responded(Reply reply) {
+    Mark mark = open();
+    if (mark != null) {
+      mark.reply = reply;
     }
   }
 
@@ -317,11 +399,19 @@ public final class StepRecorder {
     }
   }
 
-  /** Notes a request that was timed elsewhere, and returns its step. */
-  public ScenarioRecorder.Step request(String name, ScenarioRecorder.Call call, long now) {
-    ScenarioRecorder.Step step = inGroup(name, open(), now).step;
-    add(ended(step, call));
-    return step;
+  /** Notes a request that was timed elsewhere, and returns it with its place in the iteration. */
+  public Mark request(String name, ScenarioRecorder.Call call, Reply reply, long now) {
+    Mark mark = inGroup(name, open(), now);
+    mark.reply = reply;
+    mark.step.ended(call.outcome(), call.took());
+    add(ended(mark.step, delayed(mark, call)));
+    return mark;
+  }
+
+  /** Returns the call of a request that was timed elsewhere, with a late start if it has one. */
+  public static ScenarioRecorder.Call delayed(Mark mark, ScenarioRecorder.Call call) {
+    return new ScenarioRecorder.Call(
+        call.failure(), call.begin() - mark.delay, call.end(), call.took() + mark.delay);
   }
 
   /** Notes a phase. */
@@ -441,9 +531,11 @@ public final class StepRecorder {
           running.add(mark);
         }
       }
+      running.removeIf(mark -> mark.isShared);
       List<SlowIteration.Step> longest =
           Stream.concat(
-                  running.stream().map(mark -> step(mark, outcome, now - mark.begin, start, mask)),
+                  running.stream()
+                      .map(mark -> step(mark, outcome, now - mark.begin + mark.delay, start, mask)),
                   Stream.concat(own.stream(), beside.ended.stream())
                       .filter(mark -> !running.contains(mark)) // may just have ended
                       .map(mark -> step(mark, mark.outcome, mark.tookNanos, start, mask)))
@@ -471,7 +563,7 @@ public final class StepRecorder {
         clipped(mask.apply(mark.step.name())),
         mark.isPhase,
         outcome,
-        (mark.begin - start) / 1_000,
+        (mark.begin - mark.delay - start) / 1_000,
         Math.max(0, tookNanos / 1_000),
         clipped(mask.apply(mark.trace)));
   }

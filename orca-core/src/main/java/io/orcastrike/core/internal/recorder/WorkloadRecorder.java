@@ -33,7 +33,7 @@ public final class WorkloadRecorder {
   private final Counts warmUp = new Counts();
   private final LongAdder pauses = new LongAdder();
   private final LongAdder lateMicros = new LongAdder();
-  private final LongAdder afterFailuresMicros = new LongAdder();
+  private final LongAdder failedMicros = new LongAdder();
   private final Map<Long, Long> errorsByUser = new ConcurrentHashMap<>();
 
   private static final class Counts {
@@ -78,11 +78,9 @@ public final class WorkloadRecorder {
     lateMicros.add(late / 1_000);
   }
 
-  /**
-   * Adds the part of a user's wait after a failure that is in the measured load, in nanoseconds.
-   */
-  public void waitedAfterFailure(long nanos) {
-    afterFailuresMicros.add(nanos / 1_000);
+  /** Adds nanoseconds of the measured load that a user lost to a failure. */
+  public void lostToFailure(long nanos) {
+    failedMicros.add(nanos / 1_000);
   }
 
   /** Counts an error of a user who runs one iteration after another. */
@@ -96,7 +94,7 @@ public final class WorkloadRecorder {
 
   /** Returns the pauses so far. */
   PauseSums pauses() {
-    return new PauseSums(pauses.sum(), lateMicros.sum() / 1_000, afterFailuresMicros.sum() / 1_000);
+    return new PauseSums(pauses.sum(), lateMicros.sum() / 1_000, failedMicros.sum() / 1_000);
   }
 
   MetricsSnapshot.WorkloadCounts cut(boolean warm, int second, boolean all) {

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.engine;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
@@ -13,10 +14,11 @@ import io.orcastrike.core.internal.load.Counts;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.internal.CustomValuesData;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +106,6 @@ class IterationRunTest {
               assertThat(error.count()).isEqualTo(1);
             });
     assertThat(snapshot.series())
-        .filteredOn(series -> series.key().kind() != SeriesKey.Kind.ALL_REQUESTS)
         .extracting(series -> series.key().step() + " " + series.key().outcome())
         .containsExactlyInAnyOrder("outer FAILED", "inner FAILED", " FAILED");
   }
@@ -143,10 +144,10 @@ class IterationRunTest {
     // The pause ends 50 ms late: that too is pause.
     bench.at(350);
     MetricsSnapshot snapshot = bench.ended();
-    SeriesStats series = snapshot.series().get(0);
+    SeriesStats series =
+        snapshot.series().stream().filter(each -> each.key().isIteration()).findAny().orElseThrow();
 
-    assertThat(series.service().max().orElseThrow()).isZero();
-    assertThat(series.response().max().orElseThrow()).isZero();
+    assertThat(series.times().max().orElseThrow()).isZero();
     assertThat(series.pausedMicros()).isEqualTo(350_000);
     assertThat(snapshot.drone().pauses().values())
         .containsExactly(
@@ -170,8 +171,8 @@ class IterationRunTest {
 
     assertThat(bench.ended().series())
         .extracting(
-            series -> series.key().step() + " " + series.service().max().orElseThrow() / 1_000)
-        .containsExactlyInAnyOrder(" 300", "call 1", " 1");
+            series -> series.key().step() + " " + series.times().max().orElseThrow() / 1_000)
+        .containsExactlyInAnyOrder(" 300", "call 1");
   }
 
   @Test
@@ -186,8 +187,8 @@ class IterationRunTest {
             series -> {
               assertThat(series.key().outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
               assertThat(series.key().kind()).isEqualTo(SeriesKey.Kind.PHASE);
-              assertThat(series.service().count()).isEqualTo(1);
-              assertThat(series.service().max().orElseThrow()).isBetween(70_000L, 70_100L);
+              assertThat(series.times().count()).isEqualTo(1);
+              assertThat(series.times().max().orElseThrow()).isBetween(70_000L, 70_100L);
             });
   }
 
@@ -244,18 +245,17 @@ class IterationRunTest {
             3,
             it -> {
               it.count("bytes", 10);
-              it.record("size", 5);
+              it.record("size", 2.5);
+              it.record("cached", it.number() > 0);
             });
 
     assertThat(snapshot.counters()).containsExactly(new MetricsSnapshot.Counter("bytes", 30));
     assertThat(snapshot.distributions())
-        .singleElement()
-        .satisfies(
-            values -> {
-              assertThat(values.name()).isEqualTo("size");
-              assertThat(values.distribution().count()).isEqualTo(3);
-              assertThat(values.distribution().max().orElseThrow()).isEqualTo(5);
-            });
+        .extracting(
+            MetricsSnapshot.CustomDistribution::name,
+            MetricsSnapshot.CustomDistribution::isShare,
+            each -> new CustomValuesData(each.isShare(), each.distribution()).sum())
+        .containsExactlyInAnyOrder(tuple("size", false, 7.5), tuple("cached", true, 2.0));
   }
 
   @Test
@@ -273,7 +273,10 @@ class IterationRunTest {
                       () -> it.check("", true),
                       () -> it.count("", 1),
                       () -> it.record("", 1),
-                      () -> it.record("size", -1));
+                      () -> it.record("", true),
+                      () -> it.record("size", -1),
+                      () -> it.record("size", Double.NaN),
+                      () -> it.record("size", 5e12));
               for (Iteration.Action mistake : mistakes) {
                 assertThatIllegalArgumentException()
                     .isThrownBy(mistake::run)
@@ -281,12 +284,12 @@ class IterationRunTest {
               }
             });
 
-    assertThat(refused).hasSize(8);
+    assertThat(refused).hasSize(11);
     assertThat(refused.get(0)).hasMessage("step name must not be blank, was \"\"");
     assertThat(Counts.of(snapshot, 0).checkBalance().succeeded()).isEqualTo(1);
     assertThat(snapshot.series())
-        .extracting(series -> series.key().outcome())
-        .containsExactly(IterationOutcome.SUCCEEDED);
+        .extracting(series -> series.key().step() + series.key().outcome())
+        .containsExactly("SUCCEEDED", "SUCCEEDED");
   }
 
   @Test

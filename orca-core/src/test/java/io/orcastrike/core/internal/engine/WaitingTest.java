@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,10 +36,10 @@ class WaitingTest {
 
     assertThat(snapshot.errors()).isEmpty();
     assertThat(snapshot.series())
+        .filteredOn(series -> series.key().kind() != SeriesKey.Kind.UNTIMED)
         .hasSize(2)
         .allSatisfy(
-            series ->
-                assertThat(series.service().max().orElseThrow()).isBetween(200_000L, 201_000L));
+            series -> assertThat(series.times().max().orElseThrow()).isBetween(200_000L, 201_000L));
   }
 
   @Test
@@ -121,8 +122,8 @@ class WaitingTest {
     MetricsSnapshot snapshot = run(it -> it.step("visit", () -> it.pause(ofMillis(300))), 300);
 
     assertThat(snapshot.series())
-        .hasSize(3)
-        .allMatch(series -> series.service().max().orElseThrow() == 0);
+        .hasSize(2)
+        .allMatch(series -> series.times().max().orElseThrow() == 0);
   }
 
   @Test
@@ -135,8 +136,8 @@ class WaitingTest {
     held.complete("t");
 
     assertThat(bench.ended().series())
-        .hasSize(3)
-        .allMatch(series -> series.service().max().orElseThrow() == 0);
+        .hasSize(2)
+        .allMatch(series -> series.times().max().orElseThrow() == 0);
   }
 
   @Test

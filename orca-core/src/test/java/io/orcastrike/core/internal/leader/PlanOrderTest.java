@@ -5,12 +5,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,6 +48,6 @@ class PlanOrderTest {
 
   private static SeriesStats series(String workload, String scenario, String step) {
     SeriesKey key = new SeriesKey(workload, scenario, step, IterationOutcome.SUCCEEDED, false);
-    return new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0);
+    return new SeriesStats(key, Distribution.EMPTY);
   }
 }

@@ -217,7 +217,8 @@ class RecordSinkRunTest {
       sink.required = true;
       RunReport again = Orca.recover(loader, copy).sink(sink).report();
       assertThat(again.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-      assertThat(again.series()).isEqualTo(first.series()).isNotEmpty();
+      assertThat(again.measured()).isEqualTo(first.measured());
+      assertThat(again.measured().count()).isPositive();
       assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
       assertThat(sink.intervals).containsExactlyElementsOf(record(copy));
     }

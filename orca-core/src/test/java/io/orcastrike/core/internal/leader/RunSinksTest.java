@@ -83,14 +83,13 @@ class RunSinksTest {
         IntervalDataBuilder.builder()
             .fromSecond(number)
             .toSecond(number + 1)
-            .target(9)
+            .due(9)
             .started(8)
             .succeeded(7)
             .failed(1)
             .users(2)
-            .response(none)
-            .requests(none)
-            .service(none)
+            .iterationTimes(none)
+            .requestTimes(none)
             .build(),
         3,
         1);

@@ -9,9 +9,9 @@ import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.List;
@@ -141,9 +141,8 @@ class ArrivalLoadTest {
     Counts counts = Counts.of(snapshot, sum(bench)).checkBalance();
     assertThat(counts.dropped().generator()).isZero();
     SeriesStats responses = series(snapshot, "", IterationOutcome.SUCCEEDED);
-    assertThat(responses.response().max().orElseThrow()).isGreaterThanOrEqualTo(299_000);
-    assertThat(responses.service().max().orElseThrow()).isLessThanOrEqualTo(210_000);
-    assertThat(snapshot.series()).anyMatch(part -> part.key().step().equals(SeriesKey.WAITING));
+    assertThat(responses.times().max().orElseThrow()).isGreaterThanOrEqualTo(299_000);
+    assertThat(snapshot.series()).anyMatch(part -> part.key().step().equals(Stats.WAITING));
     assertThat(snapshot.drone().lag().max().orElse(0)).isLessThan(250_000);
   }
 
@@ -179,7 +178,7 @@ class ArrivalLoadTest {
     MetricsSnapshot snapshot = stopped(bench);
 
     assertThat(snapshot.drone().lag().max().orElseThrow()).isBetween(290_000L, 291_000L);
-    assertThat(snapshot.series()).noneMatch(part -> part.key().step().equals(SeriesKey.WAITING));
+    assertThat(snapshot.series()).noneMatch(part -> part.key().step().equals(Stats.WAITING));
   }
 
   @Test

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -41,12 +41,11 @@ class EndOfLoadTest {
     assertThat(snapshot.unfinished()).extracting(Unfinished::stuck).containsExactly(1L);
     assertThat(snapshot.series())
         .extracting(series -> series.key().kind())
-        .containsExactlyInAnyOrder(
-            SeriesKey.Kind.ITERATION, SeriesKey.Kind.ALL_REQUESTS, SeriesKey.Kind.REQUEST);
+        .containsExactlyInAnyOrder(SeriesKey.Kind.ITERATION, SeriesKey.Kind.REQUEST);
     assertThat(snapshot.series())
         .allSatisfy(
             series ->
-                assertThat(series.judged().max().orElseThrow()).isBetween(1_500_000L, 1_502_000L));
+                assertThat(series.times().max().orElseThrow()).isBetween(1_500_000L, 1_502_000L));
     assertThat(snapshot.errors()).extracting(error -> error.key().step()).containsExactly("pay");
     assertThat(bench.load.stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
   }
@@ -118,7 +117,7 @@ class EndOfLoadTest {
     MetricsSnapshot snapshot = bench.until(() -> bench.load.inFlight() == 0).ended();
     assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
     assertThat(snapshot.checks()).isEmpty();
-    assertThat(snapshot.series()).allMatch(series -> series.key().isIteration());
+    assertThat(snapshot.series()).allMatch(series -> series.key().step().isEmpty());
   }
 
   @Test

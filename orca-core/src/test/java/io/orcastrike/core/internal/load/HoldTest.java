@@ -127,6 +127,9 @@ class HoldTest {
             tuple(new Connection("sse", State.LOST, "late"), 1L));
     assertThat(snapshot.counters())
         .containsExactly(new MetricsSnapshot.Counter("sse messages received", 1));
-    assertThat(snapshot.series()).singleElement().matches(each -> !each.key().warmUp());
+    assertThat(snapshot.series())
+        .filteredOn(each -> each.key().isIteration())
+        .singleElement()
+        .matches(each -> !each.key().warmUp());
   }
 }

@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -53,7 +53,6 @@ class JourneyTest {
     assertThat(series)
         .containsExactlyInAnyOrder(
             "ITERATION / SUCCEEDED 1",
-            "ALL_REQUESTS / SUCCEEDED 3",
             "GROUP /log in SUCCEEDED 1",
             "REQUEST log in/form SUCCEEDED 1",
             "REQUEST log in/credentials SUCCEEDED 1",
@@ -67,10 +66,7 @@ class JourneyTest {
     assertThat(
             once(it -> it.step("checkout", () -> it.step("pay", () -> it.require("paid", false)))))
         .containsExactlyInAnyOrder(
-            "ITERATION / FAILED 1",
-            "ALL_REQUESTS / FAILED 1",
-            "GROUP /checkout FAILED 1",
-            "REQUEST checkout/pay FAILED 1");
+            "ITERATION / FAILED 1", "GROUP /checkout FAILED 1", "REQUEST checkout/pay FAILED 1");
   }
 
   @Test
@@ -84,7 +80,12 @@ class JourneyTest {
                             it.step(
                                 "checkout",
                                 () -> it.require("paid", it.step("pay", () -> false))))))
-        .contains("ALL_REQUESTS / SUCCEEDED 1", "ALL_REQUESTS / FAILED 1", "GROUP /outer FAILED 1");
+        .containsExactlyInAnyOrder(
+            "ITERATION / FAILED 1",
+            "GROUP /outer FAILED 1",
+            "GROUP outer/checkout FAILED 1",
+            "REQUEST checkout/pay SUCCEEDED 1",
+            "UNTIMED / FAILED 1");
   }
 
   @Test
@@ -110,26 +111,6 @@ class JourneyTest {
             "GROUP /page SUCCEEDED 1",
             "REQUEST page/html SUCCEEDED 1",
             "REQUEST page/image SUCCEEDED 1");
-  }
-
-  @Test
-  void addsALateStartToTheFirstRequestOnly() {
-    Bench bench =
-        Bench.started(
-            Plans.of(
-                ONE,
-                it -> {
-                  it.step("home", () -> 1);
-                  it.step("item", () -> 1);
-                  reached.set(1);
-                }));
-    bench.at(400).until(() -> reached.get() == 1).at(1_000);
-
-    SeriesStats all = of(bench.ended(), SeriesKey.Kind.ALL_REQUESTS).getFirst();
-
-    assertThat(all.response().min().orElseThrow()).isZero();
-    assertThat(all.response().max().orElseThrow()).isBetween(400_000L, 401_000L);
-    assertThat(all.service().max().orElseThrow()).isZero();
   }
 
   @Test
@@ -216,15 +197,13 @@ class JourneyTest {
 
     assertThat(texts(bench.at(62_000).ended()))
         .containsExactlyInAnyOrder(
-            "ITERATION / FAILED 1",
-            "ALL_REQUESTS / FAILED 1",
-            "GROUP /checkout FAILED 1",
-            "REQUEST checkout/pay FAILED 1");
+            "ITERATION / FAILED 1", "GROUP /checkout FAILED 1", "REQUEST checkout/pay FAILED 1");
   }
 
   @Test
   void failsAPollThatIsCutOffAfterFarLongerThanAnyThatSucceeded() {
-    assertThat(pollingAfterAJobOf(1_000)).contains("ITERATION / FAILED 1", "REQUEST /job FAILED 1");
+    assertThat(pollingAfterAJobOf(1_000))
+        .contains("ITERATION / FAILED 1", "GROUP /job FAILED 1", "UNTIMED / FAILED 1");
     assertThat(pollingAfterAJobOf(2_000)).contains("ITERATION / INTERRUPTED 1");
   }
 
@@ -321,12 +300,10 @@ class JourneyTest {
 
     assertThat(bench.at(2_000).ended().series())
         .extracting(
-            series -> series.key().kind(),
-            series -> series.service().max().orElseThrow() / 1_000_000)
+            series -> series.key().kind(), series -> series.times().max().orElseThrow() / 1_000_000)
         .containsExactlyInAnyOrder(
             tuple(SeriesKey.Kind.ITERATION, 2L),
             tuple(SeriesKey.Kind.GROUP, 2L),
-            tuple(SeriesKey.Kind.REQUEST, 0L),
-            tuple(SeriesKey.Kind.ALL_REQUESTS, 0L));
+            tuple(SeriesKey.Kind.REQUEST, 0L));
   }
 }

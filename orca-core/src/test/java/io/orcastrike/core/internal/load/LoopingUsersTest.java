@@ -15,10 +15,9 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
-import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
 import java.io.IOException;
 import java.util.List;
@@ -70,8 +69,11 @@ class LoopingUsersTest {
     assertThat(starts).containsExactly(0L, 3_000L, 3_500L);
     assertThat(Counts.of(snapshot, 0).checkBalance().dropped()).isEqualTo(Totals.Dropped.ZERO);
     assertThat(snapshot.series())
+        .filteredOn(series -> series.key().isIteration())
         .singleElement()
-        .satisfies(series -> assertThat(series.response()).isEqualTo(series.service()));
+        .satisfies(
+            series ->
+                assertThat(series.times().percentile(60)).as("the two late ones").hasValue(0));
   }
 
   @Test
@@ -180,8 +182,7 @@ class LoopingUsersTest {
 
     assertThat(starts).containsExactly(0L, 1_000L, 2_000L);
     assertThat(drone.pauses())
-        .hasEntrySatisfying(
-            "load", sums -> assertThat(sums.afterFailuresMillis()).isEqualTo(2_500));
+        .hasEntrySatisfying("load", sums -> assertThat(sums.failedMillis()).isEqualTo(2_500));
     assertThat(drone.userErrors())
         .containsEntry("load", new UserErrors(3, List.of(new UserErrors.Count(0, 3))));
   }
@@ -192,7 +193,7 @@ class LoopingUsersTest {
     bench.at(0).until(bench::hasLongPause).at(300).stop();
 
     assertThat(bench.ended().drone().pauses().values())
-        .extracting(PauseSums::afterFailuresMillis)
+        .extracting(PauseSums::failedMillis)
         .containsExactly(300L);
   }
 
@@ -276,23 +277,8 @@ class LoopingUsersTest {
         .allMatch(each -> each.key().outcome() == IterationOutcome.SUCCEEDED)
         .allMatch(each -> !each.key().warmUp())
         .extracting(SeriesStats::count)
-        .containsExactly(2L, 2L, 2L); // iterations, all requests and logouts
+        .containsExactly(2L, 2L); // iterations and logouts
     assertThat(calls).containsExactly("logout 1", "logout 0");
-  }
-
-  @Test
-  void countsFailedLoopsUntilAnIterationEndsByItself() {
-    start(
-        iterations(4),
-        it -> {
-          if ((it.number() == 0 || it.isActive()) && it.number() != 2) {
-            fail();
-          }
-        });
-
-    assertThat(bench.at(0).ended().unfinished())
-        .extracting(Unfinished::failedLoops)
-        .containsExactly(1L);
   }
 
   @Test

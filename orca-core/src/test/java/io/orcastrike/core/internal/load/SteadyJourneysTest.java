@@ -31,8 +31,7 @@ class SteadyJourneysTest {
     bench.until(() -> bench.load.inFlight() == 0).at(90_000);
 
     assertThat(judged(bench.ended()))
-        .containsExactlyInAnyOrder(
-            "ITERATION SUCCEEDED", "ALL_REQUESTS SUCCEEDED", "REQUEST SUCCEEDED");
+        .containsExactlyInAnyOrder("ITERATION SUCCEEDED", "REQUEST SUCCEEDED");
   }
 
   @Test
@@ -81,7 +80,7 @@ class SteadyJourneysTest {
     assertThat(bench.load.isDone()).isFalse();
 
     assertThat(judged(bench.at(120_000).ended()))
-        .containsExactlyInAnyOrder("ITERATION FAILED", "ALL_REQUESTS FAILED", "REQUEST FAILED");
+        .containsExactlyInAnyOrder("ITERATION FAILED", "REQUEST FAILED");
   }
 
   @Test

@@ -104,10 +104,10 @@ class SteadyLoadTest {
 
   @Test
   void replacesPlanThresholds() {
-    Threshold other = Metric.errorRate("crawl").below(0.1);
+    Threshold other = Metric.errorRate().scenario("crawl").below(0.1);
     RunPlan run = RunPlan.of(PLAN, overrides(Optional.empty(), other), getClass().getClassLoader());
     assertThat(run.plan().thresholds()).containsExactly(other);
-    assertThat(run.canonical()).contains("threshold errorRate(crawl) < 10%");
+    assertThat(run.canonical()).contains("threshold errorRate(scenario crawl) < 10%");
     assertThat(profile(run, 0)).isEqualTo(PLAN.workloads().get(0).profile());
   }
 
@@ -124,7 +124,7 @@ class SteadyLoadTest {
 
   @Test
   void rejectsThresholdsThatDoNotMatchPlan() {
-    Threshold unknown = Metric.p95("chekout").below(ofSeconds(1));
+    Threshold unknown = Metric.p95().scenario("chekout").below(ofSeconds(1));
     assertThatThrownBy(
             () ->
                 RunPlan.of(PLAN, overrides(Optional.empty(), unknown), getClass().getClassLoader()))
@@ -211,7 +211,7 @@ class SteadyLoadTest {
     return run.schedules().get(load).profile();
   }
 
-  private static RunPlan shaped(Plan plan, SteadyLoad load) {
+  static RunPlan shaped(Plan plan, SteadyLoad load) {
     return RunPlan.of(plan, overrides(Optional.of(load)), SteadyLoadTest.class.getClassLoader());
   }
 

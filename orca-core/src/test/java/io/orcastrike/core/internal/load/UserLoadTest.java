@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +67,8 @@ class UserLoadTest {
     MetricsSnapshot snapshot = bench.ended();
 
     assertThat(snapshot.series())
-        .singleElement()
-        .satisfies(part -> assertThat(part.response()).isEqualTo(part.service()));
+        .extracting(part -> part.key().kind())
+        .containsExactlyInAnyOrder(SeriesKey.Kind.ITERATION, SeriesKey.Kind.REQUEST);
     // Without due times there is no lag: zeros would only hide that of others.
     assertThat(snapshot.drone().lag().isEmpty()).isTrue();
   }

@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ class NameLimitTest {
     assertThat(limit.admit("a")).isEqualTo("a");
     assertThat(limit.admit("b")).isEqualTo("b");
     assertThat(limit.overflowed()).isFalse();
-    assertThat(limit.admit("c")).isEqualTo(SeriesKey.OTHER);
+    assertThat(limit.admit("c")).isEqualTo(Stats.OTHER);
     assertThat(limit.admit("a")).isEqualTo("a");
     assertThat(limit.overflowed()).isTrue();
   }
@@ -34,7 +34,7 @@ class NameLimitTest {
     limit.admit("b");
 
     assertThat(limit.admit("judged")).isEqualTo("judged");
-    assertThat(limit.admit("b")).isEqualTo(SeriesKey.OTHER);
+    assertThat(limit.admit("b")).isEqualTo(Stats.OTHER);
   }
 
   @Test

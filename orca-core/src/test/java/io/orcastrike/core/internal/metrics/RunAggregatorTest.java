@@ -8,13 +8,14 @@ import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RunAggregatorTest {
@@ -37,7 +38,9 @@ class RunAggregatorTest {
     assertThat(forward.checks()).isEqualTo(backward.checks());
     assertThat(forward.counters()).isEqualTo(backward.counters());
     assertThat(forward.distributions()).isEqualTo(backward.distributions());
-    assertThat(forward.series(key -> true)).extracting(SeriesStats::count).containsExactly(7L);
+    assertThat(forward.series(SeriesKey::isIteration))
+        .extracting(SeriesStats::count)
+        .containsExactly(7L);
     assertThat(forward.totals(load -> true, true).planned()).isEqualTo(12);
     assertThat(forward.check("ok").failed()).isEqualTo(2);
   }
@@ -54,12 +57,10 @@ class RunAggregatorTest {
       }
     }
 
-    assertThat(many.series()).extracting(part -> part.response().encoded()).isNotEmpty();
+    assertThat(many.series()).extracting(part -> part.times().encoded()).isNotEmpty();
     for (int i = 0; i < many.series().size(); i++) {
-      assertThat(many.series().get(i).response().encoded())
-          .isEqualTo(one.series().get(i).response().encoded());
-      assertThat(many.series().get(i).service().encoded())
-          .isEqualTo(one.series().get(i).service().encoded());
+      assertThat(many.series().get(i).times().encoded())
+          .isEqualTo(one.series().get(i).times().encoded());
     }
   }
 
@@ -88,6 +89,40 @@ class RunAggregatorTest {
         .hasSize(50);
     assertThat(aggregation.series()).hasSize(201);
     assertThat(aggregation.namesOverflowed()).isTrue();
+  }
+
+  @Test
+  void preventsOneDroneFromExhaustingStatusLimit() {
+    RunAggregator aggregation = new RunAggregator(2);
+    for (int i = 0; i < 1_000; i++) {
+      aggregation.add(0, withStatus("hostile " + i), false);
+    }
+    aggregation.add(1, withStatus("200"), false);
+
+    Map<String, Long> statuses = aggregation.series().getFirst().statuses();
+    assertThat(statuses)
+        .containsEntry("200", 1L)
+        .containsKey(Stats.OTHER)
+        .hasSizeLessThanOrEqualTo(SeriesStats.MAX_STATUSES + 1);
+    assertThat(statuses.values().stream().reduce(0L, Long::sum)).isEqualTo(1_001);
+  }
+
+  private static MetricsSnapshot withStatus(String status) {
+    SeriesStats call = new SeriesStats(step("pay"), Slices.micros(1));
+    return Slices.second(0)
+        .series(SeriesStatsBuilder.builder(call).statuses(Map.of(status, 1L)).build())
+        .build();
+  }
+
+  @Test
+  void doesNotTakeTheOtherValuesForAShare() {
+    RunAggregator aggregation = new RunAggregator(1);
+    Slices snapshot = Slices.second(0);
+    IntStream.rangeClosed(0, MetricLimits.MAX_NAMES).forEach(i -> snapshot.share("hit " + i, 1, 2));
+    aggregation.add(0, snapshot.value("size", 70).build(), true);
+
+    assertThat(aggregation.distributions().get("hit 0").isShare()).isTrue();
+    assertThat(aggregation.distributions().get(Stats.OTHER).isShare()).isFalse();
   }
 
   private static SeriesKey step(String name) {
@@ -158,7 +193,7 @@ class RunAggregatorTest {
 
   @Test
   void keepsTwoHundredNamesPlusThresholdNames() {
-    Plan plan = Slices.plan(Metric.p95("a").step("judged").below(Duration.ofMillis(10)));
+    Plan plan = Slices.plan(Metric.p95().scenario("a").step("judged").below(Duration.ofMillis(10)));
     RunAggregator aggregation =
         new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), (second, interval) -> {});
     Slices snapshots = Slices.second(0);
@@ -171,7 +206,7 @@ class RunAggregatorTest {
     assertThat(aggregation.namesOverflowed()).isTrue();
     assertThat(aggregation.series()).hasSize(200 + 3);
     assertThat(aggregation.series())
-        .filteredOn(part -> part.key().step().equals(SeriesKey.OTHER))
+        .filteredOn(part -> part.key().step().equals(Stats.OTHER))
         .extracting(SeriesStats::count)
         .containsExactly(300L);
     assertThat(aggregation.series())
@@ -223,13 +258,16 @@ class RunAggregatorTest {
     }
     Interval second = aggregation.intervals().get(0);
 
-    assertThat(second.target()).isEqualTo(40);
+    assertThat(second.due()).isEqualTo(40);
     assertThat(second.started()).isEqualTo(36);
     assertThat(second.succeeded()).isEqualTo(20);
     assertThat(second.failed()).isEqualTo(4);
     assertThat(second.dropped()).isEqualTo(2);
     assertThat(second.users()).isEqualTo(14);
-    assertThat(second.response().count()).isEqualTo(20);
+    assertThat(second.iterationTimes().count()).isEqualTo(20);
+    assertThat(second.requestTimes().count()).isEqualTo(20);
+    assertThat(second.succeededRequests()).isEqualTo(20);
+    assertThat(second.failedRequests()).isEqualTo(4);
   }
 
   private static List<List<MetricsSnapshot>> sent(int team, long seed) {

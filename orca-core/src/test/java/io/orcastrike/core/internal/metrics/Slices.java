@@ -13,20 +13,26 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Makes snapshots. */
+/**
+ * Makes snapshots. As a drone does, it adds the unnamed requests that iterations stand for: all of
+ * them if their scenario has no request in the snapshot, and otherwise the failures that exceed
+ * those of its requests.
+ */
 public final class Slices {
   private final int from;
   private final int to;
@@ -120,9 +126,11 @@ public final class Slices {
   }
 
   public Slices series(SeriesKey key, long count, long millis) {
-    Distribution service = times(count, millis * 1_000);
-    Distribution response = key.hasResponseTimes() ? service : Distribution.EMPTY;
-    series.add(new SeriesStatsData(key, response, service, 0));
+    return series(new SeriesStats(key, times(count, millis * 1_000)));
+  }
+
+  public Slices series(SeriesStats part) {
+    series.add(part);
     return this;
   }
 
@@ -134,18 +142,8 @@ public final class Slices {
     return load(succeeded + failed, succeeded + failed, 0).step("", succeeded, failed, millis);
   }
 
-  /** Adds calls of a request of scenario "a", by name and among all requests. */
+  /** Adds calls of a request of scenario "a". */
   public Slices requests(String name, long succeeded, long failed, long millis) {
-    Map.of(IterationOutcome.SUCCEEDED, succeeded, IterationOutcome.FAILED, failed)
-        .forEach(
-            (outcome, count) -> {
-              if (count > 0) {
-                series(
-                    key("a", "", outcome).withStep(SeriesKey.Kind.ALL_REQUESTS, "", ""),
-                    count,
-                    millis);
-              }
-            });
     return step(name, succeeded, failed, millis);
   }
 
@@ -159,7 +157,7 @@ public final class Slices {
 
   /** Adds iterations of scenario "a" that started and were cut off while making progress. */
   public Slices interrupted(long count, long millis) {
-    unfinished.add(new Unfinished("load", "a", 0, count, 0));
+    unfinished.add(new Unfinished("load", "a", 0, count, count * millis * 1_000));
     return load(count, count, 0).series(key("a", "", IterationOutcome.INTERRUPTED), count, millis);
   }
 
@@ -167,12 +165,6 @@ public final class Slices {
   public Slices stuck(String step, long count, long millis) {
     unfinished.add(new Unfinished("load", "a", count, 0, 0));
     return iterations(0, count, millis).step(step, 0, count, millis);
-  }
-
-  /** Adds iterations of scenario "a" that looped for a time, and then failed in a request. */
-  public Slices failedLoops(String step, long count, long millis) {
-    unfinished.add(new Unfinished("load", "a", 0, 0, count));
-    return iterations(0, count, millis).requests(step, 0, count, 5).error(step, count);
   }
 
   /** Adds errors of scenario "a", in a step unless it is "". */
@@ -196,8 +188,8 @@ public final class Slices {
     return this;
   }
 
-  /** Sets for how long the users of the workload "load" have waited after failures so far. */
-  public Slices waitedAfterFailures(long millis) {
+  /** Sets how much time the users of the workload "load" have lost to failures so far. */
+  public Slices lostToFailures(long millis) {
     PauseSums sums = new PauseSums(0, 0, millis);
     generator = DroneStatsBuilder.builder(generator).pauses(Map.of("load", sums)).build();
     return this;
@@ -258,8 +250,17 @@ public final class Slices {
     return this;
   }
 
-  public Slices value(String name, long... recorded) {
-    values.add(new MetricsSnapshot.CustomDistribution(name, micros(recorded)));
+  public Slices value(String name, double... recorded) {
+    return values(name, false, DoubleStream.of(recorded));
+  }
+
+  public Slices share(String name, int hits, int all) {
+    return values(name, true, IntStream.range(0, all).mapToDouble(i -> i < hits ? 1 : 0));
+  }
+
+  private Slices values(String name, boolean isShare, DoubleStream recorded) {
+    Distribution scaled = micros(recorded.mapToLong(CustomValuesData::scale).toArray());
+    values.add(new MetricsSnapshot.CustomDistribution(name, isShare, scaled));
     return this;
   }
 
@@ -301,7 +302,7 @@ public final class Slices {
         .from(from)
         .to(to)
         .workloads(loads)
-        .series(series)
+        .series(Stream.concat(series.stream(), unnamed().stream()).toList())
         .longest(longest)
         .unfinished(unfinished)
         .checks(checks)
@@ -314,6 +315,42 @@ public final class Slices {
         .build();
   }
 
+  private List<SeriesStats> unnamed() {
+    List<SeriesStats> unnamed = new ArrayList<>();
+    for (SeriesStats part : series) {
+      SeriesKey key = part.key();
+      if (!key.isIteration() || key.outcome() == IterationOutcome.INTERRUPTED) {
+        continue;
+      }
+      if (count(key, SeriesKey::isRequest) == 0) {
+        unnamed.add(SeriesStatsBuilder.builder(part).key(as(SeriesKey.Kind.REQUEST, key)).build());
+      } else if (key.outcome() == IterationOutcome.FAILED) {
+        SeriesKey untimed = as(SeriesKey.Kind.UNTIMED, key);
+        long more =
+            count(key, key::equals)
+                - count(key, each -> each.isRequest() && each.outcome() == key.outcome());
+        if (more > 0 && unnamed.stream().noneMatch(each -> each.key().equals(untimed))) {
+          unnamed.add(new SeriesStats(untimed, times(more, 0)));
+        }
+      }
+    }
+    return unnamed;
+  }
+
+  /** Counts what is selected in the scenario of a key. */
+  private long count(SeriesKey beside, Predicate<SeriesKey> selected) {
+    return series.stream()
+        .filter(each -> each.key().workload().equals(beside.workload()))
+        .filter(each -> each.key().scenario().equals(beside.scenario()))
+        .filter(each -> each.key().warmUp() == beside.warmUp() && selected.test(each.key()))
+        .mapToLong(SeriesStats::count)
+        .sum();
+  }
+
+  private static SeriesKey as(SeriesKey.Kind kind, SeriesKey key) {
+    return new SeriesKey(key.workload(), key.scenario(), kind, "", "", key.outcome(), key.warmUp());
+  }
+
   /** Adds a slow iteration. */
   public Slices slow(SlowIteration iteration) {
     slowest.add(iteration);
@@ -321,7 +358,7 @@ public final class Slices {
   }
 
   /** Adds a slow iteration of scenario "a". */
-  public Slices slow(long number, long responseMicros) {
+  public Slices slow(long number, long tookMicros) {
     return slow(
         SlowIterationDataBuilder.builder()
             .workload("load")
@@ -329,8 +366,7 @@ public final class Slices {
             .number(number)
             .user(number)
             .beganMicros(from * 1_000_000L)
-            .responseMicros(responseMicros)
-            .serviceMicros(responseMicros)
+            .tookMicros(tookMicros)
             .outcome(IterationOutcome.SUCCEEDED)
             .trace("")
             .build());

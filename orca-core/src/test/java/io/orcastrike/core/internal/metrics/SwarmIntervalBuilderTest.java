@@ -19,15 +19,14 @@ class SwarmIntervalBuilderTest {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .target(random.nextInt(99))
+              .due(random.nextInt(99))
               .started(random.nextInt(99))
               .succeeded(random.nextInt(99))
               .failed(random.nextInt(99))
               .dropped(random.nextInt(99))
               .users(second)
-              .response(Slices.micros(random.nextInt(9_000)))
-              .requests(Slices.micros(random.nextInt(9_000)))
-              .service(Slices.micros(random.nextInt(9_000), 3))
+              .iterationTimes(Slices.micros(random.nextInt(9_000)))
+              .requestTimes(Slices.micros(random.nextInt(9_000)))
               .build());
     }
     return seconds;

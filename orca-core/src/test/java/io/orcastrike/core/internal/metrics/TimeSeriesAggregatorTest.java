@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.TimeSeries;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.Stats.Point;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -27,12 +25,9 @@ class TimeSeriesAggregatorTest {
       timeSeries.add(second, counts(PAY, second));
     }
 
-    TimeSeries overTime = timeSeries.with(Map.of()).getFirst();
-    assertThat(overTime.key()).isEqualTo(PAY);
-    assertThat(overTime.points()).hasSize(120);
-    assertThat(overTime.points().get(7).fromSecond()).isEqualTo(7);
-    assertThat(overTime.points().get(7).toSecond()).isEqualTo(8);
-    assertThat(overTime.points().get(7).response()).isEqualTo(values(7));
+    List<Point> points = timeSeries.with(Map.of()).get(PAY);
+    assertThat(points).hasSize(120);
+    assertThat(points.get(7)).isEqualTo(new Point(7, 8, 1, 0, values(7)));
   }
 
   @Tag("machine")
@@ -47,7 +42,7 @@ class TimeSeriesAggregatorTest {
           for (int second = 0; second < seconds; second++) {
             timeSeries.add(second, one);
           }
-          List<TimeSeries.Point> blocks = timeSeries.with(Map.of()).getFirst().points();
+          List<Point> blocks = timeSeries.with(Map.of()).get(PAY);
 
           assertThat(blocks).hasSizeLessThanOrEqualTo(TimeSeriesAggregator.MAX_POINTS);
           for (int i = 0; i < blocks.size(); i++) {
@@ -77,37 +72,47 @@ class TimeSeriesAggregatorTest {
       timeSeries.add(second, counts);
     }
 
-    List<TimeSeries> all = timeSeries.with(Map.of(5_000, counts(PAY, 5)));
+    Map<SeriesKey, List<Point>> all = timeSeries.with(Map.of(5_000, counts(PAY, 5)));
     pay.record(5);
-    assertThat(all).extracting(TimeSeries::key).containsExactly(PAY, CARD);
-    assertThat(sum(all.get(0))).isEqualTo(pay.build());
-    assertThat(sum(all.get(1))).isEqualTo(card.build());
-    assertThat(all.get(1).points()).allMatch(block -> block.response().isEmpty());
+    assertThat(all).containsOnlyKeys(PAY, CARD);
+    assertThat(sum(all.get(PAY))).isEqualTo(pay.build());
+    assertThat(all.get(CARD).stream().mapToLong(Point::failed).sum()).isEqualTo(card.count());
+    assertThat(all.get(CARD)).allMatch(point -> point.succeeded() == 0 && point.times().isEmpty());
   }
 
   @Test
   void isUnaffectedByIntermediateReads() {
     TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
     timeSeries.add(0, counts(PAY, 1));
-    assertThat(timeSeries.with(Map.of(1, counts(PAY, 2))).getFirst().points()).hasSize(2);
+    assertThat(timeSeries.with(Map.of(1, counts(PAY, 2))).get(PAY)).hasSize(2);
 
     timeSeries.add(1, counts(PAY, 3));
-    assertThat(sum(timeSeries.with(Map.of()).getFirst())).isEqualTo(values(1, 3));
+    assertThat(sum(timeSeries.with(Map.of()).get(PAY))).isEqualTo(values(1, 3));
   }
 
-  private static Distribution sum(TimeSeries overTime) {
-    return overTime.points().stream()
-        .map(overTime::judged)
-        .reduce(Distribution.EMPTY, Distribution::plus);
+  @Test
+  void countsUntimedRequestsWithoutATimeAndLeavesOutWhatWasCutOff() {
+    SeriesKey untimed =
+        new SeriesKey("w", "pay", SeriesKey.Kind.UNTIMED, "", "", IterationOutcome.FAILED, false);
+    TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
+    timeSeries.add(0, counts(untimed, 0));
+    timeSeries.add(
+        1, counts(new SeriesKey("w", "pay", "", IterationOutcome.INTERRUPTED, false), 5));
+
+    assertThat(timeSeries.with(Map.of()))
+        .isEqualTo(Map.of(untimed, List.of(new Point(0, 1, 0, 1, Distribution.EMPTY))));
+  }
+
+  private static Distribution sum(List<Point> points) {
+    return points.stream().map(Point::times).reduce(Distribution.EMPTY, Distribution::plus);
   }
 
   private static MetricsAggregator counts(SeriesKey key, long value) {
-    Distribution response = key.isIteration() ? values(value) : Distribution.EMPTY;
     MetricsAggregator counts = new MetricsAggregator();
     counts.add(
         MetricsSnapshotBuilder.builder()
             .to(1)
-            .series(List.of(new SeriesStatsData(key, response, values(value), 0)))
+            .series(List.of(new SeriesStats(key, values(value))))
             .drone(MetricsSnapshot.DroneStats.UNKNOWN)
             .build());
     return counts;

@@ -69,10 +69,10 @@ class TimelineTest {
     assertThat(intervals)
         .allSatisfy(
             each -> {
-              assertThat(each.response().packed()).isSameAs(each.response());
-              assertThat(each.service().packed()).isSameAs(each.service());
+              assertThat(each.iterationTimes().packed()).isSameAs(each.iterationTimes());
+              assertThat(each.requestTimes().packed()).isSameAs(each.requestTimes());
             });
-    assertThat(intervals.stream().mapToLong(each -> each.response().count()).sum())
+    assertThat(intervals.stream().mapToLong(each -> each.iterationTimes().count()).sum())
         .isEqualTo(603 * 281);
   }
 
@@ -87,13 +87,12 @@ class TimelineTest {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .target(1)
+              .due(1)
               .started(1)
               .succeeded(1)
               .users(second)
-              .response(times)
-              .requests(times)
-              .service(times)
+              .iterationTimes(times)
+              .requestTimes(times)
               .build());
     }
     return timeline;

@@ -157,9 +157,8 @@ class CostHistoryTest {
               .started(second < 10 ? 10 : 0)
               .succeeded(endedIn.applyAsInt(second) * 4 / 5)
               .failed(endedIn.applyAsInt(second) / 5)
-              .response(Distribution.EMPTY)
-              .requests(Distribution.EMPTY)
-              .service(Distribution.EMPTY)
+              .iterationTimes(Distribution.EMPTY)
+              .requestTimes(Distribution.EMPTY)
               .build(),
           Distribution.EMPTY,
           Map.of());

@@ -116,9 +116,8 @@ class StatementsTest {
             .toSecond(second + 1)
             .started(started)
             .succeeded(ended)
-            .response(Distribution.EMPTY)
-            .requests(Distribution.EMPTY)
-            .service(Distribution.EMPTY)
+            .iterationTimes(Distribution.EMPTY)
+            .requestTimes(Distribution.EMPTY)
             .build(),
         Distribution.EMPTY,
         Map.of());

@@ -220,18 +220,7 @@ class TargetHistoryTest {
 
   private static Interval interval(int second) {
     return new IntervalData(
-        second,
-        second + 1,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        Distribution.EMPTY,
-        Distribution.EMPTY,
-        Distribution.EMPTY,
-        0);
+        second, second + 1, 0, 0, 0, 0, 0, 0, Distribution.EMPTY, Distribution.EMPTY, 0, 0);
   }
 
   private static TargetMetric metric(String name) {

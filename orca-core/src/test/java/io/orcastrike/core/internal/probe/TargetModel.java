@@ -198,9 +198,8 @@ final class TargetModel {
             .failed(hasJourneys ? 0 : failed)
             .failedRequests(failed)
             .users(hasJourneys ? 1_000 : 0)
-            .response(Distribution.EMPTY)
-            .requests(Distribution.EMPTY)
-            .service(Distribution.EMPTY)
+            .iterationTimes(Distribution.EMPTY)
+            .requestTimes(Distribution.EMPTY)
             .build();
     DistributionBuilder part = new DistributionBuilder();
     requests.stream()

@@ -100,6 +100,7 @@ class CodecTest {
     }
     boolean isMap =
         node.has("TLS")
+            || node.has("200")
             || (node.isObject()
                 && node.elements().hasNext()
                 && !node.elements().next().isContainerNode()

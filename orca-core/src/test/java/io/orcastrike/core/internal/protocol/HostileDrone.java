@@ -4,6 +4,9 @@ import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
@@ -17,12 +20,9 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +147,10 @@ final class HostileDrone {
         .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1))))
         .counters(some(() -> new MetricsSnapshot.Counter(anyName(), any(1))))
         .distributions(
-            some(() -> new MetricsSnapshot.CustomDistribution(anyName(), distribution(value()))))
+            some(
+                () ->
+                    new MetricsSnapshot.CustomDistribution(
+                        anyName(), lies(), distribution(value()))))
         .errors(some(this::failures))
         .slowest(some(this::slow))
         .writes(writes(from))
@@ -194,13 +197,22 @@ final class HostileDrone {
         new SeriesKey(
             name("shoppers"),
             name("pay"),
-            lies() ? SeriesKey.Kind.values()[random.nextInt(6)] : SeriesKey.Kind.REQUEST,
+            lies() ? SeriesKey.Kind.values()[random.nextInt(5)] : SeriesKey.Kind.REQUEST,
             name(""),
-            anyName(),
+            random.nextInt(10) == 0 ? "" : anyName(),
             outcome,
             lies());
-    Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
-    return new SeriesStatsData(key, response, distribution(value()), any(3));
+    return SeriesStatsBuilder.builder()
+        .key(key)
+        .times(distribution(value()))
+        .pausedMicros(any(3))
+        .duringLoad(any(1))
+        .afterLoad(any(0))
+        .timeouts(any(0))
+        .statuses(Map.of(anyName(), any(1)))
+        .sentBytes(any(20))
+        .receivedBytes(any(30))
+        .build();
   }
 
   private MetricsSnapshot.Journey journey() {
@@ -229,8 +241,7 @@ final class HostileDrone {
         .number(any(1))
         .user(any(1))
         .beganMicros(Math.max(0, any(5)))
-        .responseMicros(Math.max(0, any(5)))
-        .serviceMicros(Math.max(0, any(5)))
+        .tookMicros(Math.max(0, any(5)))
         .outcome(IterationOutcome.FAILED)
         .trace("")
         .build();

@@ -24,11 +24,10 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine.State;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.SeriesStatsData;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,8 +145,7 @@ final class HostileRun {
     private MetricsSnapshot snapshot(int second) {
       MetricsSnapshot snapshot = Slices.of(second, second + 1, 5, 7_000);
       String name = identity.secret() + " " + second;
-      SeriesStats step =
-          new SeriesStatsData(Slices.key(name), Slices.micros(), Slices.micros(9), 0);
+      SeriesStats step = new SeriesStats(Slices.key(name), Slices.micros(9));
       List<SeriesStats> series = new ArrayList<>(snapshot.series());
       series.add(step);
       return MetricsSnapshotBuilder.builder(snapshot)

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneIntervalData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +84,8 @@ class JournalReaderTest {
         .number(number)
         .fromSecond(snapshot.from())
         .toSecond(snapshot.to())
-        .series(snapshot.series())
+        .measured(new StatsTree(snapshot.series()).measured(workload -> 0))
+        .warmUp(StatsData.NONE)
         .totals(snapshot.totals())
         .closes(number % 2 == 0)
         .stats(
@@ -96,7 +100,10 @@ class JournalReaderTest {
     write(ofDrone(9), ofSwarm(1), ofDrone(10));
     assertThat(JournalReader.isIn(folder)).isTrue();
     assertThat(read())
-        .containsExactly(expected(9), new SwarmIntervalData(interval, 3, 1), expected(10));
+        .containsExactly(
+            expected(9),
+            new SwarmIntervalData(interval, 3, 1),
+            DroneIntervalDataBuilder.builder((DroneIntervalData) expected(10)).part(1).build());
     assertThat(expected(9).totals().started()).isEqualTo(6);
   }
 

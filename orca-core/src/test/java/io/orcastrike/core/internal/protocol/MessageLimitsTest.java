@@ -13,6 +13,9 @@ import io.orcastrike.core.internal.leader.DroneMessageReader;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Distribution;
@@ -21,13 +24,13 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -70,11 +73,16 @@ class MessageLimitsTest {
     return batch(snapshot -> snapshot.journeys(List.of(journey)));
   }
 
-  private static Message.Batch series(SeriesKey.Kind kind, String step, long duringLoad) {
+  private static Message.Batch series(
+      SeriesKey.Kind kind, String parent, String step, long micros) {
     SeriesKey key =
-        new SeriesKey("shoppers", "pay", kind, "", step, IterationOutcome.SUCCEEDED, false);
-    return batch(
-        snapshot -> snapshot.series(List.of(new SeriesStatsData(key, TWO, TWO, 0, duringLoad))));
+        new SeriesKey("shoppers", "pay", kind, parent, step, IterationOutcome.SUCCEEDED, false);
+    return batch(snapshot -> snapshot.series(List.of(new SeriesStats(key, Slices.micros(micros)))));
+  }
+
+  private static Message.Batch twoCalls(UnaryOperator<SeriesStatsBuilder> figures) {
+    SeriesStats calls = figures.apply(Slices.series("card", TWO, 0)).build();
+    return batch(snapshot -> snapshot.series(List.of(calls)));
   }
 
   private static Message.Batch longest(String scenario, long micros) {
@@ -102,6 +110,15 @@ class MessageLimitsTest {
         List.of(
             unfinished(new Unfinished("shoppers", "pay", 1, 2, 0)),
             journey(Slices.journey("card")),
+            twoCalls(
+                calls ->
+                    calls
+                        .duringLoad(1)
+                        .afterLoad(1)
+                        .timeouts(2)
+                        .statuses(Map.of("200", 1L, "404", 1L))
+                        .sentBytes(9)),
+            series(SeriesKey.Kind.REQUEST, "checkout", Stats.WAITING, 5),
             longest("pay", 9_000_000),
             stopped("shoppers", 9_000_000))) {
       assertThat(read(batch)).isEqualTo(batch);
@@ -113,6 +130,21 @@ class MessageLimitsTest {
 
     assertRejected(longest("pay", TOO_LONG), "longest successful iteration");
     assertRejected(stopped("shoppers", TOO_LONG), "stoppedMicros");
+  }
+
+  @Test
+  void rejectsSumsOfTimesLongerThanTheRunForEach() throws CodecException {
+    for (Message.Batch batch :
+        List.of(
+            twoCalls(calls -> calls.pausedMicros(2 * 9_000_000)),
+            unfinished(new Unfinished("shoppers", "pay", 0, 20, 20 * 9_000_000)))) {
+      assertThat(read(batch)).isEqualTo(batch);
+    }
+    assertRejected(twoCalls(calls -> calls.pausedMicros(2 * TOO_LONG)), "pausedMicros");
+    assertRejected(twoCalls(calls -> calls.pausedMicros(-1)), "pausedMicros");
+    assertRejected(
+        unfinished(new Unfinished("shoppers", "pay", 0, 1, TOO_LONG)), "interruptedMicros");
+    assertRejected(unfinished(new Unfinished("shoppers", "pay", 1, 0, 1)), "interruptedMicros");
   }
 
   @Test
@@ -149,8 +181,36 @@ class MessageLimitsTest {
     assertRejected(
         unfinished(new Unfinished("shoppers", "pay", -1, 0, 0)), "unfinished iterations");
     assertRejected(unfinished(new Unfinished("shoppers", "steal", 1, 0, 0)), "unknown scenario");
-    assertRejected(series(SeriesKey.Kind.ALL_REQUESTS, "", 3), "duringLoad");
-    assertRejected(series(SeriesKey.Kind.ALL_REQUESTS, "unlimited name", 2), "length of step name");
+    assertRejected(unfinished(new Unfinished("shoppers", "pay", 0, 1, -1)), "interruptedMicros");
+  }
+
+  @Test
+  void rejectsImpossibleFiguresOfASeries() {
+    Map<String, Long> many =
+        IntStream.range(0, 102).boxed().collect(Collectors.toMap(i -> "" + i, i -> 0L));
+
+    assertRejected(twoCalls(calls -> calls.duringLoad(3)), "duringLoad");
+    assertRejected(twoCalls(calls -> calls.duringLoad(2).afterLoad(1)), "afterLoad");
+    assertRejected(twoCalls(calls -> calls.timeouts(3)), "timeouts");
+    assertRejected(twoCalls(calls -> calls.sentBytes(-1)), "bytes");
+    assertRejected(twoCalls(calls -> calls.receivedBytes(Long.MAX_VALUE)), "bytes");
+    assertRejected(twoCalls(calls -> calls.statuses(many)), "statuses");
+    assertRejected(
+        twoCalls(calls -> calls.statuses(Map.of("x".repeat(501), 1L))), "length of status");
+    assertRejected(twoCalls(calls -> calls.statuses(Map.of("200", -1L))), "status count");
+    assertRejected(twoCalls(calls -> calls.statuses(Map.of("200", 2L, "404", 1L))), "status count");
+  }
+
+  /** The leader keeps these whatever its limits on names and memory. */
+  @Test
+  void rejectsUnnamedSeriesWithANameOrATimeLongerThanTheRun() {
+    assertRejected(series(SeriesKey.Kind.ITERATION, "", "name", 5), "length of step name");
+    assertRejected(series(SeriesKey.Kind.UNTIMED, "", "name", 5), "length of step name");
+    assertRejected(series(SeriesKey.Kind.REQUEST, "name", "", 5), "length of step name");
+    assertRejected(series(SeriesKey.Kind.PHASE, "name", Stats.WAITING, 5), "length of step name");
+    for (SeriesKey.Kind kind : SeriesKey.Kind.values()) {
+      assertRejected(series(kind, "", "", TOO_LONG), "time of an iteration");
+    }
   }
 
   /** The leader's history ignores the counters that it has no room for, or no attempt. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.load.LoadChange;
@@ -44,7 +45,7 @@ final class Messages {
                         Optional.of(Duration.ofMinutes(1)),
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
-                        List.of(Threshold.parse("p95(checkout) < 800 ms"))))
+                        List.of(Threshold.parse("p95(step pay) < 800 ms"))))
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
                 .maxLag(Duration.ofNanos(5))
@@ -86,7 +87,12 @@ final class Messages {
                     5_000,
                     100_000,
                     30_000,
-                    List.of("p95(" + HOSTILE + ") < 800 ms")))
+                    List.of(
+                        EncodedThreshold.of(
+                            Metric.p95()
+                                .step(HOSTILE)
+                                .below(Duration.ofMillis(800))
+                                .until(Duration.ofMinutes(9))))))
             .min(1)
             .max(1_000)
             .notAfter(Long.MAX_VALUE)

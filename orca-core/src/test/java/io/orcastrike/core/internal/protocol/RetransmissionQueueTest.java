@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,10 +149,7 @@ class RetransmissionQueueTest {
   void splitsManySmallDistributionsThatAreLargeInMemory() throws CodecException {
     List<SeriesStats> series =
         IntStream.range(0, 1_200)
-            .<SeriesStats>mapToObj(
-                i ->
-                    new SeriesStatsData(
-                        Slices.key("" + i), Distribution.EMPTY, Slices.micros(9), 0))
+            .<SeriesStats>mapToObj(i -> new SeriesStats(Slices.key("" + i), Slices.micros(9)))
             .toList();
     outbox.add(MetricsSnapshotBuilder.builder(Slices.of(0, 1)).series(series).build(), null, 0);
     List<Message.Batch> batches = due(0);

@@ -6,6 +6,9 @@ import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.StepOrder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.CheckResult;
@@ -16,13 +19,10 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
@@ -49,7 +49,7 @@ final class Slices {
             List.of(
                 new MetricsSnapshot.WorkloadCounts(
                     "shoppers", false, micros.length, micros.length, Totals.Dropped.ZERO)))
-        .series(List.of(new SeriesStatsData(key(""), micros(micros), micros(micros), 3)))
+        .series(List.of(series("", micros(micros), 3).build()))
         .drone(MetricsSnapshot.DroneStats.UNKNOWN)
         .build();
   }
@@ -66,11 +66,15 @@ final class Slices {
                     "shoppers", true, 9, 6, new Totals.Dropped(1, 1, 1))))
         .series(
             List.of(
-                new SeriesStatsData(
-                    key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
-                new SeriesStatsData(key(hostile), Distribution.EMPTY, micros(3), 0)))
+                series("", micros(5, 7, 900_000_000), 77).duringLoad(2).afterLoad(1).build(),
+                series(hostile, micros(3), 0)
+                    .timeouts(1)
+                    .statuses(Map.of("200", 1L, hostile, 0L))
+                    .sentBytes(20)
+                    .receivedBytes(30)
+                    .build()))
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
-        .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1, 0)))
+        .unfinished(List.of(new Unfinished("shoppers", "pay", 2, 1, 40)))
         .journeys(List.of(journey(hostile)))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
         .connections(
@@ -80,7 +84,8 @@ final class Slices {
         .counters(List.of(new MetricsSnapshot.Counter(hostile, -3)))
         .distributions(
             List.of(
-                new MetricsSnapshot.CustomDistribution(hostile, micros(0, 1, Integer.MAX_VALUE))))
+                new MetricsSnapshot.CustomDistribution(
+                    hostile, true, micros(0, 1, Integer.MAX_VALUE))))
         .errors(
             List.of(new MetricsSnapshot.Failures(error(hostile), 2, List.of(hostile, ""), hostile)))
         .slowest(List.of(slow(1, hostile, 2)))
@@ -128,9 +133,7 @@ final class Slices {
             names,
             i -> new MetricsSnapshot.WorkloadCounts("load " + i, false, i, i, Totals.Dropped.ZERO));
     List<SeriesStats> series =
-        numbered(
-            names,
-            i -> new SeriesStatsData(key("step " + i), Distribution.EMPTY, scattered(random), i));
+        numbered(names, i -> series("step " + i, scattered(random), i).build());
     String text = "x".repeat(200);
     return MetricsSnapshotBuilder.builder()
         .from(3)
@@ -145,7 +148,8 @@ final class Slices {
         .distributions(
             numbered(
                 names,
-                i -> new MetricsSnapshot.CustomDistribution("value " + i, scattered(random))))
+                i ->
+                    new MetricsSnapshot.CustomDistribution("value " + i, false, scattered(random))))
         .errors(
             numbered(
                 names,
@@ -177,8 +181,7 @@ final class Slices {
         .user(8)
         .drone(2)
         .beganMicros(4_000_000)
-        .responseMicros(number + 9_000)
-        .serviceMicros(8_000)
+        .tookMicros(number + 9_000)
         .outcome(IterationOutcome.INTERRUPTED)
         .trace(text)
         .steps(java.util.Collections.nCopies(steps, step))
@@ -193,6 +196,10 @@ final class Slices {
   private static Distribution scattered(SplittableRandom random) {
     long[] values = random.longs(200, 0, 1 << 13).toArray();
     return micros(values);
+  }
+
+  static SeriesStatsBuilder series(String step, Distribution times, long pausedMicros) {
+    return SeriesStatsBuilder.builder(new SeriesStats(key(step), times)).pausedMicros(pausedMicros);
   }
 
   static SeriesKey key(String step) {
@@ -210,14 +217,14 @@ final class Slices {
   static Interval interval(MetricsSnapshot snapshot) {
     return IntervalDataBuilder.builder()
         .toSecond(10)
-        .target(9)
+        .due(9)
         .started(8)
         .succeeded(7)
         .failed(1)
         .users(2)
-        .response(micros(5, 900))
-        .requests(micros(5, 900))
-        .service(snapshot.series().get(0).service())
+        .iterationTimes(snapshot.series().get(0).times())
+        .requestTimes(micros(5, 900))
+        .succeededRequests(2)
         .build();
   }
 

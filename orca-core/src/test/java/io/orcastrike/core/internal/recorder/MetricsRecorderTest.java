@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,14 +37,13 @@ class MetricsRecorderTest {
   void recordsStartsAndEndsInTheirOwnSeconds() {
     load.planned(false, at(900));
     load.started(false, at(1_100));
-    scenario.ended(IterationOutcome.SUCCEEDED, false, at(2_200), millis(1_300), millis(1_100), 0);
+    scenario.ended(new Call(null, at(900), at(2_200), millis(1_300)), false, millis(200));
 
     assertThat(cut(1).workloads()).contains(load(1, 0));
     assertThat(cut(2).workloads()).contains(load(0, 1));
     SeriesStats ended = cut(3).series().get(0);
     assertThat(ended.key()).isEqualTo(Slices.key("a", "", IterationOutcome.SUCCEEDED));
-    assertThat(ended.response()).isEqualTo(Slices.micros(1_300_000));
-    assertThat(ended.service()).isEqualTo(Slices.micros(1_100_000));
+    assertThat(ended.times()).isEqualTo(Slices.micros(1_300_000));
   }
 
   @Test
@@ -54,7 +56,7 @@ class MetricsRecorderTest {
   @Test
   void movesLateRecordsToNextSlice() {
     cut(1);
-    scenario.ended(IterationOutcome.FAILED, false, at(999), millis(1), millis(1), 0);
+    scenario.ended(new Call(new IOException(), at(998), at(999), millis(1)), false, 0);
     load.dropped(false, Cause.LIMIT, at(999), 3);
     MetricsSnapshot next = cut(2);
 
@@ -67,11 +69,11 @@ class MetricsRecorderTest {
 
   @Test
   void holdsBackCurrentSecondUntilEnd() {
-    scenario.ended(IterationOutcome.SUCCEEDED, false, at(1_005), millis(1), millis(1), 0);
+    scenario.ended(new Call(null, at(1_004), at(1_005), millis(1)), false, 0);
     load.started(false, at(1_001));
     recorder.lag(at(1_001), millis(2));
     recorder.probe(at(1_002), millis(3));
-    recorder.value("size", at(1_003), 77);
+    recorder.value("size", at(1_003), 77, false);
     MetricsSnapshot first = cut(1);
 
     assertThat(first.series()).isEmpty();
@@ -81,7 +83,9 @@ class MetricsRecorderTest {
     assertThat(last.series()).hasSize(1);
     assertThat(last.workloads()).contains(load(0, 1));
     assertThat(last.distributions())
-        .containsExactly(new MetricsSnapshot.CustomDistribution("size", Slices.micros(77)));
+        .containsExactly(
+            new MetricsSnapshot.CustomDistribution(
+                "size", false, Slices.micros(CustomValuesData.scale(77))));
     assertThat(last.drone().lag()).isEqualTo(Slices.micros(2_000));
     assertThat(last.drone().probe()).isEqualTo(Slices.micros(3_000));
     assertThat(recorder.cutAll(3, DroneHealthData.UNKNOWN).series()).isEmpty();
@@ -103,10 +107,10 @@ class MetricsRecorderTest {
   void separatesOutcomesStepsAndWarmUp() {
     for (IterationOutcome outcome : IterationOutcome.values()) {
       for (boolean warm : new boolean[] {true, false}) {
-        scenario.ended(outcome, warm, at(0), 0, 0, 0);
+        scenario.ended(new Call(outcome, null, at(0), at(0), 0), warm, 0);
         scenario.recordGroup(
             scenario.step(null, "step", null),
-            new ScenarioRecorder.Call(outcome, at(warm ? -1 : 0), at(0), 0));
+            new Call(outcome, null, at(warm ? -1 : 0), at(0), 0));
       }
     }
 
@@ -161,6 +165,27 @@ class MetricsRecorderTest {
   }
 
   @Test
+  void masksAndLimitsStatusesWithoutLosingCounts() {
+    MetricsRecorder masking =
+        new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
+    for (int i = 0; i < 1_000; i++) {
+      scenarioOf(masking)
+          .recordRequest(
+              null,
+              new Call(null, at(0), at(1), millis(1)),
+              new Reply(i + "s3cret".repeat(100), -1, 2, false));
+    }
+
+    SeriesStats cut = masking.cutAll(1, DroneHealthData.UNKNOWN).series().getFirst();
+
+    assertThat(cut.statuses()).hasSize(101).containsEntry(Stats.OTHER, 900L);
+    assertThat(cut.statuses().keySet())
+        .allSatisfy(status -> assertThat(status).hasSizeLessThan(201).doesNotContain("s3"));
+    assertThat(cut.sentBytes()).isZero();
+    assertThat(cut.receivedBytes()).isEqualTo(2_000);
+  }
+
+  @Test
   void masksErrors() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
@@ -184,7 +209,7 @@ class MetricsRecorderTest {
       if (i % 100 == 0) {
         scenario.check("check " + i, true, false);
         recorder.count("counter " + i, 1);
-        recorder.value("value " + i, at(0), 1);
+        recorder.value("value " + i, at(0), 1, false);
       }
     }
     group(scenario, "judged");
@@ -194,7 +219,7 @@ class MetricsRecorderTest {
     assertThat(snapshot.series().stream().mapToLong(SeriesStats::count).sum()).isEqualTo(1_000_001);
     assertThat(snapshot.series())
         .extracting(series -> series.key().step())
-        .contains("judged", "step 0", SeriesKey.OTHER);
+        .contains("judged", "step 0", Stats.OTHER);
     assertThat(snapshot.checks()).hasSize(MetricLimits.MAX_NAMES + 1);
     assertThat(snapshot.counters()).hasSize(MetricLimits.MAX_NAMES + 1);
     assertThat(snapshot.distributions()).hasSize(MetricLimits.MAX_NAMES + 1);
@@ -224,9 +249,7 @@ class MetricsRecorderTest {
   }
 
   private static void group(ScenarioRecorder scenario, String name) {
-    scenario.recordGroup(
-        scenario.step(null, name, null),
-        new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, at(0), at(1), millis(1)));
+    scenario.recordGroup(scenario.step(null, name, null), new Call(null, at(0), at(1), millis(1)));
   }
 
   private MetricsSnapshot cut(int to) {

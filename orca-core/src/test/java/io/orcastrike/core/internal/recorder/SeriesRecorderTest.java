@@ -2,13 +2,18 @@ package io.orcastrike.core.internal.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesAggregator;
+import io.orcastrike.core.internal.metrics.SeriesAggregator.Ended;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,46 +24,38 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class SeriesRecorderTest {
-  private final SeriesRecorder cell =
-      new SeriesRecorder(Slices.key("a", "", IterationOutcome.SUCCEEDED));
+  private static final SeriesKey KEY = Slices.key("a", "", IterationOutcome.SUCCEEDED);
+
+  private final SeriesRecorder cell = new SeriesRecorder(KEY);
 
   @Test
   void assignsValuesToSliceBySecond() {
-    cell.record(0, 20, 10, 1, true);
-    cell.record(1, 40, 30, 2, true);
+    cell.record(0, 10, 1, Ended.DURING_LOAD, new Reply("200", 3, 4, false));
+    cell.record(1, 30, 2, Ended.AFTER_LOAD, new Reply("504", 5, 6, true));
 
-    SeriesStats first = cell.cut(1);
-    assertThat(first.response()).isEqualTo(Slices.micros(20));
-    assertThat(first.service()).isEqualTo(Slices.micros(10));
-    assertThat(first.pausedMicros()).isEqualTo(1);
-    assertThat(cell.cut(1).count()).isZero();
-    assertThat(cell.cut(2).service()).isEqualTo(Slices.micros(30));
+    assertThat(cell.cut(1))
+        .isEqualTo(new SeriesStats(KEY, Slices.micros(10), 1, 1, 0, 0, Map.of("200", 1L), 3, 4));
+    assertThat(cell.cut(1)).isEqualTo(new SeriesStats(KEY, Distribution.EMPTY));
+    assertThat(cell.cut(2))
+        .isEqualTo(new SeriesStats(KEY, Slices.micros(30), 2, 0, 1, 1, Map.of("504", 1L), 5, 6));
   }
 
   @Test
   void movesLateValuesToNextSlice() {
-    cell.record(3, 0, 30, 0, true);
-    cell.record(1, 0, 10, 0, true);
+    cell.record(3, 30);
+    cell.record(1, 10);
 
-    assertThat(cell.cut(3).service()).isEqualTo(Slices.micros(10));
-    cell.record(0, 0, 5, 0, true);
-    assertThat(cell.cut(4).service()).isEqualTo(Slices.micros(5, 30));
+    assertThat(cell.cut(3).times()).isEqualTo(Slices.micros(10));
+    cell.record(0, 5);
+    assertThat(cell.cut(4).times()).isEqualTo(Slices.micros(5, 30));
   }
 
   @Test
   void holdsBackCurrentSecond() {
-    cell.record(2, 0, 10, 0, true);
+    cell.record(2, 10);
 
     assertThat(cell.cut(2).count()).isZero();
     assertThat(cell.cut(Integer.MAX_VALUE).count()).isEqualTo(1);
-  }
-
-  @Test
-  void recordsNoResponseTimeForSteps() {
-    SeriesRecorder step = new SeriesRecorder(Slices.key("a", "step", IterationOutcome.SUCCEEDED));
-    step.record(0, 99, 10, 0, true);
-
-    assertThat(step.cut(1).response().isEmpty()).isTrue();
   }
 
   @Test
@@ -83,7 +80,7 @@ class SeriesRecorderTest {
                 () -> {
                   for (int j = 0; j < each; j++) {
                     long value = random.nextInt(1_000_000);
-                    cell.record(second.get(), value, value, 1, true);
+                    cell.record(second.get(), value, 1, Ended.DURING_LOAD, Reply.NONE);
                     if (j % 1_000 == 0) {
                       second.incrementAndGet();
                     }
@@ -100,10 +97,10 @@ class SeriesRecorderTest {
     }
     parts.add(cell.cut(Integer.MAX_VALUE));
 
-    SeriesAggregator sum = new SeriesAggregator(Slices.key("a", "", IterationOutcome.SUCCEEDED));
+    SeriesAggregator sum = new SeriesAggregator(KEY);
     parts.forEach(sum::add);
-    assertThat(sum.build().service()).isEqualTo(expected.build());
-    assertThat(sum.build().response().encoded()).isEqualTo(expected.build().encoded());
+    assertThat(sum.build().times()).isEqualTo(expected.build());
+    assertThat(sum.build().times().encoded()).isEqualTo(expected.build().encoded());
     assertThat(sum.build().pausedMicros()).isEqualTo((long) writers * each);
   }
 }

@@ -55,7 +55,7 @@ class SlowIterationRecorderTest {
         SlowIteration iteration = slow(number, random.nextLong(1L << 40));
         all.add(iteration);
         SlowIterationRecorder drone = drones.get(random.nextInt(3));
-        if (drone.admits(iteration.responseMicros())) {
+        if (drone.admits(iteration.tookMicros())) {
           drone.add(iteration);
         }
         if (random.nextInt(10) == 0) {
@@ -67,7 +67,7 @@ class SlowIterationRecorderTest {
       assertThat(sums.slowest())
           .isEqualTo(
               all.stream()
-                  .sorted(Comparator.comparingLong(SlowIteration::responseMicros).reversed())
+                  .sorted(Comparator.comparingLong(SlowIteration::tookMicros).reversed())
                   .limit(SlowIteration.MAX_PER_SCENARIO)
                   .toList());
     }
@@ -84,8 +84,7 @@ class SlowIterationRecorderTest {
               .workload("load" + i)
               .scenario("a")
               .number(i)
-              .responseMicros(i)
-              .serviceMicros(i)
+              .tookMicros(i)
               .outcome(some.outcome())
               .trace("")
               .build());

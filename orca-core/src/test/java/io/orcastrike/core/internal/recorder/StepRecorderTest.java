@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
@@ -19,7 +20,7 @@ class StepRecorderTest {
   private final StepRecorder trail = new StepRecorder(scenario);
 
   StepRecorderTest() {
-    trail.own();
+    trail.own(0);
   }
 
   @Test
@@ -95,7 +96,7 @@ class StepRecorderTest {
                         .start(() -> IntStream.range(0, 100).forEach(j -> beside(100 * i + j))))
             .toList();
     for (long i = 0; i < 200; i++) {
-      trail.request("own", call(5 * MILLI, 1_000 * i), 5 * MILLI);
+      trail.request("own", call(5 * MILLI, 1_000 * i), Reply.NONE, 5 * MILLI);
     }
     for (Thread other : others) {
       other.join();
@@ -134,10 +135,10 @@ class StepRecorderTest {
 
   private String end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {
     return trail.end(
-        mark, new ScenarioRecorder.Call(outcome, mark.begin(), nanos, nanos - mark.begin()));
+        mark, new ScenarioRecorder.Call(outcome, null, mark.begin(), nanos, nanos - mark.begin()));
   }
 
   private static ScenarioRecorder.Call call(long end, long took) {
-    return new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, end - took, end, took);
+    return new ScenarioRecorder.Call(null, end - took, end, took);
   }
 }

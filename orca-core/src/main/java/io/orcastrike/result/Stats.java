@@ -1,0 +1,215 @@
+package io.orcastrike.result;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/**
+ * The figures of a run, or of a part of it, for either the measured load or the warm-up. They form
+ * a tree: a run has scenarios, a scenario has its iterations, groups and requests, and a request
+ * has phases. A run or a scenario has the figures of all its requests together.
+ *
+ * <p>Narrow it as you would a {@link io.orcastrike.api.Metric}. A threshold judges the same figure:
+ *
+ * <pre>{@code
+ * report.measured().p95();
+ * report.measured().step("pay").p95();
+ * report.measured().scenario("buy").iterations().errorRate();
+ * }</pre>
+ *
+ * <p>A name that was not recorded has a count of 0, and no other figures. Times have three
+ * significant digits, leave out pauses, and are those of successes. An arrival's first request
+ * counts from when the arrival was due, and so do the groups around it and its iteration.
+ *
+ * <p>Immutable.
+ */
+public interface Stats {
+  /** The name for steps, checks, statuses or custom metrics that exceed the limit on names. */
+  String OTHER = "(other)";
+
+  /** The name of the phase in which a scenario's arrivals waited for the in-flight limit. */
+  String WAITING = "(in-flight limit)";
+
+  /** What the figures are about. Later versions may add kinds. */
+  enum Kind {
+    /** All requests of the run. */
+    RUN,
+    /** All requests of a scenario, in all workloads that have it. */
+    SCENARIO,
+    /** The whole iterations of a scenario. */
+    ITERATIONS,
+    /** A step around others, or a poll. It fails if a request inside it does. */
+    GROUP,
+    /** A step without steps inside it. */
+    REQUEST,
+    /**
+     * The requests of a scenario that have no name. An iteration without steps is one. So is,
+     * without a time, an iteration or a group that failed without a failed request, and a measured
+     * iteration whose requests all began in the warm-up. A request without a time adds nothing to a
+     * throughput.
+     */
+    UNNAMED,
+    /** A detail of a request, such as connecting or the gap between two messages. */
+    PHASE
+  }
+
+  /** Returns what the figures are about. */
+  Kind kind();
+
+  /**
+   * Returns the name of the scenario or step, as thresholds know it; otherwise it is empty. That of
+   * a phase begins with its request's, as in {@code catalog > first byte}.
+   */
+  String name();
+
+  /** Returns how many succeeded. */
+  long succeeded();
+
+  /** Returns how many failed. */
+  long failed();
+
+  /** Returns how many of the failures were timeouts. */
+  long timeouts();
+
+  /**
+   * Returns how many iterations were cut off, and how many of anything ended because a drone ran
+   * out of a resource. A step that was cut off is not counted at all.
+   */
+  long interrupted();
+
+  /** Returns how many of the {@linkplain #count counted} ones ended after the load. */
+  long afterLoad();
+
+  /**
+   * Returns the successes per second that ended between the end of the warm-up and the end of the
+   * load, whenever they began; for the warm-up, those that ended in it. The throughputs of
+   * workloads are added. It is empty if nothing was recorded, or no time has passed.
+   */
+  OptionalDouble throughput();
+
+  /** Returns the times of the successes, in microseconds. */
+  Distribution times();
+
+  /** Returns the times of the failures, in microseconds. */
+  Distribution failureTimes();
+
+  /** Returns the sum of the pauses of iterations; zero for any other kind. */
+  Duration paused();
+
+  /** Returns how many responses had each status, accepted or not, sorted by status. */
+  Map<String, Long> statuses();
+
+  /** Returns the size of the requests' bodies. */
+  long sentBytes();
+
+  /** Returns the size of the responses' bodies, before decompression. */
+  long receivedBytes();
+
+  /**
+   * Returns the figures over time, in at most 120 points. All points of a run have the same length,
+   * except the last. Those in which nothing ended are left out. Only a {@link RunReport} has any.
+   */
+  List<Point> points();
+
+  /**
+   * Returns its parts: scenarios in the order of the plan, and steps in the order of the journey. A
+   * group or request that is used in several places has its own parts only in the first.
+   */
+  List<Stats> children();
+
+  /**
+   * What ended in some seconds of the run.
+   *
+   * @param toSecond exclusive
+   * @param succeeded as a {@linkplain Stats#throughput throughput} counts them
+   * @param times of the successes, in microseconds. They are packed, and decoded on each use
+   */
+  record Point(int fromSecond, int toSecond, long succeeded, long failed, Distribution times) {
+    /** Packs the times. */
+    public Point {
+      times = times.packed();
+    }
+  }
+
+  /** Returns the requests of a scenario of the run. */
+  Stats scenario(String name);
+
+  /**
+   * Returns the sum of the requests, groups or phases of a name, at any depth. A group stands for a
+   * request of the same name inside it.
+   */
+  Stats step(String name);
+
+  /** Returns the whole iterations of the run or the scenario. */
+  Stats iterations();
+
+  /** Returns the sum of the requests of each name, at any depth, in the order of the journeys. */
+  List<Stats> requests();
+
+  /** Returns the same figures, with the times of the failures among the {@link #times}. */
+  Stats includingFailures();
+
+  /** Returns how many ended, with any outcome. */
+  default long count() {
+    return succeeded() + failed() + interrupted();
+  }
+
+  /** Returns the failures divided by the count, 0 to 1; empty if the count is 0. */
+  default OptionalDouble errorRate() {
+    return count() == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) failed() / count());
+  }
+
+  /** Returns the median time; empty without any, as are all other figures of time. */
+  default Optional<Duration> p50() {
+    return percentile(50);
+  }
+
+  /** Returns the 90th percentile of the times. */
+  default Optional<Duration> p90() {
+    return percentile(90);
+  }
+
+  /** Returns the 95th percentile of the times. */
+  default Optional<Duration> p95() {
+    return percentile(95);
+  }
+
+  /** Returns the 99th percentile of the times. */
+  default Optional<Duration> p99() {
+    return percentile(99);
+  }
+
+  /**
+   * Returns the shortest time that a share of the times does not exceed.
+   *
+   * @param percent above 0, at most 100
+   */
+  default Optional<Duration> percentile(double percent) {
+    return duration(times().percentile(percent));
+  }
+
+  /** Returns the shortest time. */
+  default Optional<Duration> min() {
+    return duration(times().min());
+  }
+
+  /** Returns the longest time. */
+  default Optional<Duration> max() {
+    return duration(times().max());
+  }
+
+  /** Returns the mean time. */
+  default Optional<Duration> mean() {
+    return times().mean().stream()
+        .mapToObj(micros -> Duration.ofNanos(Math.round(micros * 1e3)))
+        .findAny();
+  }
+
+  private static Optional<Duration> duration(OptionalLong micros) {
+    return micros.stream().mapToObj(each -> Duration.of(each, ChronoUnit.MICROS)).findAny();
+  }
+}

@@ -1,0 +1,241 @@
+package io.orcastrike.result.internal;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.orcastrike.api.Selector;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Stats;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The implementation of {@link Stats}, and the only place where its figures are added up. */
+@RecordBuilder
+@JsonPropertyOrder({"kind", "name", "count", "errorRate"})
+public record StatsData(
+    Stats.Kind kind,
+    String name,
+    long succeeded,
+    long failed,
+    long timeouts,
+    long interrupted,
+    long afterLoad,
+    OptionalDouble throughput,
+    Distribution times,
+    Distribution failureTimes,
+    Duration paused,
+    Map<String, Long> statuses,
+    long sentBytes,
+    long receivedBytes,
+    List<Stats.Point> points,
+    List<Stats> children)
+    implements Stats {
+  /** What stands between the names of a request and its phase. */
+  public static final String BEFORE_PHASE = " > ";
+
+  /** The figures of a run in which nothing was recorded. */
+  public static final Stats NONE = builder(Kind.RUN, "").build();
+
+  /** Copies the collections. */
+  public StatsData {
+    statuses = Collections.unmodifiableMap(new TreeMap<>(statuses));
+    points = List.copyOf(points);
+    children = List.copyOf(children);
+  }
+
+  /** Returns a builder of figures without anything recorded. */
+  public static StatsDataBuilder builder(Kind kind, String name) {
+    return StatsDataBuilder.builder()
+        .kind(kind)
+        .name(name)
+        .times(Distribution.EMPTY)
+        .failureTimes(Distribution.EMPTY)
+        .paused(Duration.ZERO);
+  }
+
+  /** Returns a builder that begins with the values of another. */
+  public static StatsDataBuilder toBuilder(Stats from) {
+    return StatsDataBuilder.builder((StatsData) from);
+  }
+
+  /** Returns a run with the sum of its scenarios. */
+  public static Stats run(List<Stats> scenarios) {
+    return sum(Kind.RUN, "", scenarios).children(scenarios).build();
+  }
+
+  /** Returns a scenario with the sum of the requests among its parts, at any depth. */
+  public static Stats scenario(String name, List<Stats> children) {
+    List<Stats> requests =
+        children.stream()
+            .flatMap(StatsData::nodes)
+            .filter(each -> each.kind() == Kind.REQUEST || each.kind() == Kind.UNNAMED)
+            .toList();
+    return sum(Kind.SCENARIO, name, requests).children(children).build();
+  }
+
+  /** Begins the sum of some figures, without their children. */
+  public static StatsDataBuilder sum(Kind kind, String name, List<Stats> parts) {
+    Map<String, Long> statuses = new HashMap<>();
+    parts.forEach(
+        part ->
+            part.statuses().forEach((status, count) -> statuses.merge(status, count, Long::sum)));
+    return builder(kind, name)
+        .succeeded(total(parts, Stats::succeeded))
+        .failed(total(parts, Stats::failed))
+        .timeouts(total(parts, Stats::timeouts))
+        .interrupted(total(parts, Stats::interrupted))
+        .afterLoad(total(parts, Stats::afterLoad))
+        .throughput(
+            parts.stream()
+                .flatMapToDouble(part -> part.throughput().stream())
+                .reduce(StatsData::add))
+        .times(merge(parts, Stats::times))
+        .failureTimes(merge(parts, Stats::failureTimes))
+        .paused(parts.stream().map(Stats::paused).reduce(Duration.ZERO, Duration::plus))
+        .statuses(statuses)
+        .sentBytes(total(parts, Stats::sentBytes))
+        .receivedBytes(total(parts, Stats::receivedBytes))
+        .points(sumPoints(parts.stream().flatMap(part -> part.points().stream())));
+  }
+
+  /** Adds up the points that begin in the same second, and returns them in order. */
+  public static List<Point> sumPoints(Stream<Point> points) {
+    return points
+        .collect(Collectors.groupingBy(Point::fromSecond, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(
+            same ->
+                new Point(
+                    same.getFirst().fromSecond(),
+                    same.getFirst().toSecond(),
+                    total(same, Point::succeeded),
+                    total(same, Point::failed),
+                    merge(same, Point::times)))
+        .toList();
+  }
+
+  /** Adds rates, and undoes rounding errors so that a limit of exactly their sum is met. */
+  private static double add(double a, double b) {
+    double sum = a + b;
+    double round = Math.rint(sum * 1e6) / 1e6;
+    return Math.abs(sum - round) < sum * 1e-13 ? round : sum;
+  }
+
+  private static <T> long total(List<T> parts, ToLongFunction<T> figure) {
+    return parts.stream().mapToLong(figure).sum();
+  }
+
+  private static <T> Distribution merge(List<T> parts, Function<T, Distribution> times) {
+    List<Distribution> all = parts.stream().map(times).filter(each -> !each.isEmpty()).toList();
+    if (all.size() == 1) {
+      return all.getFirst();
+    }
+    DistributionBuilder sum = new DistributionBuilder();
+    all.forEach(sum::add);
+    return sum.build();
+  }
+
+  /** Returns a node and all below it, each followed by its own parts. */
+  public static Stream<Stats> nodes(Stats root) {
+    return Stream.concat(Stream.of(root), root.children().stream().flatMap(StatsData::nodes));
+  }
+
+  /**
+   * Returns the part of a run that a metric looks at. For each request, that is the request that
+   * the selector names.
+   */
+  public static Stats select(Stats run, Selector of) {
+    Stats within = of.scenario().map(run::scenario).orElse(run);
+    return switch (of.scope()) {
+      case REQUESTS -> within;
+      case STEP -> within.step(of.step().orElseThrow());
+      case EACH_REQUEST -> find(nodes(within), Kind.REQUEST, of.step().orElseThrow());
+      case ITERATIONS -> within.iterations();
+    };
+  }
+
+  @Override
+  @JsonProperty
+  public long count() {
+    return Stats.super.count();
+  }
+
+  @Override
+  @JsonProperty
+  public OptionalDouble errorRate() {
+    return Stats.super.errorRate();
+  }
+
+  @Override
+  public Stats scenario(String wanted) {
+    return find(Stream.concat(Stream.of(this), children.stream()), Kind.SCENARIO, wanted);
+  }
+
+  @Override
+  public Stats iterations() {
+    Stream<Stats> parents = kind == Kind.RUN ? children.stream() : Stream.of(this);
+    return kind == Kind.ITERATIONS
+        ? this
+        : find(parents.flatMap(parent -> parent.children().stream()), Kind.ITERATIONS, "");
+  }
+
+  @Override
+  public Stats step(String wanted) {
+    List<Stats> found =
+        nodes(this)
+            .filter(parent -> !isStep(parent, wanted))
+            .flatMap(parent -> parent.children().stream())
+            .filter(each -> isStep(each, wanted))
+            .toList();
+    return join(found.isEmpty() ? Kind.REQUEST : found.getFirst().kind(), wanted, found);
+  }
+
+  private static boolean isStep(Stats node, String name) {
+    return node.kind() != Kind.SCENARIO && !name.isEmpty() && node.name().equals(name);
+  }
+
+  @Override
+  public List<Stats> requests() {
+    Map<String, List<Stats>> byName =
+        nodes(this)
+            .filter(each -> each.kind() == Kind.REQUEST)
+            .collect(Collectors.groupingBy(Stats::name, LinkedHashMap::new, Collectors.toList()));
+    return byName.entrySet().stream()
+        .map(each -> join(Kind.REQUEST, each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  private static Stats find(Stream<Stats> among, Kind kind, String name) {
+    return join(
+        kind, name, among.filter(each -> each.kind() == kind && each.name().equals(name)).toList());
+  }
+
+  private static Stats join(Kind kind, String name, List<Stats> found) {
+    return found.size() == 1
+        ? found.getFirst()
+        : sum(kind, name, found)
+            .children(found.stream().flatMap(each -> each.children().stream()).toList())
+            .build();
+  }
+
+  @Override
+  public Stats includingFailures() {
+    return toBuilder(this)
+        .times(times.plus(failureTimes))
+        .failureTimes(Distribution.EMPTY)
+        .children(children.stream().map(Stats::includingFailures).toList())
+        .build();
+  }
+}

@@ -1,0 +1,374 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.StatsTree;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.Stats;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a drone counts as a request, and with which time. */
+@Timeout(30)
+class RequestsTest {
+  private static final ArrivalRate ONE = arrivalRate(perSecond(1)).hold(ofSeconds(1));
+  private static final LoadProfile WARM_FOR_A_SECOND =
+      arrivalRate(perSecond(0.1)).hold(ofSeconds(10)).warmUp(ofSeconds(1));
+
+  private Bench bench;
+  private volatile boolean isDone;
+
+  @Test
+  void addsALateStartToTheFirstRequestAndTheGroupsAroundIt() {
+    List<Duration> delays = new CopyOnWriteArrayList<>();
+    Stats run =
+        measured(
+            run(
+                ONE,
+                400,
+                it -> {
+                  it.step(
+                      "visit",
+                      () ->
+                          it.step(
+                              "page",
+                              () -> {
+                                it.step("first", () -> delays.add(it.forClient().stepDelay()));
+                                it.step("second", () -> take(10));
+                              }));
+                  it.step(
+                      "later",
+                      () -> it.step("third", () -> delays.add(it.forClient().stepDelay())));
+                }));
+
+    assertThat(
+            Stream.of("visit", "page", "first", "second", "later", "third")
+                .map(step -> millis(run.step(step))))
+        .containsExactly(410L, 410L, 400L, 10L, 0L, 0L);
+    assertThat(millis(run.iterations())).isEqualTo(410);
+    assertThat(delays).containsExactly(ofMillis(400), Duration.ZERO);
+  }
+
+  @Test
+  void addsALateStartToARequestThatWasTimedElsewhere() {
+    Stats run =
+        measured(
+            run(
+                ONE,
+                400,
+                it -> {
+                  it.recordRequest("first", ofMillis(5));
+                  it.recordRequest("second", ofMillis(5));
+                }));
+
+    assertThat(run.requests())
+        .extracting(Stats::name, RequestsTest::millis)
+        .containsExactlyInAnyOrder(tuple("first", 405L), tuple("second", 5L));
+  }
+
+  @Test
+  void addsNoLateStartForUsers() {
+    assertThat(millis(measured(run(iterations(1), 400, it -> it.step("first", () -> take(10))))))
+        .isEqualTo(10);
+  }
+
+  @Test
+  void takesAnIterationWithoutStepsForOneRequest() {
+    Stats good = measured(run(ONE, 400, it -> take(10)));
+    Stats bad = once(it -> fail(10));
+
+    assertThat(outcomes(good)).containsExactly(1L, 0L);
+    assertThat(millis(good)).isEqualTo(410);
+    assertThat(outcomes(bad)).containsExactly(0L, 1L);
+    assertThat(millis(bad.includingFailures())).isEqualTo(10);
+  }
+
+  @Test
+  void failsTheGroupsAroundACaughtFailureButNotTheIteration() {
+    Stats run =
+        once(
+            it -> {
+              it.step("visit", () -> it.step("page", () -> failAndCatch(it)));
+              it.step("later", () -> it.step("home", () -> 1));
+            });
+
+    assertThat(Stream.of("visit", "page", "later").map(step -> run.step(step).failed()))
+        .containsExactly(1L, 1L, 0L);
+    assertThat(outcomes(run.iterations())).containsExactly(1L, 0L);
+    assertThat(outcomes(run)).containsExactly(1L, 1L);
+  }
+
+  @Test
+  void addsARequestWithoutATimeForAFailureOutsideOfRequests() {
+    Stats run =
+        once(
+            it -> {
+              it.step("home", () -> take(10));
+              fail(500);
+            });
+
+    assertThat(outcomes(run)).containsExactly(1L, 1L);
+    assertThat(run.failureTimes().isEmpty()).isTrue();
+    assertThat(run.requests()).extracting(Stats::name).containsExactly("home");
+  }
+
+  @Test
+  void addsNoneIfARequestHasFailed() {
+    assertThat(outcomes(once(it -> it.step("pay", () -> fail(1))))).containsExactly(0L, 1L);
+    assertThat(
+            outcomes(
+                once(
+                    it ->
+                        it.step(
+                            "page",
+                            () -> {
+                              failAndCatch(it);
+                              fail(1);
+                            }))))
+        .containsExactly(0L, 1L);
+  }
+
+  @Test
+  void addsOneForAPollWithoutRequests() {
+    Stats good = once(it -> it.poll("job", ofMillis(1), ofSeconds(1), () -> true, done -> done));
+    Stats bad = once(it -> it.poll("job", ofMillis(1), ofSeconds(1), () -> fail(1), done -> done));
+
+    assertThat(outcomes(good)).containsExactly(1L, 0L);
+    assertThat(good.times().isEmpty()).isTrue();
+    assertThat(outcomes(bad)).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void takesARequestForWarmUpByItsStartAndAnIterationByItsEnd() {
+    MetricsSnapshot snapshot =
+        run(
+            WARM_FOR_A_SECOND,
+            0,
+            it -> {
+              it.step("first", () -> take(1_500));
+              it.step("second", () -> take(10));
+            });
+
+    assertThat(warmUp(snapshot).requests()).extracting(Stats::name).containsExactly("first");
+    assertThat(warmUp(snapshot).iterations().count()).isZero();
+    assertThat(measured(snapshot).count()).isEqualTo(1);
+    assertThat(measured(snapshot).iterations().count()).isEqualTo(1);
+    assertThat(measured(snapshot).throughput()).hasValue(2);
+  }
+
+  @Test
+  void measuresNothingOfAnIterationThatEndsInTheWarmUp() {
+    MetricsSnapshot snapshot =
+        run(WARM_FOR_A_SECOND, 0, it -> it.require("ok", !it.step("first", () -> take(999))));
+
+    assertThat(outcomes(warmUp(snapshot))).containsExactly(1L, 1L);
+    assertThat(measured(snapshot).children()).isEmpty();
+  }
+
+  @Test
+  void addsOneForAMeasuredIterationWhoseRequestsBeganInTheWarmUp() {
+    Stats good = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> take(1_500))));
+    Stats bad = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> fail(1_500))));
+
+    assertThat(outcomes(good)).containsExactly(1L, 0L);
+    assertThat(good.times().isEmpty()).isTrue();
+    assertThat(outcomes(bad)).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void measuresTheOwnFailureOfAGroupThatBeganInTheWarmUp() {
+    Scenario page = it -> it.step("page", () -> it.step("first", () -> take(10)) && fail(1_500));
+    MetricsSnapshot snapshot =
+        run(WARM_FOR_A_SECOND, 0, it -> assertThatIOException().isThrownBy(() -> page.run(it)));
+
+    assertThat(outcomes(warmUp(snapshot))).containsExactly(1L, 0L);
+    assertThat(outcomes(measured(snapshot))).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void leavesARequestWithoutATimeOutOfTheThroughput() {
+    Stats withStep = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> take(1_500))));
+    Stats withoutSteps = measured(run(WARM_FOR_A_SECOND, 0, it -> take(1_500)));
+
+    for (Stats run : List.of(withStep, withoutSteps)) {
+      assertThat(run.count()).isEqualTo(1);
+      assertThat(run.throughput()).as("the one request that was served").hasValue(1);
+    }
+  }
+
+  @Test
+  void countsStatusesSizesAndTimeouts() {
+    Stats run =
+        once(
+            it ->
+                it.step(
+                    "page",
+                    () -> {
+                      it.step(
+                          "home",
+                          () -> {
+                            it.forClient().responded("302", 100, 100);
+                            it.forClient().responded("404", 1, 20);
+                          });
+                      it.forClient().responded("of no request", 100, 100);
+                      failAndCatch(it);
+                      it.step(
+                          "slow",
+                          () -> {
+                            it.forClient().responded("", 3, 0);
+                            throw new IOException(new SocketTimeoutException());
+                          });
+                    }));
+
+    assertThat(run.statuses()).isEqualTo(Map.of("404", 1L));
+    assertThat(run.sentBytes()).isEqualTo(4);
+    assertThat(run.receivedBytes()).isEqualTo(20);
+    assertThat(run.failed()).isEqualTo(2);
+    assertThat(run.timeouts()).isEqualTo(1);
+  }
+
+  @Test
+  void addsUpTheMeasuredTimeThatUsersSpentInFailedRequests() {
+    Scenario body =
+        it -> {
+          take(700);
+          failAndCatch(it); // 300 ms of it in the warm-up
+          it.step("home", () -> take(100));
+          failAndCatch(it);
+          take(10_000);
+        };
+
+    assertThat(failedMillis(run(users(1).hold(ofSeconds(10)).warmUp(ofSeconds(1)), 0, body)))
+        .isEqualTo(200 + 500);
+    assertThat(failedMillis(run(WARM_FOR_A_SECOND, 0, body))).isZero();
+  }
+
+  @Test
+  void countsTheTimeOfParallelFailedRequestsOnce() {
+    Scenario body =
+        it -> {
+          take(500);
+          long end = System.nanoTime() + ofMinutes(1).toNanos(); // counts as now
+          for (String name : List.of("image", "script", "font")) {
+            it.forClient().recordRequest(name, end - 500 * Bench.MILLI, end, new IOException());
+          }
+          failAndCatch(it);
+          take(10_000);
+        };
+
+    assertThat(failedMillis(run(users(1).hold(ofSeconds(10)), 0, body))).isEqualTo(500 + 500);
+  }
+
+  @Test
+  void countsForHowLongAnIterationHadRunWhenItWasCutOff() {
+    MetricsSnapshot snapshot = cutOff(Plans.runPlan(thinking()));
+
+    assertThat(snapshot.unfinished())
+        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L));
+    assertThat(measured(snapshot).iterations().interrupted()).isEqualTo(1);
+    assertThat(measured(snapshot).count()).isZero();
+  }
+
+  @Test
+  void countsNothingAsCutOffInATrial() {
+    MetricsSnapshot snapshot =
+        cutOff(SteadyLoadTest.shaped(thinking(), new SteadyLoad(1, Duration.ZERO, ofSeconds(1))));
+
+    assertThat(Counts.of(snapshot, 0).interrupted()).isEqualTo(1);
+    assertThat(snapshot.unfinished()).isEmpty();
+  }
+
+  private static Plan thinking() {
+    return Plans.of(ONE.grace(ofSeconds(5)), it -> it.pause(ofMinutes(90)));
+  }
+
+  private static MetricsSnapshot cutOff(RunPlan plan) {
+    Bench bench = new Bench(plan, 0, 1);
+    bench.load.start();
+    bench.at(0).until(bench::hasLongPause).at(1_000).until(bench.load::isStopped);
+    return bench.at(3_000_000).ended();
+  }
+
+  private Stats once(Scenario body) {
+    return measured(run(iterations(1), 0, body));
+  }
+
+  /** Runs one iteration that starts at a time, and moves the clock itself. */
+  private MetricsSnapshot run(LoadProfile load, long startMillis, Scenario body) {
+    isDone = false;
+    bench =
+        Bench.started(
+            Plans.of(
+                load,
+                it -> {
+                  try {
+                    body.run(it);
+                  } finally {
+                    isDone = true;
+                  }
+                }));
+    return bench
+        .at(startMillis)
+        .until(() -> isDone && bench.load.inFlight() == 0)
+        .at(60_000)
+        .ended();
+  }
+
+  private boolean take(long millis) {
+    bench.clock.set(bench.clock.nanos() + millis * Bench.MILLI);
+    return true;
+  }
+
+  private boolean fail(long millis) throws IOException {
+    take(millis);
+    throw new IOException("broken");
+  }
+
+  private void failAndCatch(Iteration it) {
+    assertThatIOException().isThrownBy(() -> it.step("pay", () -> fail(500)));
+  }
+
+  private static Stats measured(MetricsSnapshot snapshot) {
+    return new StatsTree(snapshot.series()).measured(workload -> 1);
+  }
+
+  private static Stats warmUp(MetricsSnapshot snapshot) {
+    return new StatsTree(snapshot.series()).warmUp(workload -> 1);
+  }
+
+  /** Returns the successes and the failures. */
+  private static List<Long> outcomes(Stats stats) {
+    return List.of(stats.succeeded(), stats.failed());
+  }
+
+  private static long millis(Stats stats) {
+    return stats.max().orElseThrow().toMillis();
+  }
+
+  private static long failedMillis(MetricsSnapshot snapshot) {
+    return snapshot.drone().pauses().getOrDefault("load", PauseSums.NONE).failedMillis();
+  }
+}

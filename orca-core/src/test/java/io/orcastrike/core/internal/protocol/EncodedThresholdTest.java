@@ -1,0 +1,101 @@
+package io.orcastrike.core.internal.protocol;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Threshold.Comparison;
+import io.orcastrike.api.Threshold.Kind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class EncodedThresholdTest {
+  /** The text of a threshold with this name would be ambiguous. */
+  private static final String NAME = "step a, step b) < 1";
+
+  private static final List<Metric> METRICS =
+      List.of(
+          Metric.percentile(99.9).scenario(NAME).step(NAME).includingFailures(),
+          Metric.mean().iterations(),
+          Metric.max().eachRequest(),
+          Metric.throughput().scenario(NAME),
+          Metric.count().step(NAME),
+          Metric.errorRate(),
+          Metric.slowdown().scenario(NAME),
+          Metric.interrupted(),
+          Metric.lostConnections().scenario(NAME),
+          Metric.dropped(),
+          Metric.dropped(NAME),
+          Metric.failedTime(NAME),
+          Metric.checkRate(NAME),
+          Metric.counter(NAME),
+          Metric.share(NAME),
+          Metric.percentileOf(NAME, 50),
+          Metric.meanOf(NAME),
+          Metric.maxOf(NAME),
+          Metric.targetMax(NAME),
+          Metric.targetMean(NAME),
+          Metric.perIteration(NAME),
+          Metric.lost(Ledger.named("orders")),
+          Metric.duplicated(Ledger.named("orders")),
+          Metric.unexpected(Ledger.named("orders")));
+
+  @Test
+  void roundTripsEveryKindInAMessage() throws CodecException {
+    assertThat(EnumSet.complementOf(EnumSet.of(Kind.FINAL_CHECK, Kind.OTHER)))
+        .hasSameElementsAs(METRICS.stream().map(Metric::kind).toList());
+    for (Metric metric : METRICS) {
+      Threshold plain =
+          metric.compare(
+              metric.kind() == Kind.CHECK_RATE ? Comparison.AT_LEAST : Comparison.BELOW, 1.0 / 3);
+      Threshold timed =
+          plain
+              .from(ofSeconds(1))
+              .until(ofSeconds(9))
+              .over(ofSeconds(3))
+              .holdingFor(ofSeconds(2))
+              .abort();
+
+      assertThat(sent(plain)).isEqualTo(plain);
+      assertThat(sent(timed)).isEqualTo(timed);
+    }
+  }
+
+  @Test
+  void rejectsValuesThatDescribeNoThreshold() {
+    EncodedThreshold fine = EncodedThreshold.of(Metric.errorRate().below(0.1));
+    List<UnaryOperator<EncodedThresholdBuilder>> mistakes =
+        List.of(
+            each -> each.kind(Kind.OTHER),
+            each -> each.kind(Kind.LEDGER).subject(List.of("orders")),
+            each -> each.scope(Selector.Scope.STEP),
+            each -> each.scenario(List.of("a", "b")),
+            each -> each.comparison(Comparison.ABOVE));
+
+    for (UnaryOperator<EncodedThresholdBuilder> mistake : mistakes) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(mistake.apply(EncodedThresholdBuilder.builder(fine)).build()::decode);
+    }
+  }
+
+  private static Threshold sent(Threshold threshold) throws CodecException {
+    Codec codec = new Codec();
+    Message message =
+        AnnouncementBuilder.builder()
+            .test("")
+            .overrides(
+                new EncodedOverrides(
+                    0, 1, 1, 0, 0, 0, 0, 0, List.of(EncodedThreshold.of(threshold))))
+            .min(1)
+            .max(1)
+            .build();
+    Message read = codec.decode(codec.encode(new Envelope(Messages.HEADER, message))).message();
+    return ((Message.Announcement) read).overrides().thresholds().getFirst().decode();
+  }
+}
