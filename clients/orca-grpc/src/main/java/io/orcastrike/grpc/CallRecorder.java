@@ -11,6 +11,7 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,11 @@ final class CallRecorder {
   private final MethodDescriptor<?, ?> method;
   private final String name;
   private final BuiltCall built;
+
+  /** The sizes of the messages on the wire. The transport's threads add to them. */
+  final AtomicLong sentBytes = new AtomicLong();
+
+  final AtomicLong receivedBytes = new AtomicLong();
   private @Nullable String trace;
   private long begin;
   private long firstArrival;
@@ -49,8 +55,9 @@ final class CallRecorder {
 
   /** Returns a recorder for the call as a stream. */
   StreamRecorder stream() {
+    long due = begin - iteration.forClient().stepDelay().toNanos();
     return new StreamRecorder(
-        () -> iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, begin);
+        () -> iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, due);
   }
 
   void sent(Object message) {
@@ -100,18 +107,26 @@ final class CallRecorder {
   void stepEnded(Status status, long end) {
     iteration.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - end));
     iteration.forClient().note(() -> status.getCode().name());
-    iteration
-        .forClient()
-        .describe(() -> new RequestDetails(method.getFullMethodName(), status.getCode().name()));
+    iteration.forClient().responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
+    iteration.forClient().describe(() -> new RequestDetails(method.getFullMethodName()));
     describe(status);
   }
 
   /** Records a call that did not run in {@link #step}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
     describe(status);
-    iteration.forClient().recordRequest(name, begin, end, failure);
+    iteration
+        .forClient()
+        .recordRequest(
+            name,
+            begin,
+            end,
+            failure,
+            status.getCode().name(),
+            sentBytes.get(),
+            receivedBytes.get());
     if (lastArrival - firstArrival > 0) {
-      long rate = Math.round((received - 1) * 1e9 / (lastArrival - firstArrival));
+      double rate = (received - 1) * 1e9 / (lastArrival - firstArrival);
       iteration.record(name + " messages per second", rate);
     }
   }

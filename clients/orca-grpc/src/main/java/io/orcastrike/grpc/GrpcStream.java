@@ -55,7 +55,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private final CallSettings settings;
   private final SizingMarshaller<Q, R> sizes;
   private final Throwable origin = new Throwable();
-  private final long begin = System.nanoTime();
+  private final long due;
 
   /** Its own lock, since closing may coincide with sending. */
   private final ClientCall<Q, R> call;
@@ -82,6 +82,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     this.connection = connection;
     this.method = method;
     this.settings = settings;
+    this.due = System.nanoTime() - iteration.forClient().stepDelay().toNanos();
     this.sizes = new SizingMarshaller<>(method);
     // All types are the same on the wire, but gRPC reports readiness only if the client streams.
     this.call =
@@ -115,6 +116,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
     Status refused = refusal;
     if (refused != null) {
+      state.iteration().forClient().responded(refused.getCode().name(), 0, 0);
       throw settings.failure(refused, method, origin);
     }
     if (onlyRequest != null && write(onlyRequest)) {
@@ -259,7 +261,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       StreamRecorder opened = recorder;
       if (opened == null) {
         state.opened();
-        opened = new StreamRecorder(state::recorder, method, settings, begin);
+        opened = new StreamRecorder(state::recorder, method, settings, due);
         opened.opened();
         recorder = opened;
         changed.release();

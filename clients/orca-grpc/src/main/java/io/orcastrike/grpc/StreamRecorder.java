@@ -29,11 +29,11 @@ final class StreamRecorder {
       Supplier<ConnectionRecorder> opener,
       MethodDescriptor<?, ?> method,
       CallSettings settings,
-      long begin) {
+      long due) {
     this.opener = opener;
     this.type = method.getType();
     this.settings = settings;
-    this.gaps = new Gaps(settings.stepOf(method), "message", begin);
+    this.gaps = new Gaps(settings.stepOf(method), "message", due);
   }
 
   /** Reports that the stream has a place on a connection, and counts it the first time. */

@@ -83,7 +83,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.call =
         connection.channel.newCall(
             type.serverSendsOneMessage() ? method : sizes.method().build(),
-            isStream() ? timed.withStreamTracerFactory(new Opening()) : timed);
+            timed.withStreamTracerFactory(new Tracers()));
   }
 
   boolean isStream() {
@@ -279,15 +279,27 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     calls.remove(this);
   }
 
-  /** Tells when a stream opens, which a listener does not learn unless the client streams. */
-  private final class Opening extends ClientStreamTracer.Factory {
+  /** Reports what a listener does not learn: when a stream opens, and the sizes on the wire. */
+  private final class Tracers extends ClientStreamTracer.Factory {
     @Override
     public ClientStreamTracer newClientStreamTracer(
         ClientStreamTracer.StreamInfo info, Metadata headers) {
       return new ClientStreamTracer() {
         @Override
         public void outboundHeaders() {
-          requireNonNull(stream).opened();
+          if (stream != null) {
+            stream.opened();
+          }
+        }
+
+        @Override
+        public void outboundWireSize(long bytes) {
+          recorder.sentBytes.addAndGet(bytes);
+        }
+
+        @Override
+        public void inboundWireSize(long bytes) {
+          recorder.receivedBytes.addAndGet(bytes);
         }
       };
     }

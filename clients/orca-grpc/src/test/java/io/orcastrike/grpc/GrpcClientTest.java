@@ -120,7 +120,7 @@ class GrpcClientTest {
         EchoServer.answer(narrow.held.take());
         assertThat(each.get()).isEqualTo("late");
       }
-      assertThat(it.values("gRPC calls in flight per channel")).containsExactly(1L, 1L, 2L, 3L);
+      assertThat(it.values("gRPC calls in flight per channel")).containsExactly(1.0, 1.0, 2.0, 3.0);
     }
   }
 

@@ -1,18 +1,22 @@
 package io.orcastrike.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import example.EchoLoad;
 import io.grpc.CallOptions;
 import io.grpc.ServerCall;
+import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.internal.time.FreezeProofClock;
@@ -23,6 +27,7 @@ import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.TestSwarm;
@@ -35,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.jar.JarEntry;
@@ -78,6 +84,91 @@ class GrpcRunTest {
       assertThat(report.errors())
           .extracting(group -> group.key().status(), ErrorGroup::count)
           .containsExactly(tuple(14, (long) server.peers.size()));
+      assertThat(report.measured().statuses())
+          .isEqualTo(Map.of("UNAVAILABLE", (long) server.peers.size()));
+      assertThat(report.measured().timeouts()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void timesTheFirstMessageFromWhenTheArrivalWasDue(boolean byStub) throws Exception {
+    LoadProfile queue =
+        LoadProfile.arrivalRate(Rate.perSecond(2))
+            .hold(Duration.ofSeconds(2))
+            .maxInFlight(1, ArrivalRate.WhenFull.QUEUE);
+    Stats all =
+        measure(
+            queue,
+            (channel, it) -> {
+              if (byStub) {
+                readAll(channel.step("news"), "a OK");
+              } else {
+                channel.step("news").stream(EchoServer.DOWN, "a").step("a").await("a"::equals);
+              }
+              it.pause(
+                  Duration.ofMillis(it.number() == 0 ? 1_300 : 0)); // the next is due after 500 ms
+            });
+
+    assertThat(all.step("news > first message").max().orElseThrow())
+        .isGreaterThan(Duration.ofMillis(790));
+  }
+
+  @Test
+  void reportsStatusesSizesAndTimeouts() throws Exception {
+    Stats all =
+        measure(
+            LoadProfile.iterations(1),
+            (channel, it) -> {
+              ClientCalls.blockingUnaryCall(
+                  channel.step("one"), EchoServer.UNARY, CallOptions.DEFAULT, "four OK");
+              readAll(channel.step("many"), "ab cde OK");
+              assertThatRuntimeException()
+                  .isThrownBy(
+                      () ->
+                          readAll(channel.step("none").expect(Status.Code.NOT_FOUND), "NOT_FOUND"));
+              CallOptions brief = CallOptions.DEFAULT.withDeadlineAfter(Duration.ofMillis(50));
+              ClientCalls.blockingUnaryCall(channel.step("late"), EchoServer.UNARY, brief, "hold");
+            });
+
+    assertThat(all.statuses())
+        .isEqualTo(Map.of("OK", 2L, "NOT_FOUND", 1L, "DEADLINE_EXCEEDED", 1L));
+    assertThat(List.of(all.step("one"), all.step("many")))
+        .extracting(Stats::sentBytes, Stats::receivedBytes)
+        .containsExactly(tuple(7L, 4L), tuple(9L, 5L));
+    assertThat(all.failed()).isOne();
+    assertThat(all.timeouts()).isOne();
+  }
+
+  private static void readAll(GrpcChannel channel, String words) {
+    ClientCalls.blockingServerStreamingCall(channel, EchoServer.DOWN, CallOptions.DEFAULT, words)
+        .forEachRemaining(message -> {});
+  }
+
+  private interface Body {
+    void run(GrpcChannel channel, Iteration it) throws Exception;
+  }
+
+  private static Stats measure(LoadProfile load, Body body) throws Exception {
+    class Load implements LoadTest {
+      private GrpcClient grpc;
+
+      @Override
+      public Plan plan(Parameters parameters) {
+        return Plan.named("calls")
+            .load("load", load)
+            .scenario("call", it -> body.run(grpc.channel(it), it))
+            .build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        grpc = GrpcClient.to(drone.parameters().text("target")).plaintext().open(drone);
+      }
+    }
+    try (EchoServer server = new EchoServer();
+        Run run = local(Load::new).parameter("target", server.target()).start()) {
+      return run.await().measured();
     }
   }
 

@@ -157,7 +157,8 @@ public final class AccessToken {
           new FutureTask<>(
               () -> {
                 try {
-                  return client.sharedRequest("POST " + endpoint.shown(), () -> requestToken(last));
+                  return client.sharedRequest(
+                      "POST " + endpoint.shown(), () -> requestToken(last, client));
                 } finally {
                   answeredAt = nanos.getAsLong();
                 }
@@ -174,11 +175,22 @@ public final class AccessToken {
   }
 
   /** Requests a token, trying the refresh token first if there is one. */
-  private Grant requestToken(@Nullable Grant last) throws IOException, InterruptedException {
+  private Grant requestToken(@Nullable Grant last, ClientIteration client)
+      throws IOException, InterruptedException {
+    StepTimings parts = new StepTimings();
+    try {
+      return requestToken(last, parts);
+    } finally {
+      parts.reportResponseTo(client);
+    }
+  }
+
+  private Grant requestToken(@Nullable Grant last, StepTimings parts)
+      throws IOException, InterruptedException {
     if (last != null && last.refresh() != null) {
       try {
         return endpoint.requestToken(
-            Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()));
+            Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()), parts);
       } catch (IOException e) {
         if (e.getCause() instanceof HttpTimeoutException) {
           throw e;
@@ -186,6 +198,6 @@ public final class AccessToken {
         // It may be expired or already used: fall back to credentials.
       }
     }
-    return endpoint.requestToken(form);
+    return endpoint.requestToken(form, parts);
   }
 }

@@ -46,6 +46,10 @@ final class EventSource implements EventReader.Listener {
   private final EventCall connection;
   private final String name;
   private final long begin = System.nanoTime();
+
+  /** When the call was due. The times of events count from then; time limits count from begin. */
+  private final long dueAt;
+
   private final Gaps gaps;
 
   /** Completes at the end of the load, if the stream is held or ends with it. */
@@ -79,7 +83,8 @@ final class EventSource implements EventReader.Listener {
   EventSource(HttpCall call, Route route, String target) {
     this.call = call;
     this.name = Objects.requireNonNullElse(call.step(), route.name());
-    this.gaps = new Gaps(name, "event", begin);
+    this.dueAt = begin - call.user().iteration().forClient().stepDelay().toNanos();
+    this.gaps = new Gaps(name, "event", dueAt);
     this.state =
         new ConversationState<>(
             call.user().iteration(),
@@ -137,7 +142,7 @@ final class EventSource implements EventReader.Listener {
       return;
     }
     gaps.arrived(state.recorder(), nanos);
-    Event event = new Event(type, data, id, begin, nanos, call.user().http().settings().json());
+    Event event = new Event(type, data, id, dueAt, nanos, call.user().http().settings().json());
     long size = (long) OVERHEAD + type.length() + data.length() + id.length();
     try {
       if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
@@ -431,7 +436,7 @@ final class EventSource implements EventReader.Listener {
   /** Records the stream's time, unless that only reflects the length of the load. */
   private void recordStream(long nanos, @Nullable IOException cause) {
     if (followed == null && !state.isKept()) {
-      state.iteration().forClient().recordPhase(name, "stream", begin, nanos, cause);
+      state.iteration().forClient().recordPhase(name, "stream", dueAt, nanos, cause);
     }
   }
 

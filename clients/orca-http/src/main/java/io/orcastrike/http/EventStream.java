@@ -22,9 +22,9 @@ import java.util.NoSuchElementException;
  * }
  * }</pre>
  *
- * <p>Records three sub-steps of the call's step: {@code first event} and {@code stream}, both from
- * the start of the call, and {@code event gap}. A stream that is held, kept or ends with the load
- * has no sub-step {@code stream}, and need not have an event.
+ * <p>Records three phases of the call's request: {@code first event} and {@code stream}, which both
+ * begin as the request's time does, and {@code event gap}. A stream that is held, kept or ends with
+ * the load has no phase {@code stream}, and need not have an event.
  *
  * <p>Unread events are kept up to 10 MB, or a higher {@code maxBody}, at 100 bytes extra each. Then
  * the oldest are dropped and counted. Once the test has called {@link #hasNext}, the server is held
@@ -79,7 +79,10 @@ public final class EventStream implements Conversation<EventStream.Event> {
       return id;
     }
 
-    /** Returns the time from the start of the call until it arrived. */
+    /**
+     * Returns the time from the start of the call until it arrived. If the call is an arrival's
+     * first request, it counts from when the arrival was due.
+     */
     public Duration elapsed() {
       return Duration.ofNanos(arrival - begin);
     }

@@ -192,7 +192,7 @@ public final class HttpBuilder {
   /**
    * Lets the iteration go on after a bad status, a failed requirement, a timeout or a broken
    * connection. The call counts as failed, and returns a response instead of throwing, whose {@link
-   * Response#failed} is true. The iteration and the groups around the call do not fail.
+   * Response#failed} is true. The iteration does not fail, but the groups around the call do.
    *
    * <p>A call still throws if it opens an event stream or a WebSocket, is {@linkplain
    * Http#unmeasured unmeasured}, or is part of a ledger's write. So does one that is interrupted,

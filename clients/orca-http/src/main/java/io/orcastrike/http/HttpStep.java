@@ -2,7 +2,6 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.client.RequestDetails;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,24 +74,20 @@ final class HttpStep {
 
   private void request() throws Exception {
     ClientIteration client = iteration.forClient();
+    StepTimings parts = exchange.parts();
     client.request(
         name,
         () -> {
           client.stepTimeout(call.timeouts().whole());
-          client.describe(this::details);
-          exchangeUnlessCancelled();
-          exchange.parts().endStep(iteration);
+          client.describe(() -> parts.details(route.hop(target, false).address().url()));
+          try {
+            exchangeUnlessCancelled();
+          } finally {
+            parts.reportResponseTo(client);
+          }
+          parts.endStep(iteration);
           return true;
         });
-  }
-
-  private RequestDetails details() {
-    Response received = response;
-    return exchange
-        .parts()
-        .details(
-            route.hop(target, false).address().url(),
-            received == null ? "" : Integer.toString(received.status()));
   }
 
   /** Reconnects an event stream. An attempt that the stream will repeat is no failed request. */
@@ -108,7 +103,17 @@ final class HttpStep {
       }
       failure = e;
     }
-    iteration.forClient().recordRequest(name, begin, System.nanoTime(), failure);
+    StepTimings parts = exchange.parts();
+    iteration
+        .forClient()
+        .recordRequest(
+            name,
+            begin,
+            System.nanoTime(),
+            failure,
+            parts.status(),
+            parts.sentBytes(),
+            parts.receivedBytes());
     if (failure != null) {
       throw failure;
     }
@@ -148,8 +153,9 @@ final class HttpStep {
     }
     if (call.loadsResources(received)) {
       long begin = System.nanoTime();
-      IOException failure = new PageResources(call.user(), received).load();
-      exchange.parts().resources(System.nanoTime() - begin, failure);
+      PageResources resources = new PageResources(call.user(), received);
+      IOException failure = resources.load();
+      exchange.parts().resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
       iteration.check("resources loaded", failure == null);
     }
   }

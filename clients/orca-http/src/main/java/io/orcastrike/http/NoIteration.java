@@ -95,7 +95,14 @@ final class NoIteration implements Iteration, ClientIteration {
   public void recordRequest(String name, Duration took) {}
 
   @Override
-  public void recordRequest(String name, long begin, long end, @Nullable Throwable failure) {}
+  public void recordRequest(
+      String name,
+      long begin,
+      long end,
+      @Nullable Throwable failure,
+      String status,
+      long sentBytes,
+      long receivedBytes) {}
 
   @Override
   public void recordPhase(String request, String phase, Duration took) {}
@@ -108,13 +115,24 @@ final class NoIteration implements Iteration, ClientIteration {
   public void count(String counter, long amount) {}
 
   @Override
-  public void record(String distribution, long value) {}
+  public void record(String distribution, double value) {}
+
+  @Override
+  public void record(String share, boolean value) {}
 
   @Override
   public void stepTimeout(Duration timeout) {}
 
   @Override
   public void stepEnded(Duration ago) {}
+
+  @Override
+  public Duration stepDelay() {
+    return Duration.ZERO;
+  }
+
+  @Override
+  public void responded(String status, long sentBytes, long receivedBytes) {}
 
   @Override
   public void trace(String id) {}

@@ -196,13 +196,16 @@ public final class OAuth {
   /**
    * Asks for a token.
    *
+   * @param parts receives the response's status and the sizes of the bodies
    * @throws IOException if none is granted; includes the endpoint's response
    */
-  Grant requestToken(Map<String, String> form) throws IOException, InterruptedException {
-    WireResponse reply;
+  Grant requestToken(Map<String, String> form, StepTimings parts)
+      throws IOException, InterruptedException {
+    PhaseTimings timings = new PhaseTimings();
+    WireResponse reply = null;
     byte[] json;
     try (WireResponse received =
-        http.connections().exchange(endpoint.origin(), request(form), new PhaseTimings())) {
+        http.connections().exchange(endpoint.origin(), request(form), timings)) {
       reply = received;
       json = new DecodedBody(received, "POST " + shown()).keep(MAX_BYTES).bytes();
     } catch (IOException e) {
@@ -210,6 +213,8 @@ public final class OAuth {
         throw new CancellationException("the HTTP client is closed");
       }
       throw new IOException("token endpoint %s failed: %s".formatted(shown(), e.getMessage()), e);
+    } finally {
+      parts.add(timings, reply);
     }
     String token = reply.status() / 100 == 2 ? accessToken(json) : null;
     if (token == null || token.isEmpty()) {

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ final class PageResources {
   private final ResourceCache cache;
   private final HtmlDocument page;
   private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicLong receivedBytes = new AtomicLong();
 
   PageResources(HttpUser user, Response page) {
     this.user = user;
@@ -87,6 +89,11 @@ final class PageResources {
     }
     user.iteration().count("http resources", requests.get());
     return failures.isEmpty() ? null : new IOException(describe(failures));
+  }
+
+  /** Returns the size of the bodies that were loaded. */
+  long receivedBytes() {
+    return receivedBytes.get();
   }
 
   private static String describe(List<String> failures) {
@@ -173,7 +180,13 @@ final class PageResources {
     Route route =
         user.http().route("GET", new RequestAddress(address.origin(), "/{resource}").url());
     requests.incrementAndGet();
-    Response response = new RedirectingExchange(call, route, address.target()).run();
+    RedirectingExchange exchange = new RedirectingExchange(call, route, address.target());
+    Response response;
+    try {
+      response = exchange.run();
+    } finally {
+      receivedBytes.addAndGet(exchange.parts().receivedBytes());
+    }
     StoredResponse received =
         new StoredResponse(response.status(), response::headers, stored, cookies, Instant.now());
     cache.put(address, received);

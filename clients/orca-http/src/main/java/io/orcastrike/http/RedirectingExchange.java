@@ -113,14 +113,11 @@ final class RedirectingExchange {
         iteration.exchange(() -> Transcript.of(request, origin, timings) + e);
         throw user.http().streams().explained(e);
       } finally {
-        parts.add(timings);
+        parts.add(timings, received);
         user.http().count(Traffic.REQUESTS, 1L + timings.retried());
         if (timings.unanswered() > 0) {
           user.http().count(Traffic.UNANSWERED, timings.unanswered());
         }
-        long bytes = received == null ? 0 : received.bytesRead();
-        parts.received(bytes);
-        user.http().count(Traffic.BYTES_RECEIVED, bytes);
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
         iteration.sent(isSafe, times, id -> mayContain(request, id));
       }

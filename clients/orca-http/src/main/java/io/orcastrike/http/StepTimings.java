@@ -1,20 +1,27 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase timings and sizes of a step, summed over its redirects.
+ * The phase timings and sizes of a step, summed over its redirects, and its last status.
  *
  * <p>Used by one thread.
  */
 final class StepTimings {
   private static final long NONE = -1;
+
+  /** The text of each status, so that no call has to create one. */
+  private static final String[] STATUSES =
+      IntStream.range(0, 1_000).mapToObj(Integer::toString).toArray(String[]::new);
 
   private long wait = NONE;
   private long connect = NONE;
@@ -25,12 +32,13 @@ final class StepTimings {
   private long resources = NONE;
   private @Nullable IOException resourcesFailure;
   private @Nullable PhaseTimings last;
+  private String status = "";
   private long sentBytes;
   private long receivedBytes;
   private int retries;
   private int failedAddresses;
 
-  void add(PhaseTimings timings) {
+  void add(PhaseTimings timings, @Nullable WireResponse response) {
     wait = sum(wait, timings.waited());
     connect = sum(connect, timings.connect());
     tls = sum(tls, timings.tls());
@@ -38,7 +46,9 @@ final class StepTimings {
     firstByte = sum(firstByte, timings.firstByte());
     body = sum(body, timings.body());
     last = timings;
+    status = response == null ? "" : STATUSES[response.status()];
     sentBytes += timings.sentBytes();
+    receivedBytes += response == null ? 0 : response.bytesRead();
     retries += timings.retried();
     failedAddresses += timings.failedAddresses();
   }
@@ -47,9 +57,10 @@ final class StepTimings {
     return one < 0 ? other : other < 0 ? one : one + other;
   }
 
-  /** Records how long the page's resources took to load, and what failed. */
-  void resources(long nanos, @Nullable IOException failure) {
+  /** Records how long the page's resources took to load, their size, and what failed. */
+  void resources(long nanos, long bytes, @Nullable IOException failure) {
     resources = nanos;
+    receivedBytes += bytes;
     resourcesFailure = failure;
   }
 
@@ -61,20 +72,28 @@ final class StepTimings {
     }
   }
 
-  void received(long count) {
-    receivedBytes += count;
+  /** Reports the status and the sizes from within the step. */
+  void reportResponseTo(ClientIteration client) {
+    client.responded(status, sentBytes, receivedBytes);
   }
 
-  RequestDetails details(String url, String status) {
+  /** Returns the status of the last exchange; empty if it had no response. */
+  String status() {
+    return status;
+  }
+
+  long sentBytes() {
+    return sentBytes;
+  }
+
+  long receivedBytes() {
+    return receivedBytes;
+  }
+
+  RequestDetails details(String url) {
     long connecting = Math.max(0, sum(connect, tls));
     long untilAnswer = firstByte < 0 ? 0 : sum(sum(wait, connecting), sum(send, firstByte));
-    return new RequestDetails(
-        url,
-        status,
-        sentBytes,
-        receivedBytes,
-        Duration.ofNanos(connecting),
-        Duration.ofNanos(untilAnswer));
+    return new RequestDetails(url, Duration.ofNanos(connecting), Duration.ofNanos(untilAnswer));
   }
 
   int retries() {

@@ -84,7 +84,7 @@ class ChatRecipeTest {
     assertThat(mean(report, "chat > TPOT") * 9 / 4)
         .isCloseTo(mean(report, "chat > ITL"), withinPercentage(5));
     assertThat(report.distributions().get("tokens per second").max().orElseThrow())
-        .isBetween(1L, 26L);
+        .isBetween(1.0, 26.0);
     assertThat(report.thresholds())
         .filteredOn(each -> each.expression().matches(".*(TTFT|TPOT|ITL|tokens).*"))
         .hasSize(4)
@@ -97,7 +97,7 @@ class ChatRecipeTest {
     RunReport report = run("mute");
     OrcaAssertions.assertThat(report).doesNotHaveVerdict(Verdict.PASSED).hasError("has a token");
     assertThat(report.totals().succeeded()).isZero();
-    assertThat(report.series()).noneMatch(each -> each.key().step().endsWith("TTFT"));
+    assertThat(report.measured().step("chat > TTFT").count()).isZero();
   }
 
   @Test
@@ -116,13 +116,7 @@ class ChatRecipeTest {
   }
 
   private static double mean(RunReport report, String step) {
-    return report.series().stream()
-        .filter(each -> each.key().step().equals(step))
-        .findFirst()
-        .orElseThrow()
-        .judged()
-        .mean()
-        .orElseThrow();
+    return report.measured().step(step).times().mean().orElseThrow();
   }
 
   private static RunReport run(String model) throws Exception {

@@ -39,7 +39,7 @@ class ContinueOnFailureTest {
   }
 
   @Test
-  void returnsABadStatusAndFailsOnlyItsRequest() throws Exception {
+  void returnsABadStatusAndFailsItsRequestAndItsGroup() throws Exception {
     Response response =
         it.step("group", () -> user.step("busy").check(HttpCheck.status(200)).get("/busy"));
 
@@ -47,7 +47,7 @@ class ContinueOnFailureTest {
     assertThat(response.status()).isEqualTo(503);
     assertThat(response.text()).isEqualTo("later");
     assertThat(response.failure()).containsInstanceOf(HttpStatusException.class);
-    assertThat(it.failedSteps()).containsExactly("busy");
+    assertThat(it.failedSteps()).containsExactly("busy", "group");
     assertThat(it.failedChecks()).containsExactly("busy: status");
   }
 

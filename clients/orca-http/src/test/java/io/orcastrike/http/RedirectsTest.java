@@ -58,9 +58,8 @@ class RedirectsTest {
   }
 
   @Test
-  void countsEveryRequestAndTheBytesOfItsResponse() throws Exception {
+  void countsEveryRequest() throws Exception {
     redirect("/a", 302, "/b");
-    target.on("/b", exchange -> Target.answer(exchange, 200, "x".repeat(70_000)));
     FakeDrone drone = new FakeDrone();
 
     try (Http counted = Protocol.to(target.url()).sharedConnections(1).open(drone)) {
@@ -68,10 +67,7 @@ class RedirectsTest {
       counted.user(it).request().discardBody().get("/b");
     }
 
-    assertThat(drone.counters())
-        .containsEntry("http requests", (long) target.asked().size())
-        .hasEntrySatisfying(
-            "http bytes received", bytes -> assertThat(bytes).isBetween(140_000L, 140_100L));
+    assertThat(drone.counters()).containsEntry("http requests", (long) target.asked().size());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Conversation;
@@ -67,6 +68,7 @@ class VerdictsTest {
         .extracting(ConnectionResult::opened, ConnectionResult::ended, ConnectionResult::lost)
         .hasSize(5)
         .containsOnly(tuple(4L, 0L, 0L));
+    assertThat(report.measured().statuses()).containsExactly(entry("101", 8L), entry("200", 8L));
     assertThat(servers.records()).hasSize(20).filteredOn("goodbye"::equals).hasSize(8);
     assertThat(report.counters())
         .doesNotContainKeys("websocket holds ended early", "grpc holds ended early")
@@ -77,13 +79,13 @@ class VerdictsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "WEBSOCKET, 3, 60, FAILED",
-    "WEBSOCKET, 3, 61, PASSED",
+    "WEBSOCKET, 3, 59, FAILED",
+    "WEBSOCKET, 3, 60, PASSED",
     "STOMP,     2,  4, PASSED",
     "SSE,       3,  4, FAILED",
     "GRPC,      3,  4, FAILED"
   })
-  void failsFromFivePercentAndThreeLossesEvenIfNoIterationFails(
+  void failsAboveFivePercentAndFromThreeLossesEvenIfNoIterationFails(
       Protocol protocol, long lost, long opened, Verdict verdict) throws Exception {
     Semaphore turn = new Semaphore(1); // so that the newest peer is the user's own
     RunReport report =
@@ -154,9 +156,9 @@ class VerdictsTest {
   @Tag("machine") // a pause of the JVM would excuse the silence
   void failsThresholdsOnTheSilenceBeforeTheEnd() throws Exception {
     Threshold[] gaps = {
-      Metric.max("SSE").step("news > event gap").below(ofMillis(400)),
-      Metric.max("SSE_HTTP2").step("news > event gap").below(ofMillis(400)),
-      Metric.max("GRPC").step("news > message gap").below(ofMillis(400))
+      Metric.max().scenario("SSE").step("news > event gap").below(ofMillis(400)),
+      Metric.max().scenario("SSE_HTTP2").step("news > event gap").below(ofMillis(400)),
+      Metric.max().scenario("GRPC").step("news > message gap").below(ofMillis(400))
     };
     RunReport report =
         run(

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,11 @@ final class Connection implements WebSocketChannel.Events {
     End(Kind kind, int code, String reason, String message) {
       this(kind, code, reason, message, "", null);
     }
+
+    /** Returns a loss whose cause lets reports count it among the timeouts. */
+    static End timedOut(int code, String reason, String message) {
+      return new End(Kind.LOST, code, reason, message, "", new TimeoutException(message));
+    }
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -110,7 +116,7 @@ final class Connection implements WebSocketChannel.Events {
 
   void limitSilence(String awaited, Duration limit) {
     String why = "no %s or message for %s".formatted(awaited, Formats.duration(limit));
-    channel.onSilence(limit, () -> end(new End(Kind.LOST, LOST, why, "lost (code 1006): " + why)));
+    channel.onSilence(limit, () -> end(End.timedOut(LOST, why, "lost (code 1006): " + why)));
   }
 
   /** Sends a message. Blocks while the server is behind with reading. */
@@ -125,7 +131,7 @@ final class Connection implements WebSocketChannel.Events {
           return;
         }
         String why = "the server does not read";
-        end(new End(Kind.LOST, 0, why, "timed out after " + timeout() + " while sending: " + why));
+        end(End.timedOut(0, why, "timed out after " + timeout() + " while sending: " + why));
       } catch (ClosedChannelException e) {
         writeFailed = true; // the end says why
       }
@@ -289,7 +295,7 @@ final class Connection implements WebSocketChannel.Events {
       if (awaitsAnswer && !isEnded() && !listeners.isPaused()) {
         String goodbye = stomp == null ? "the close frame" : "STOMP DISCONNECT or the close frame";
         String message = "did not answer %s within %s".formatted(goodbye, timeout());
-        endNow(new End(Kind.LOST, LOST, "close not answered", message));
+        endNow(End.timedOut(LOST, "close not answered", message));
       } else if (!listeners.awaitIdle(deadline)) {
         failListener("closed, but its listeners did not finish within " + timeout(), null);
       }

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -144,7 +145,8 @@ class BrokenServerTest {
     try (Client client = new Client(serve(""), WebSockets.builder().timeout(ofMillis(200)));
         WebSocket socket = client.open("/")) {
       assertThatThrownBy(() -> socket.send(new byte[32 << 20]))
-          .hasMessageContaining("the server does not read");
+          .hasMessageContaining("the server does not read")
+          .hasCauseInstanceOf(TimeoutException.class);
     }
   }
 
@@ -152,7 +154,8 @@ class BrokenServerTest {
   void limitsClosingHandshake() throws Exception {
     try (Client client = new Client(serve(""), WebSockets.builder().timeout(ofMillis(100)))) {
       assertThatThrownBy(client.open("/")::close)
-          .hasMessageContaining("did not answer the close frame");
+          .hasMessageContaining("did not answer the close frame")
+          .hasCauseInstanceOf(TimeoutException.class);
     }
   }
 
@@ -163,7 +166,9 @@ class BrokenServerTest {
     try (Client client = new Client(serve(""), builder)) {
       WebSocket socket = client.open("/");
       Client.awaitEnd(socket);
-      assertThatThrownBy(socket::close).hasMessageContaining("no pong or message for 400 ms");
+      assertThatThrownBy(socket::close)
+          .hasMessageContaining("no pong or message for 400 ms")
+          .hasCauseInstanceOf(TimeoutException.class);
     }
   }
 

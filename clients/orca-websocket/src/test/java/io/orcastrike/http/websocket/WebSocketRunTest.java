@@ -67,7 +67,8 @@ class WebSocketRunTest {
     CountDownLatch listening = new CountDownLatch(USERS);
     try (TestSwarm swarm = TestSwarm.of(2, () -> new Broadcast(server, listening))) {
       RunReport report = swarm.test().start().await();
-      OrcaAssertions.assertThat(report).hasNoErrors().checkRate("reached").isEqualTo(0.8);
+      OrcaAssertions.assertThat(report).hasNoErrors();
+      assertThat(report.distributions().get("reached").mean()).hasValue(0.8);
       assertThat(report.thresholds())
           .extracting(each -> each.state().name())
           .contains("PASSED", "FAILED");
@@ -151,7 +152,7 @@ class WebSocketRunTest {
           .load("speaker", LoadProfile.iterations(1))
           .scenario("speak", this::speak)
           .threshold(Metric.percentileOf("delay ms", 99).below(30_000))
-          .threshold(Metric.checkRate("reached").above(0.99))
+          .threshold(Metric.share("reached").above(0.99))
           .build();
     }
 
@@ -183,7 +184,7 @@ class WebSocketRunTest {
         it.require("in time", all.await(30, TimeUnit.SECONDS));
       } finally {
         for (int i = 0; i < BROADCASTS; i++) {
-          it.check("reached", seen.contains(i));
+          it.record("reached", seen.contains(i));
         }
       }
     }

@@ -1,0 +1,286 @@
+package io.orcastrike.http;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.orcastrike.api.ArrivalRate.WhenFull;
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.fixtures.Checkout;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the result of a run says about HTTP calls, compared with what the server saw. */
+@Timeout(120)
+class HttpRunTest {
+  private final Target target = new Target();
+  private final AtomicLong served = new AtomicLong();
+  private Http http;
+
+  HttpRunTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    target.close();
+  }
+
+  @Test
+  void reportsTheStatusesAndSizesThatTheServerSaw() throws Exception {
+    serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
+    serve("/moved", 307, "elsewhere", "Location", "/orders");
+    serve("/orders", 201, "x".repeat(70_000));
+    serve("/limited", 429, "slow down");
+    serve("/late", 504, "Gateway Timeout");
+    serve("/page", 200, "<img src=/a.png><img src=/b.png>", "Content-Type", "text/html");
+    serve("/a.png", 200, "a".repeat(300));
+    serve("/b.png", 200, "b".repeat(5_000));
+
+    RunReport report =
+        run(
+            iterations(1),
+            it -> {
+              HttpUser user = http.user(it);
+              AccessToken token = http.oauth(target.url() + "/token", "shop", "secret").token();
+              user.step("order").bearer(token).json("[1, 2]").post("/moved");
+              user.step("discard").discardBody().get("/orders");
+              user.step("limited").acceptStatus(429).get("/limited");
+              user.step("page").withResources().get("/page");
+              user.step("late").get("/late");
+            });
+
+    Stats all = report.measured();
+    assertThat(all.statuses())
+        .containsExactly(entry("200", 2L), entry("201", 2L), entry("429", 1L), entry("504", 1L));
+    assertThat(all.failed()).isOne();
+    assertThat(all.timeouts()).isZero();
+    assertThat(all.receivedBytes()).isEqualTo(served.get());
+    assertThat(all.sentBytes())
+        .isEqualTo(target.asked().stream().mapToLong(each -> each.content().length).sum());
+    assertThat(all.step("order").sentBytes()).isEqualTo(2 * 6);
+    assertThat(all.step("page").receivedBytes()).isEqualTo(32 + 300 + 5_000);
+  }
+
+  @Test
+  void countsSilenceAsATimeoutButNotARefusal() throws Exception {
+    CountDownLatch ended = new CountDownLatch(1);
+    target.on("/silent", exchange -> await(ended));
+    RunReport report;
+    try {
+      report =
+          run(
+              iterations(1),
+              it -> {
+                HttpCall silent = http.user(it).step("silent").timeout(ofMillis(50));
+                assertThatIOException().isThrownBy(() -> silent.get("/silent"));
+                http.user(it).step("refused").get("http://127.0.0.1:1/");
+              });
+    } finally {
+      ended.countDown();
+    }
+
+    assertThat(report.measured().failed()).isEqualTo(2);
+    assertThat(report.measured().statuses()).isEmpty();
+    assertThat(report.measured().step("silent").timeouts()).isOne();
+    assertThat(report.measured().step("refused").timeouts()).isZero();
+  }
+
+  @Test
+  void countsEachRejectionInTheRecipeForRetriesAsFailed(@TempDir Path folder) throws Exception {
+    AtomicLong attempts = new AtomicLong();
+    target.on(
+        "/orders",
+        exchange -> {
+          int status = attempts.incrementAndGet() % 3 == 0 ? 201 : 429;
+          Target.answer(exchange, status, "", "Retry-After", "0");
+        });
+    try (URLClassLoader loader = compileRecipe(folder)) {
+      Method order = loader.loadClass("Recipe").getMethod("order", Iteration.class, HttpUser.class);
+      Body body = it -> it.step("buy", () -> order.invoke(null, it, http.user(it)));
+
+      RunReport report = run(iterations(4), body);
+
+      assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+      Stats all = report.measured();
+      assertThat(all.statuses()).containsExactly(entry("201", 4L), entry("429", 8L));
+      assertThat(all.count()).isEqualTo(attempts.get());
+      assertThat(all.failed()).isEqualTo(8);
+      assertThat(all.step("buy").failed()).isEqualTo(4);
+      assertThat(all.iterations().succeeded()).isEqualTo(4);
+
+      RunReport allowed =
+          run(iterations(4), body, errorRate().below(0.7), errorRate().iterations().below(0.01));
+
+      assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
+      assertThat(allowed.warnings())
+          .extracting(Notice::kind)
+          .contains(Notice.Kind.DEFAULT_THRESHOLD);
+    }
+  }
+
+  @Test
+  void countsEachCutStreamAsAFailedRequest() throws Exception {
+    target.on(
+        "/chat",
+        exchange -> {
+          byte[] event = "data: token\n\n".getBytes(UTF_8);
+          boolean isCut = target.asked().size() % 5 == 0;
+          exchange.getResponseHeaders().add("Content-Type", "text/event-stream");
+          exchange.sendResponseHeaders(200, event.length + (isCut ? 1 : 0));
+          exchange.getResponseBody().write(event);
+          exchange.getResponseBody().flush();
+        });
+
+    RunReport report =
+        run(
+            iterations(10),
+            it -> EventStreamTest.all(http.user(it).step("chat").events("POST", "/chat")),
+            errorRate().atMost(0));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.measured().failed()).isEqualTo(2);
+    assertThat(report.measured().statuses()).containsExactly(entry("200", 10L));
+  }
+
+  @Test
+  void reportsTheStatusOfEachReconnect() throws Exception {
+    target.on(
+        "/news",
+        exchange ->
+            Target.answer(
+                exchange,
+                target.asked().size() < 3 ? 200 : 503,
+                "retry: 1\ndata: a\n\n",
+                "Content-Type",
+                "text/event-stream"));
+
+    RunReport report =
+        run(
+            iterations(1),
+            it ->
+                EventStreamTest.all(
+                    http.user(it).step("news").events("GET", "/news").reconnects(5)));
+
+    assertThat(report.measured().statuses()).containsExactly(entry("200", 2L), entry("503", 1L));
+  }
+
+  @Test
+  void timesEventsFromWhenTheArrivalWasDue() throws Exception {
+    serve("/chat", 200, "data: token\n\n", "Content-Type", "text/event-stream");
+    Map<Long, Duration> elapsed = new ConcurrentHashMap<>();
+
+    RunReport report =
+        run(
+            arrivalRate(perSecond(2)).hold(ofSeconds(2)).maxInFlight(1, WhenFull.QUEUE),
+            it -> {
+              try (EventStream chat = http.user(it).step("chat").events("POST", "/chat")) {
+                elapsed.put(it.number(), chat.next().elapsed());
+              }
+              it.pause(ofMillis(it.number() == 0 ? 1_300 : 0)); // the next is due after 500 ms
+            });
+
+    assertThat(elapsed.get(1L)).isGreaterThan(ofMillis(790));
+    for (String step : List.of("chat", "chat > first event", "chat > stream")) {
+      assertThat(report.measured().step(step).max().orElseThrow()).isGreaterThan(ofMillis(790));
+    }
+  }
+
+  private void serve(String path, int status, String body, String... header) {
+    target.on(
+        path,
+        exchange -> {
+          served.addAndGet(body.length());
+          Target.answer(exchange, status, body, header);
+        });
+  }
+
+  private static void await(CountDownLatch latch) {
+    try {
+      latch.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static URLClassLoader compileRecipe(Path folder) throws IOException {
+    String page = Files.readString(Checkout.file("docs/http.md"));
+    int begin = page.indexOf("Response order(");
+    String source =
+        """
+        import static java.time.Duration.*;
+        import io.orcastrike.api.*;
+        import io.orcastrike.http.*;
+        public class Recipe { public static %s }
+        """
+            .formatted(page.substring(begin, page.indexOf("```", begin)));
+    Path file = Files.writeString(folder.resolve("Recipe.java"), source);
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", file.toString()))
+        .isZero();
+    return new URLClassLoader(new URL[] {folder.toUri().toURL()});
+  }
+
+  private interface Body {
+    void run(Iteration it) throws Exception;
+  }
+
+  private RunReport run(LoadProfile load, Body body, Threshold... limits) throws Exception {
+    class Load implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        Plan.Builder plan = Plan.named("http").load("load", load).scenario("call", body::run);
+        List.of(limits).forEach(plan::threshold);
+        return plan.build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).connectionsPerUser(2).open(drone);
+      }
+    }
+    try (Run run =
+        Orca.test(Load::new)
+            .jvmWarmUp(JvmWarmUp.NONE)
+            .maxLag(Duration.ofHours(1))
+            .clock(new FreezeProofClock())
+            .start()) {
+      return run.await();
+    }
+  }
+}
