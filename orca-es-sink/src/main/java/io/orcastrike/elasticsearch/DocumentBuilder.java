@@ -1,6 +1,5 @@
 package io.orcastrike.elasticsearch;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.result.Distribution;
@@ -57,15 +56,6 @@ final class DocumentBuilder {
       ObjectNode parent = parent(field + ".x");
       parent.set("ms", histogram(micros));
       putFigures(field, micros);
-    }
-    return this;
-  }
-
-  /** Copies a field's value, if any, to another field. */
-  DocumentBuilder putCopy(String from, String field) {
-    JsonNode there = parent(from).get(last(from));
-    if (there != null) {
-      parent(field).set(last(field), there);
     }
     return this;
   }

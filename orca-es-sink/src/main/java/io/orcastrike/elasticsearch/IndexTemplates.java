@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,10 +15,6 @@ final class IndexTemplates {
 
   /** Elasticsearch's own templates for metrics and logs have 100. */
   private static final int PRIORITY = 500;
-
-  /** The histogram fields. */
-  static final List<String> HISTOGRAMS =
-      List.of(Fields.RESPONSE_MS, Fields.SERVICE_MS, Fields.JUDGED_MS);
 
   private final String retention;
   private final Set<String> missing;
@@ -84,15 +79,12 @@ final class IndexTemplates {
   }
 
   private ObjectNode metrics() {
-    Mapping mapping =
-        common()
-            .type(Fields.TARGET_MEAN, "double")
-            .type(Fields.TARGET_MAX, "double")
-            .type(Fields.FINDING_SHARE, "double");
-    for (String histogram : HISTOGRAMS) {
-      mapping.type(histogram, Mapping.HISTOGRAM);
-    }
-    return mapping.properties();
+    return common()
+        .type(Fields.TARGET_MEAN, "double")
+        .type(Fields.TARGET_MAX, "double")
+        .type(Fields.FINDING_SHARE, "double")
+        .type(Fields.TIME_MS, Mapping.HISTOGRAM)
+        .properties();
   }
 
   private ObjectNode events() {

@@ -2,15 +2,11 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.Totals;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Creates the documents of intervals. */
@@ -29,53 +25,20 @@ final class IntervalDocuments {
   }
 
   private List<Document> of(DroneInterval drone) {
-    List<Document> documents = new ArrayList<>();
-    for (SeriesStats series : drone.series()) {
-      documents.add(series(drone, series));
-    }
+    DocumentBuilder common = putAgent(begin(Dataset.SERIES, drone), drone);
+    List<Document> documents =
+        new SeriesDocuments(
+                run, Dataset.SERIES, common, drone.process(), drone.number(), drone.part())
+            .of(drone.measured(), drone.warmUp());
     if (drone.closes()) {
       documents.add(health(drone));
     }
     return documents;
   }
 
-  private Document series(DroneInterval drone, SeriesStats series) {
-    DocumentBuilder body = begin(Dataset.SERIES, drone);
-    RunDocuments.putSeries(putAgent(body, drone), series.key());
-    putCount(body, series);
-    putTimes(body, series);
-    SeriesKey key = series.key();
-    return run.end(
-        Dataset.SERIES,
-        body,
-        drone.process(),
-        drone.number(),
-        key.workload(),
-        key.scenario(),
-        key.kind(),
-        key.parent(),
-        key.step(),
-        key.outcome(),
-        key.warmUp());
-  }
-
-  /** Puts a series' times, and copies those that thresholds evaluate to {@code orca.judged}. */
-  static void putTimes(DocumentBuilder body, SeriesStats series) {
-    body.putTimes(Fields.RESPONSE, series.response())
-        .putTimes(Fields.SERVICE, series.service())
-        .putCopy(series.key().hasResponseTimes() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
-  }
-
-  static void putCount(DocumentBuilder body, SeriesStats series) {
-    body.put(Fields.COUNT, series.count());
-    if (series.count() > 0) {
-      body.put("_doc_count", series.count());
-    }
-  }
-
   private Document health(DroneInterval drone) {
     DocumentBuilder body = putAgent(begin(Dataset.DRONE, drone), drone);
-    DroneInterval.Stats generator = drone.stats();
+    DroneInterval.DroneStats generator = drone.stats();
     generator
         .health()
         .ifPresent(
@@ -98,26 +61,26 @@ final class IntervalDocuments {
   private Document of(SwarmInterval swarm) {
     Interval interval = swarm.interval();
     double seconds = Math.max(1, interval.seconds());
-    Distribution requests = interval.requests();
     DocumentBuilder body =
         begin(Dataset.SWARM, swarm)
-            .put(Fields.RATE_TARGET, interval.target() / seconds)
+            .put(Fields.RATE_TARGET, interval.due() / seconds)
             .put(Fields.RATE_ACHIEVED, interval.started() / seconds)
-            .put(Fields.RATE_REQUESTS, (requests.count() + interval.failedRequests()) / seconds)
+            .put(
+                Fields.RATE_REQUESTS,
+                (interval.succeededRequests() + interval.failedRequests()) / seconds)
             .put(Fields.RATE_ERRORS, interval.failedRequests() / seconds)
-            .put(Fields.REQUESTS_SUCCEEDED, requests.count())
+            .put(Fields.REQUESTS_SUCCEEDED, interval.succeededRequests())
             .put(Fields.REQUESTS_FAILED, interval.failedRequests())
-            .putFigures(Fields.REQUESTS_RESPONSE, requests)
+            .putFigures(Fields.REQUESTS_TIME, interval.requestTimes())
             .put(Fields.USERS, interval.users())
-            .put(Fields.ITERATIONS_PLANNED, interval.target())
+            .put(Fields.ITERATIONS_PLANNED, interval.due())
             .put(Fields.ITERATIONS_STARTED, interval.started())
             .put(Fields.ITERATIONS_SUCCEEDED, interval.succeeded())
             .put(Fields.ITERATIONS_FAILED, interval.failed())
             .put(Fields.ITERATIONS_DROPPED, interval.dropped())
             .put(Fields.DRONES_TEAM, swarm.team())
             .put(Fields.DRONES_LOST, swarm.lost())
-            .putFigures(Fields.RESPONSE, interval.response())
-            .putFigures(Fields.SERVICE, interval.service());
+            .putFigures(Fields.ITERATIONS_TIME, interval.iterationTimes());
     return run.end(Dataset.SWARM, body, interval.fromSecond());
   }
 

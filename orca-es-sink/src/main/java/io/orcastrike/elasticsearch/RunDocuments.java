@@ -3,10 +3,8 @@ package io.orcastrike.elasticsearch;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.SeriesKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -84,26 +82,6 @@ final class RunDocuments {
   /** Begins a document at a given second of the run. */
   DocumentBuilder begin(Dataset dataset, long second) {
     return begin(dataset, info.startedAt().plusSeconds(second));
-  }
-
-  /** Puts the fields that identify a series. */
-  static DocumentBuilder putSeries(DocumentBuilder body, SeriesKey key) {
-    body.put(Fields.WORKLOAD, key.workload())
-        .put(Fields.SCENARIO, key.scenario())
-        .put(Fields.SERIES_KIND, key.kind().name().toLowerCase(Locale.ROOT))
-        .put(Fields.WARM_UP, key.warmUp())
-        .put(Fields.OUTCOME, key.outcome().name().toLowerCase(Locale.ROOT))
-        .put(
-            Fields.EVENT_OUTCOME,
-            switch (key.outcome()) {
-              case SUCCEEDED -> "success";
-              case FAILED -> "failure";
-              case INTERRUPTED -> "unknown";
-            });
-    if (!key.parent().isEmpty()) {
-      body.put(Fields.PARENT, key.parent());
-    }
-    return key.hasResponseTimes() ? body : body.put(Fields.STEP, key.step());
   }
 
   /** Finishes a document. The identity must be unique within the run and data stream. */

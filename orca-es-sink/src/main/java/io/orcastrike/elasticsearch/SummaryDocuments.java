@@ -10,8 +10,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
@@ -35,7 +34,10 @@ final class SummaryDocuments {
   List<Document> all() {
     List<Document> all = new ArrayList<>();
     all.add(whole());
-    report.series().forEach(series -> all.add(of(series)));
+    report.measured().children().forEach(scenario -> all.add(of(scenario)));
+    all.addAll(
+        new SeriesDocuments(run, Dataset.SUMMARY, begin(Datasets.SUMMARY_OF_SERIES), "series")
+            .of(report.measured(), report.warmUp()));
     report.connections().forEach(connections -> all.add(of(connections)));
     for (int i = 0; i < report.thresholds().size(); i++) {
       all.add(of(i, report.thresholds().get(i)));
@@ -55,7 +57,7 @@ final class SummaryDocuments {
   private Document whole() {
     Totals totals = report.totals();
     DocumentBuilder body =
-        begin(Datasets.SUMMARY_OF_RUN)
+        putRequests(begin(Datasets.SUMMARY_OF_RUN), report.measured())
             .put(Fields.EXIT_CODE, report.verdict().exitCode())
             .put(
                 Fields.REASONS,
@@ -93,22 +95,17 @@ final class SummaryDocuments {
     return lag.build();
   }
 
-  private Document of(SeriesStats series) {
-    DocumentBuilder body = RunDocuments.putSeries(begin(Datasets.SUMMARY_OF_SERIES), series.key());
-    body.put(Fields.COUNT, series.count());
-    IntervalDocuments.putTimes(body, series);
-    SeriesKey key = series.key();
-    return run.end(
-        Dataset.SUMMARY,
-        body,
-        "series",
-        key.workload(),
-        key.scenario(),
-        key.kind(),
-        key.parent(),
-        key.step(),
-        key.outcome(),
-        key.warmUp());
+  private Document of(Stats scenario) {
+    DocumentBuilder body =
+        begin(Datasets.SUMMARY_OF_SCENARIO).put(Fields.SCENARIO, scenario.name());
+    return run.end(Dataset.SUMMARY, putRequests(body, scenario), "scenario", scenario.name());
+  }
+
+  /** Puts the figures that cannot be added up from the series. */
+  private static DocumentBuilder putRequests(DocumentBuilder body, Stats requests) {
+    requests.errorRate().ifPresent(rate -> body.put(Fields.REQUESTS_ERROR_RATE, rate));
+    requests.throughput().ifPresent(rate -> body.put(Fields.REQUESTS_THROUGHPUT, rate));
+    return body.putFigures(Fields.REQUESTS_TIME, requests.times());
   }
 
   private Document of(ConnectionResult result) {

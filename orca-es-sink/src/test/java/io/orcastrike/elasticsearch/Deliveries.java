@@ -101,7 +101,8 @@ final class Deliveries {
         .number(from)
         .fromSecond(from)
         .toSecond(from + 10)
-        .series(report.series())
+        .measured(report.measured())
+        .warmUp(report.warmUp())
         .totals(drone.totals())
         .closes(true)
         .stats(

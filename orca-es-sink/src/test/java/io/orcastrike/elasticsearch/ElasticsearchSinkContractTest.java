@@ -53,7 +53,7 @@ class ElasticsearchSinkContractTest extends ResultSinkContract {
     assertThat(run.at("/orca/run/id").asText()).isEqualTo(report.info().runId());
     assertThat(run.at("/orca/verdict").asText()).isEqualToIgnoringCase(report.verdict().name());
     assertThat(run.at("/orca/iterations/planned").asLong()).isEqualTo(report.totals().planned());
-    assertThat(of(all, "/orca/summary/kind", "series")).hasSize(report.series().size());
+    assertThat(of(all, "/orca/summary/kind", "series")).hasSize(Series.documents(report));
     assertThat(of(all, "/orca/summary/kind", "threshold")).hasSize(report.thresholds().size());
     List<JsonNode> events = api.documents("logs-orca.event-" + namespace);
     assertThat(of(events, "/event/action", "error-total")).hasSize(report.errors().size());

@@ -221,7 +221,11 @@ class FaultsTest {
 
   @Test
   void rejectsSingleOversizedDocument() throws Exception {
-    server.maxBytes(10_000);
+    server.maxBytes(
+        everything.values().stream()
+            .mapToInt(each -> each.toString().length())
+            .max()
+            .orElseThrow());
     deliver();
     assertThat(sink.delivery().text()).contains("rejected", "http.max_content_length");
     assertThat(server.documents()).isNotEmpty().hasSizeLessThan(everything.size());

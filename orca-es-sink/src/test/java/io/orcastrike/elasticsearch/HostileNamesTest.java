@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,17 +91,18 @@ class HostileNamesTest {
     DistributionBuilder times = new DistributionBuilder();
     times.record(5_000);
     Distribution one = times.build();
-    List<SeriesStats> series = new ArrayList<>();
+    List<Stats> scenarios = new ArrayList<>();
     for (String name : NAMES) {
-      SeriesKey key = new SeriesKey(name, name, name, IterationOutcome.SUCCEEDED, false);
-      series.add(new SeriesStatsData(key, Distribution.EMPTY, one, 0));
+      Stats request = StatsData.builder(Stats.Kind.REQUEST, name).succeeded(1).times(one).build();
+      scenarios.add(StatsData.scenario(name, List.of(request)));
     }
     return List.of(
         DroneIntervalDataBuilder.builder()
             .name(SampleReports.HOSTILE)
             .process(SampleReports.HOSTILE)
             .toSecond(10)
-            .series(series)
+            .measured(StatsData.run(scenarios))
+            .warmUp(StatsData.NONE)
             .totals(Totals.ZERO)
             .closes(true)
             .stats(new DroneStatsData(one, one, Optional.of(new DroneHealthData(0.1, 0, 1)), 0))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.fixtures.ManualClock;
-import io.orcastrike.result.SeriesStats;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -74,8 +73,7 @@ class RealRunAgainTest {
     List<JsonNode> twice = run.api().documents("metrics-orca.series-" + other);
     assertThat(twice).hasSize(before("series"));
     assertThat(run.api().documents("metrics-orca.summary-" + other)).hasSize(before("summary"));
-    RealRunTest.assertSame(
-        run.report(), Merged.of(twice, "/orca/judged/ms", RealRunTest::key), SeriesStats::judged);
+    RealRunTest.assertSame(run.report(), Merged.of(twice, "/orca/time/ms", RealRunTest::key));
   }
 
   private static Map<String, Integer> sizes() {

@@ -8,23 +8,18 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -65,8 +60,7 @@ class RealRunTest {
   @Test
   void seriesCountsMatchReport() {
     String sources =
-        List.of("workload", "scenario", "series.kind", "parent", "step", "outcome", "warm_up")
-            .stream()
+        List.of("scenario", "series.kind", "parent", "step", "outcome", "warm_up").stream()
             .map(
                 name ->
                     "{\"%1$s\":{\"terms\":{\"field\":\"orca.%1$s\",\"missing_bucket\":true}}}"
@@ -90,8 +84,7 @@ class RealRunTest {
       documentCounts.put(key, bucket.get("doc_count").asLong());
     }
     Map<String, Long> expected =
-        report.series().stream()
-            .collect(Collectors.toMap(one -> key(one.key()), SeriesStats::count));
+        Series.of(report).stream().collect(Collectors.toMap(Series::key, Series::count));
     assertThat(expected).hasSizeGreaterThan(6);
     assertThat(counts).isEqualTo(expected);
     assertThat(documentCounts).isEqualTo(expected);
@@ -101,23 +94,10 @@ class RealRunTest {
     return key.isNull() ? "" : key.asText();
   }
 
-  private static String key(SeriesKey key) {
-    return String.join(
-        "|",
-        key.workload(),
-        key.scenario(),
-        key.kind().name().toLowerCase(Locale.ROOT),
-        key.parent(),
-        key.step(),
-        key.outcome().name().toLowerCase(Locale.ROOT),
-        "" + key.warmUp());
-  }
-
   static String key(JsonNode document) {
     JsonNode orca = document.get("orca");
     return String.join(
         "|",
-        orca.get("workload").asText(),
         orca.get("scenario").asText(),
         orca.at("/series/kind").asText(),
         orca.path("parent").asText(),
@@ -148,36 +128,26 @@ class RealRunTest {
 
   @Test
   void mergedBucketsMatchReportExactly() {
-    assertSame(Merged.of(series, "/orca/response/ms", RealRunTest::key), SeriesStats::response);
-    assertSame(Merged.of(series, "/orca/service/ms", RealRunTest::key), SeriesStats::service);
-    assertSame(Merged.of(series, "/orca/judged/ms", RealRunTest::key), SeriesStats::judged);
+    assertSame(report, Merged.of(series, "/orca/time/ms", RealRunTest::key));
   }
 
-  private static void assertSame(
-      Map<String, Distribution> merged, Function<SeriesStats, Distribution> expected) {
-    assertSame(report, merged, expected);
-  }
-
-  static void assertSame(
-      RunReport of,
-      Map<String, Distribution> merged,
-      Function<SeriesStats, Distribution> expected) {
-    for (SeriesStats one : of.series()) {
-      Distribution found = merged.getOrDefault(key(one.key()), Distribution.EMPTY);
-      assertThat(found).as(key(one.key())).isEqualTo(expected.apply(one));
-      assertThat(found.encoded()).isEqualTo(expected.apply(one).encoded());
+  static void assertSame(RunReport of, Map<String, Distribution> merged) {
+    for (Series one : Series.of(of)) {
+      Distribution found = merged.getOrDefault(one.key(), Distribution.EMPTY);
+      assertThat(found).as(one.key()).isEqualTo(one.times());
+      assertThat(found.encoded()).isEqualTo(one.times().encoded());
     }
   }
 
   @Test
   void droneBucketsMatchRecordedValues() {
     Map<String, Distribution> merged =
-        Merged.of(series, "/orca/service/ms", document -> document.at("/agent/id").asText());
+        Merged.of(series, "/orca/time/ms", document -> document.at("/agent/id").asText());
     Map<String, Distribution> expected = new HashMap<>();
     for (RecordedInterval interval : run.recorded()) {
       if (interval instanceof DroneInterval drone) {
-        for (SeriesStats one : drone.series()) {
-          expected.merge(drone.process(), one.service(), Distribution::plus);
+        for (Series one : Series.of(drone.measured(), drone.warmUp())) {
+          expected.merge(drone.process(), one.times(), Distribution::plus);
         }
       }
     }
@@ -187,11 +157,11 @@ class RealRunTest {
   @Test
   void documentFiguresMatchItsHistograms() {
     for (JsonNode document : series) {
-      Distribution own = Merged.of(List.of(document), "/orca/service/ms", any -> "").get("");
+      Distribution own = Merged.of(List.of(document), "/orca/time/ms", any -> "").get("");
       assertThat(own.count()).isEqualTo(document.at("/orca/count").asLong());
-      assertThat(document.at("/orca/service/p99_ms").asDouble() * 1_000)
+      assertThat(document.at("/orca/time/p99_ms").asDouble() * 1_000)
           .isCloseTo(own.percentile(99).orElseThrow(), Offset.offset(1e-6));
-      assertThat(document.at("/orca/service/max_ms").asDouble() * 1_000)
+      assertThat(document.at("/orca/time/max_ms").asDouble() * 1_000)
           .isCloseTo(own.max().orElseThrow(), Offset.offset(1e-6));
     }
   }
@@ -205,10 +175,11 @@ class RealRunTest {
   void swarmDocumentsCountEachRequestOnce() {
     List<JsonNode> swarm = documents("swarm");
     long succeeded =
-        report.series().stream()
-            .filter(one -> Set.of("page", "cart", "pay").contains(one.key().step()))
-            .filter(one -> one.key().outcome() == IterationOutcome.SUCCEEDED)
-            .mapToLong(SeriesStats::count)
+        Stream.of("page", "cart", "pay")
+            .mapToLong(
+                step ->
+                    report.measured().step(step).succeeded()
+                        + report.warmUp().step(step).succeeded())
             .sum();
 
     assertThat(swarm.stream().mapToLong(one -> one.at("/orca/requests/succeeded").asLong()).sum())
@@ -254,8 +225,8 @@ class RealRunTest {
     assertThat(run.at("/service/environment").asText()).isEqualTo("staging");
     List<JsonNode> ofSeries =
         all.stream().filter(one -> one.at("/orca/summary/kind").asText().equals("series")).toList();
-    assertThat(ofSeries).hasSameSizeAs(report.series());
-    assertSame(Merged.of(ofSeries, "/orca/judged/ms", RealRunTest::key), SeriesStats::judged);
+    assertThat(ofSeries).hasSameSizeAs(Series.of(report));
+    assertSame(report, Merged.of(ofSeries, "/orca/time/ms", RealRunTest::key));
   }
 
   @Test
@@ -291,7 +262,7 @@ class RealRunTest {
   @Test
   void histogramPercentilesMatchReport() {
     assumeTrue(run.histograms(), "the server has no histogram type: see ORCA_ES_URL");
-    for (SeriesStats one : report.series()) {
+    for (Series one : Series.of(report)) {
       JsonNode answer =
           api.aggregate(
               run.stream("series"),
@@ -300,21 +271,21 @@ class RealRunTest {
                 "filter":[{"term":{"orca.scenario":"%s"}},{"term":{"orca.outcome":"%s"}},
                           {"term":{"orca.warm_up":%s}},{"term":{"orca.series.kind":"%s"}}],
                 "%s":%s}},
-               "aggs":{"p":{"percentiles":{"field":"orca.judged.ms","percents":[50,99],
+               "aggs":{"p":{"percentiles":{"field":"orca.time.ms","percents":[50,99],
                  "hdr":{"number_of_significant_value_digits":3}}}}}}
               """
                   .formatted(
-                      one.key().scenario(),
-                      one.key().outcome().name().toLowerCase(Locale.ROOT),
-                      one.key().warmUp(),
-                      one.key().kind().name().toLowerCase(Locale.ROOT),
-                      one.key().hasResponseTimes() ? "must_not" : "must",
-                      one.key().hasResponseTimes()
+                      one.scenario(),
+                      one.outcome(),
+                      one.warmUp(),
+                      one.kind(),
+                      one.step().isEmpty() ? "must_not" : "must",
+                      one.step().isEmpty()
                           ? "{\"exists\":{\"field\":\"orca.step\"}}"
-                          : "{\"term\":{\"orca.step\":\"%s\"}}".formatted(one.key().step())));
-      if (!one.judged().isEmpty()) {
+                          : "{\"term\":{\"orca.step\":\"%s\"}}".formatted(one.step())));
+      if (!one.times().isEmpty()) {
         for (double percent : List.of(50.0, 99.0)) {
-          double expected = one.judged().percentile(percent).orElseThrow() / 1e3;
+          double expected = one.times().percentile(percent).orElseThrow() / 1e3;
           assertThat(answer.at("/one/p/values/" + percent).asDouble())
               .as("p%s of %s", percent, one.key())
               .isCloseTo(expected, Offset.offset(expected * 0.002));

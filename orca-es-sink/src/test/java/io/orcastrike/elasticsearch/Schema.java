@@ -51,7 +51,7 @@ public final class Schema {
     add(Datasets.SWARM, LONG, Fields.USERS, Fields.INTERVAL_MS);
     add(Datasets.SWARM, LONG, Fields.DRONES_TEAM, Fields.DRONES_LOST);
     iterations(Datasets.SWARM);
-    figures(Datasets.SWARM, Fields.REQUESTS_RESPONSE, Fields.RESPONSE, Fields.SERVICE);
+    figures(Datasets.SWARM, Fields.REQUESTS_TIME, Fields.ITERATIONS_TIME);
 
     add(Datasets.DRONE, KEYWORD, Fields.AGENT_ID, Fields.AGENT_NAME);
     add(Datasets.DRONE, DOUBLE, Fields.CPU_SHARE, Fields.GC_SHARE);
@@ -65,7 +65,8 @@ public final class Schema {
 
     series(Datasets.SUMMARY);
     iterations(Datasets.SUMMARY);
-    figures(Datasets.SUMMARY, Fields.LAG);
+    figures(Datasets.SUMMARY, Fields.LAG, Fields.REQUESTS_TIME);
+    add(Datasets.SUMMARY, DOUBLE, Fields.REQUESTS_ERROR_RATE, Fields.REQUESTS_THROUGHPUT);
     add(Datasets.SUMMARY, KEYWORD, Fields.SUMMARY_KIND, Fields.VERDICT, Fields.SEED);
     add(Datasets.SUMMARY, KEYWORD, Fields.THRESHOLD, Fields.THRESHOLD_STATE);
     add(Datasets.SUMMARY, BOOLEAN, Fields.COMPLETE);
@@ -112,13 +113,19 @@ public final class Schema {
   private Schema() {}
 
   private static void series(String dataset) {
-    add(dataset, KEYWORD, Fields.WORKLOAD, Fields.SCENARIO, Fields.STEP);
+    add(dataset, KEYWORD, Fields.SCENARIO, Fields.STEP, Fields.RESPONSES_STATUS);
     add(dataset, KEYWORD, Fields.SERIES_KIND, Fields.PARENT);
     add(dataset, KEYWORD, Fields.EVENT_OUTCOME, Fields.OUTCOME);
     add(dataset, BOOLEAN, Fields.WARM_UP);
-    add(dataset, LONG, Fields.COUNT);
-    add(dataset, HISTOGRAM, Fields.RESPONSE_MS, Fields.SERVICE_MS, Fields.JUDGED_MS);
-    figures(dataset, Fields.RESPONSE, Fields.SERVICE, Fields.JUDGED);
+    add(
+        dataset,
+        LONG,
+        Fields.COUNT,
+        Fields.RESPONSES_COUNT,
+        Fields.BYTES_SENT,
+        Fields.BYTES_RECEIVED);
+    add(dataset, HISTOGRAM, Fields.TIME_MS);
+    figures(dataset, Fields.TIME);
   }
 
   private static void targetMetric(String dataset) {

@@ -286,7 +286,7 @@ class SecuredNodeTest {
     assertThat(sink.delivery().text()).startsWith(there + " documents");
     assertThat(node.api().documents("metrics-orca.swarm-" + namespace)).hasSize(2);
     assertThat(node.api().documents("metrics-orca.series-" + namespace))
-        .hasSize(2 * REPORT.drones().size() * REPORT.series().size());
+        .hasSize(2 * REPORT.drones().size() * Series.documents(REPORT));
     assertThat(node.api().documents("logs-orca.event-" + namespace, "event.action:run-ended"))
         .hasSize(1);
   }

@@ -68,7 +68,7 @@ class SetupTest {
     String mapped =
         api.get("/_index_template/orca-metrics")
             .at("/index_templates/0/index_template/template/mappings/properties/orca/properties")
-            .at("/response/properties/ms/type")
+            .at("/time/properties/ms/type")
             .asText();
     assertThat(mapped).isEqualTo(histograms ? "histogram" : "object");
     // The one that this build brings has none.
@@ -77,12 +77,15 @@ class SetupTest {
 
   @Test
   void writesSameDocumentsWithoutHistogramSupport() {
-    List<JsonNode> series = api.documents("metrics-orca.series-" + namespace);
+    List<JsonNode> series =
+        api.documents("metrics-orca.series-" + namespace).stream()
+            .filter(document -> document.get("orca").has("outcome"))
+            .toList();
     assertThat(series).isNotEmpty();
     for (JsonNode document : series) {
-      assertThat(document.at("/orca/service/ms/values")).isNotEmpty();
-      assertThat(document.at("/orca/service/ms/counts"))
-          .hasSameSizeAs(document.at("/orca/service/ms/values"));
+      assertThat(document.at("/orca/time/ms/values")).isNotEmpty();
+      assertThat(document.at("/orca/time/ms/counts"))
+          .hasSameSizeAs(document.at("/orca/time/ms/values"));
     }
   }
 
@@ -102,11 +105,11 @@ class SetupTest {
     assertType("series", "event.outcome", "keyword");
     assertType("series", "agent.id", "keyword");
     assertType("series", "orca.interval.ms", "long");
-    assertType("series", "orca.response.p99_ms", "double");
+    assertType("series", "orca.time.p99_ms", "double");
     assertType("series", "@timestamp", "date");
     assertType("swarm", "orca.rate.achieved", "double");
     assertType("swarm", "orca.users.active", "long");
-    assertType("swarm", "orca.response.p50_ms", "double");
+    assertType("swarm", "orca.requests.time.p50_ms", "double");
     assertType("drone", "orca.drone.cpu_share", "double");
     assertType("drone", "orca.drone.lag.p99_ms", "double");
     assertType("summary", "orca.verdict", "keyword");

@@ -287,15 +287,18 @@ public final class OrcaRunner {
     lines.add(
         String.format(
             Locale.ROOT,
-            "iterations: %,d succeeded, %,d failed",
+            "iterations: %,d succeeded, %,d failed%s",
             report.totals().succeeded(),
-            report.totals().failed()));
+            report.totals().failed(),
+            report.warmUp().iterations().count() > 0 ? ", including the warm-up" : ""));
     if (!isSmoke()) {
       report
           .thresholds()
           .forEach(each -> lines.add(each.expression() + ": " + each.observedText()));
     }
-    report.warnings().forEach(warning -> lines.add("warning: " + warning));
+    // Unless it is a smoke run, the head has those that belong beside the verdict.
+    List<Notice> warnings = isSmoke() ? report.warnings() : report.otherWarnings();
+    warnings.forEach(warning -> lines.add("warning: " + warning));
     return lines(head, lines);
   }
 

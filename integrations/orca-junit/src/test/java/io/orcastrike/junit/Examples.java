@@ -46,7 +46,8 @@ final class Examples {
           .load("shoppers", iterations(parameters.integer("visits", 20)))
           .scenario("checkout", it -> checkout(it, fails))
           .threshold(
-              p95("checkout")
+              p95()
+                  .scenario("checkout")
                   .below(parameters.flag("strict", false) ? ofNanos(1_000) : ofMinutes(1)))
           .build();
     }

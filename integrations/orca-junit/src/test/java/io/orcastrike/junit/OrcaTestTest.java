@@ -94,7 +94,7 @@ class OrcaTestTest {
     }
 
     assertThat(printed.toString(UTF_8))
-        .contains("PASSED  shop", "iterations: 30 succeeded, 0 failed", "p95(checkout) < ")
+        .contains("PASSED  shop", "iterations: 30 succeeded, 0 failed", "p95(scenario checkout) < ")
         .contains("report: " + published.getFirst().get("orca.report"));
     Path folder = reports.resolve(Examples.Good.class.getName());
     assertThat(published)
@@ -115,7 +115,7 @@ class OrcaTestTest {
     results.testEvents().assertStatistics(stats -> stats.succeeded(0).failed(3));
     assertThat(failure(results, "breaksItsOwnRule"))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("p99 of step \"pay\" of all scenarios (service)")
+        .hasMessageContaining("p99 of step \"pay\" of all scenarios in run ")
         .hasMessageContaining("plan \"shop\": PASSED")
         .hasMessageContaining("times: checkout: 20 succeeded, p50 ")
         .hasMessageContaining("times: checkout/pay: 20 succeeded, p50 ")
@@ -127,7 +127,7 @@ class OrcaTestTest {
         .hasMessageContaining("card refused")
         .hasMessageContaining("/fails/report.html");
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageContaining("threshold: p95(checkout) < ")
+        .hasMessageContaining("threshold: p95(scenario checkout) < ")
         .hasMessageContaining("/breaksItsThreshold/report.html");
   }
 

@@ -3,9 +3,8 @@ package io.orcastrike.micrometer;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.orcastrike.core.internal.export.MetricWriter;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesStats;
 import java.util.Map;
 
 /**
@@ -42,23 +41,18 @@ final class MeterWriter implements MetricWriter {
   }
 
   @Override
-  public void times(String name, Map<String, String> attributes, SeriesStats series) {
-    if (series.key().outcome() != IterationOutcome.SUCCEEDED) {
+  public void times(String name, Map<String, String> attributes, Distribution micros) {
+    if (!"succeeded".equals(attributes.get("outcome"))) {
       return; // latencies cover successes only, as in thresholds
     }
     Tags its =
         Tags.of(tags(attributes).stream().filter(tag -> !tag.getKey().equals("outcome")).toList());
-    quantiles(name + ".service", its, series.service());
-    if (series.key().hasResponseTimes()) {
-      quantiles(name + ".response", its, series.response());
-      within(name + ".response.within", its, series.response());
-    } else {
-      within(name + ".service.within", its, series.service());
-    }
+    quantiles(name, its, micros);
+    within(name + ".within", its, micros);
   }
 
   @Override
-  public void distribution(String name, Map<String, String> attributes, Distribution values) {
+  public void distribution(String name, Map<String, String> attributes, CustomValues values) {
     Tags its = tags(attributes);
     meters.count(name + ".values", its, values.count());
     values.mean().ifPresent(mean -> meters.gauge(name + ".mean", its, mean));

@@ -11,14 +11,14 @@ import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,14 @@ class MicrometerSinkTest extends ResultSinkContract {
               .and("state", CommonMetrics.word(threshold.state()));
       assertThat(gauge("orca.threshold.state", its)).isEqualTo(1);
     }
-    report.series().forEach(series -> assertReported(series, sink));
+    for (Stats scenario : report.measured().children()) {
+      Tags its = sink.and("scenario", scenario.name());
+      assertReported("orca.requests", its, scenario);
+      assertReported("orca.iterations", its, scenario.iterations());
+      scenario
+          .requests()
+          .forEach(each -> assertReported("orca.steps", its.and("step", each.name()), each));
+    }
   }
 
   @Test
@@ -86,25 +94,43 @@ class MicrometerSinkTest extends ResultSinkContract {
     assertThat(registry.getMeters()).hasSize(20_000);
   }
 
-  private void assertReported(SeriesStats series, Tags sink) {
-    SeriesKey key = series.key();
-    Tags scenario = sink.and("workload", key.workload(), "scenario", key.scenario());
-    Tags its = key.hasResponseTimes() ? scenario : scenario.and("step", key.step());
-    String whole = key.isIteration() ? "orca.iterations" : "orca.requests";
-    String what = key.hasResponseTimes() ? whole : "orca.steps";
-    assertThat(count(what, its.and("outcome", CommonMetrics.word(series.key().outcome()))))
-        .isEqualTo(series.count());
-    if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
-      Distribution judged = series.judged();
-      String times = what + (key.hasResponseTimes() ? ".response" : ".service");
-      assertThat(gauge(times, its.and("quantile", "0.99")))
-          .isEqualTo(judged.percentile(99).orElseThrow() / 1e6);
-      assertThat(gauge(times, its.and("quantile", "1")))
-          .isEqualTo(judged.max().orElseThrow() / 1e6);
-      assertThat(count(times + ".within", its.and("le", "+Inf"))).isEqualTo(judged.count());
-      assertThat(count(times + ".within", its.and("le", "0.005")))
-          .isEqualTo(Math.round(judged.shareAtOrBelow(5_000).orElseThrow() * judged.count()));
-    }
+  private void assertReported(String what, Tags its, Stats stats) {
+    assertThat(count(what, its)).isEqualTo(stats.count());
+    assertThat(count(what, its.and("outcome", "succeeded"))).isEqualTo(stats.succeeded());
+    Distribution times = stats.times();
+    String name = what + ".duration";
+    assertThat(gauge(name, its.and("quantile", "0.99")))
+        .isEqualTo(times.percentile(99).orElseThrow() / 1e6);
+    assertThat(gauge(name, its.and("quantile", "1"))).isEqualTo(times.max().orElseThrow() / 1e6);
+    assertThat(count(name + ".within", its.and("le", "+Inf"))).isEqualTo(times.count());
+    assertThat(count(name + ".within", its.and("le", "0.005")))
+        .isEqualTo(Math.round(times.shareAtOrBelow(5_000).orElseThrow() * times.count()));
+  }
+
+  @Test
+  void publishesStatusesSizesSharesAndFractions() {
+    MicrometerSink.to(registry).ended(SampleReports.failed());
+
+    assertThat(count("orca.responses", Tags.of("status", "200"))).isEqualTo(2_000);
+    assertThat(count("orca.responses", Tags.of("status", "503"))).isEqualTo(3);
+    assertThat(count("orca.requests.sent.bytes", Tags.empty())).isEqualTo(200_300);
+    assertThat(count("orca.requests.received.bytes", Tags.empty())).isEqualTo(4_000_000);
+    assertThat(count("orca.custom.share", Tags.of("outcome", "hit"))).isEqualTo(750);
+    assertThat(count("orca.custom.share", Tags.of("outcome", "miss"))).isEqualTo(250);
+    assertThat(gauge("orca.custom.distribution.mean", Tags.of("name", "shop-score")))
+        .isEqualTo(0.625);
+  }
+
+  @Test
+  void countsWarningsOfDefaultThresholdsBesideVerdict() {
+    MicrometerSink.to(registry)
+        .ended(
+            SampleReports.builder("shop")
+                .warning(Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "8% of the requests failed"))
+                .warning(Notice.of(Notice.Kind.DRONE, "late"))
+                .build());
+
+    assertThat(gauge("orca.verdict.warnings", Tags.empty())).isOne();
   }
 
   @Test
@@ -149,12 +175,12 @@ class MicrometerSinkTest extends ResultSinkContract {
   @Test
   void publishesChecksAndCustomMetricsDuringAndAfterRun() {
     DistributionBuilder sizes = new DistributionBuilder();
-    LongStream.of(1, 2, 9).forEach(sizes::record);
+    DoubleStream.of(1, 2, 9).mapToLong(CustomValuesData::scale).forEach(sizes::record);
     RunReport report =
         RunReportData.toBuilder(SampleReports.failed())
             .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
             .counters(Map.of("balance", 12L))
-            .distributions(Map.of("cart size", sizes.build()))
+            .distributions(Map.of("cart size", new CustomValuesData(false, sizes.build())))
             .build();
     Tags failed = Tags.of("scenario", "buy", "check", "has total", "outcome", "failed");
     Tags size = Tags.of("name", "cart size");

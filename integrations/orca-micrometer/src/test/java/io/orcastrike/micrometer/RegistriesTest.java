@@ -42,10 +42,10 @@ class RegistriesTest {
         .filteredOn(line -> line.startsWith("# TYPE"))
         .contains(
             "# TYPE orca_iterations_total counter",
-            "# TYPE orca_iterations_response_seconds gauge",
-            "# TYPE orca_iterations_response_within_total counter",
+            "# TYPE orca_iterations_duration_seconds gauge",
+            "# TYPE orca_iterations_duration_within_total counter",
             "# TYPE orca_requests_total counter",
-            "# TYPE orca_requests_response_within_total counter",
+            "# TYPE orca_requests_duration_within_total counter",
             "# TYPE orca_running gauge")
         .doesNotHaveDuplicates();
     registry.close();

@@ -14,10 +14,11 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.SumData;
 import io.opentelemetry.sdk.resources.Resource;
+import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.core.internal.export.MetricWriter;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Collects points that cover a whole run, by metric. Of equal attributes, the last point wins. */
 final class MetricSet implements MetricWriter {
@@ -74,24 +77,39 @@ final class MetricSet implements MetricWriter {
   }
 
   @Override
-  public void times(String name, Map<String, String> attributes, SeriesStats series) {
-    Attributes its = withPlan(attributes);
-    histogram(name + ".response.duration", "s", its, series.response(), MICROS_PER_SECOND);
-    histogram(name + ".service.duration", "s", its, series.service(), MICROS_PER_SECOND);
+  public void times(String name, Map<String, String> attributes, Distribution micros) {
+    SortedMap<Double, Long> counts = new TreeMap<>();
+    micros.buckets().forEach(each -> counts.put(each.upTo() / MICROS_PER_SECOND, each.count()));
+    histogram(name, "s", attributes, counts, micros.sum() / MICROS_PER_SECOND);
   }
 
   @Override
-  public void distribution(String name, Map<String, String> attributes, Distribution values) {
-    histogram(name, "", withPlan(attributes), values, 1);
+  public void distribution(String name, Map<String, String> attributes, CustomValues values) {
+    histogram(name, "", attributes, CommonMetrics.counts(values), values.sum());
   }
 
-  /** Sets a histogram of the values divided by {@code perUnit}, unless there are none. */
+  /** Sets a histogram from the count of each value, unless there are none. */
   private void histogram(
-      String name, String unit, Attributes attributes, Distribution values, double perUnit) {
-    if (!values.isEmpty()) {
-      Points.Buckets buckets = Points.Buckets.of(values, perUnit);
+      String name,
+      String unit,
+      Map<String, String> attributes,
+      SortedMap<Double, Long> counts,
+      double sum) {
+    if (!counts.isEmpty()) {
+      Attributes its = withPlan(attributes);
+      long count = counts.values().stream().mapToLong(Long::longValue).sum();
       points(histograms, name, unit)
-          .put(attributes, new Points.Histogram(start, end, attributes, buckets, values, perUnit));
+          .put(
+              its,
+              new Points.Histogram(
+                  start,
+                  end,
+                  its,
+                  Points.Buckets.of(counts),
+                  count,
+                  sum,
+                  counts.firstKey(),
+                  counts.lastKey()));
     }
   }
 

@@ -7,9 +7,10 @@ import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
 import io.opentelemetry.sdk.metrics.data.LongExemplarData;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
-import io.orcastrike.result.Distribution;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * The SDK's data points. Its instruments cannot take values that are already counted, and its
@@ -43,21 +44,20 @@ final class Points {
       implements ExponentialHistogramBuckets {
     static final Buckets NONE = new Buckets(SCALE, 0, List.of(), 0);
 
-    /** Converts the positive values, each divided by {@code perUnit}. */
-    static Buckets of(Distribution values, double perUnit) {
-      List<Distribution.Bucket> positive =
-          values.buckets().stream().filter(bucket -> bucket.upTo() > 0).toList();
+    /** Converts the counts of the positive values. */
+    static Buckets of(SortedMap<Double, Long> values) {
+      SortedMap<Double, Long> positive = values.tailMap(Double.MIN_VALUE);
       if (positive.isEmpty()) {
         return NONE;
       }
-      int offset = index((double) positive.getFirst().upTo() / perUnit);
+      int offset = index(positive.firstKey());
       List<Long> counts = new ArrayList<>();
-      for (Distribution.Bucket bucket : positive) {
-        int at = index((double) bucket.upTo() / perUnit) - offset;
+      for (Map.Entry<Double, Long> value : positive.entrySet()) {
+        int at = index(value.getKey()) - offset;
         while (counts.size() <= at) {
           counts.add(0L);
         }
-        counts.set(at, counts.get(at) + bucket.count());
+        counts.set(at, counts.get(at) + value.getValue());
       }
       return new Buckets(SCALE, offset, counts, counts.stream().mapToLong(Long::longValue).sum());
     }
@@ -78,8 +78,10 @@ final class Points {
       long getEpochNanos,
       Attributes getAttributes,
       Buckets getPositiveBuckets,
-      Distribution values,
-      double perUnit)
+      long getCount,
+      double getSum,
+      double getMin,
+      double getMax)
       implements ExponentialHistogramPointData {
     @Override
     public int getScale() {
@@ -87,38 +89,18 @@ final class Points {
     }
 
     @Override
-    public double getSum() {
-      return values.sum() / perUnit;
-    }
-
-    @Override
-    public long getCount() {
-      return values.count();
-    }
-
-    @Override
     public long getZeroCount() {
-      return values.count() - getPositiveBuckets.getTotalCount();
+      return getCount - getPositiveBuckets.getTotalCount();
     }
 
     @Override
     public boolean hasMin() {
-      return !values.isEmpty();
-    }
-
-    @Override
-    public double getMin() {
-      return (double) values.min().orElse(0) / perUnit;
+      return true;
     }
 
     @Override
     public boolean hasMax() {
-      return !values.isEmpty();
-    }
-
-    @Override
-    public double getMax() {
-      return (double) values.max().orElse(0) / perUnit;
+      return true;
     }
 
     @Override

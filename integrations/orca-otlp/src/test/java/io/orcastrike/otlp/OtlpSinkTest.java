@@ -7,20 +7,20 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.orcastrike.otlp.FakeCollector.Request;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class OtlpSinkTest extends ResultSinkContract {
   private static final RunReport REPORT = SampleReports.failed();
-  private static final SeriesKey BUY =
-      new SeriesKey("shoppers", "buy", "", IterationOutcome.SUCCEEDED, false);
 
   private final FakeCollector collector = new FakeCollector();
 
@@ -74,12 +73,12 @@ class OtlpSinkTest extends ResultSinkContract {
     assertThat(request.values("orca.iterations.started", Map.of()))
         .containsExactly((double) report.totals().started());
     long steps =
-        report.series().stream()
-            .filter(series -> !series.key().warmUp() && !series.key().hasResponseTimes())
-            .mapToLong(SeriesStats::count)
+        StatsData.nodes(report.measured())
+            .filter(node -> node.kind() != Stats.Kind.SCENARIO && !node.name().isEmpty())
+            .mapToLong(Stats::count)
             .sum();
     assertThat(
-            request.histograms("orca.steps.service.duration").stream()
+            request.histograms("orca.steps.duration").stream()
                 .mapToLong(point -> point.getCount())
                 .sum())
         .isEqualTo(steps);
@@ -106,8 +105,8 @@ class OtlpSinkTest extends ResultSinkContract {
         .containsExactlyInAnyOrder(2.0, 10.0, 7.0);
     assertThat(request.values("orca.steps", Map.of("kind", "group"))).containsExactly(5.0);
     assertThat(request.values("orca.steps", Map.of("parent", "pay"))).containsExactly(10.0);
-    assertThat(request.histograms("orca.requests.response.duration")).hasSize(1);
-    assertThat(request.histograms("orca.steps.service.duration"))
+    assertThat(request.histograms("orca.requests.duration")).hasSize(1);
+    assertThat(request.histograms("orca.steps.duration"))
         .extracting(point -> Request.map(point.getAttributesList()))
         .hasSize(5)
         .doesNotHaveDuplicates();
@@ -122,7 +121,7 @@ class OtlpSinkTest extends ResultSinkContract {
     }
 
     assertThat(collector.requests).hasSize(1);
-    var point = collector.last().histograms("orca.iterations.response.duration").getFirst();
+    var point = collector.last().histograms("orca.iterations.duration").getFirst();
     Instant start = REPORT.info().startedAt();
     assertThat(Instant.EPOCH.plusNanos(point.getStartTimeUnixNano())).isEqualTo(start);
     assertThat(Instant.EPOCH.plusNanos(point.getTimeUnixNano()))
@@ -139,20 +138,16 @@ class OtlpSinkTest extends ResultSinkContract {
             .sorted()
             .toArray();
     Distribution times = distribution(micros);
-    SeriesStats warmUp =
-        new SeriesStatsData(BUY.with(BUY.outcome(), true), distribution(1), times, 0);
-    List<SeriesStats> series = List.of(new SeriesStatsData(BUY, times, times, 0), warmUp);
 
-    Request request = export(RunReportData.toBuilder(REPORT).series(series));
+    Request request =
+        export(RunReportData.toBuilder(REPORT).measured(buy(times)).warmUp(buy(distribution(1))));
 
-    String name = "orca.iterations.response.duration";
+    String name = "orca.iterations.duration";
     assertThat(request.metric(name).getUnit()).isEqualTo("s");
     assertThat(request.histograms(name)).hasSize(1);
     ExponentialHistogramDataPoint point = request.histograms(name).getFirst();
     assertThat(Request.map(point.getAttributesList()))
-        .isEqualTo(
-            Map.of(
-                "plan", "shop", "workload", "shoppers", "scenario", "buy", "outcome", "succeeded"));
+        .isEqualTo(Map.of("plan", "shop", "scenario", "buy", "outcome", "succeeded"));
     assertThat(point.getCount()).isEqualTo(count);
     assertThat(point.getSum())
         .isCloseTo((double) LongStream.of(micros).sum() / 1e6, withinPercentage(0.1));
@@ -166,7 +161,10 @@ class OtlpSinkTest extends ResultSinkContract {
 
   @Test
   void countsZerosApartAndKeepsBoundsInclusive() throws Exception {
-    Map<String, Distribution> sizes = Map.of("cart size", distribution(0, 0, 1, 2, 1024));
+    Distribution scaled =
+        distribution(
+            DoubleStream.of(0, 0, 0.25, 2, 1024).mapToLong(CustomValuesData::scale).toArray());
+    Map<String, CustomValues> sizes = Map.of("cart size", new CustomValuesData(false, scaled));
     var point =
         export(RunReportData.toBuilder(REPORT).distributions(sizes))
             .histograms("orca.custom.distribution")
@@ -174,7 +172,7 @@ class OtlpSinkTest extends ResultSinkContract {
 
     assertThat(point.getZeroCount()).isEqualTo(2);
     assertThat(List.of(upperBound(point, 3), upperBound(point, 4), upperBound(point, 5)))
-        .containsExactly(1.0, 2.0, 1024.0);
+        .containsExactly(0.25, 2.0, 1024.0);
     assertThat(List.of(point.getMin(), point.getMax())).containsExactly(0.0, 1024.0);
   }
 
@@ -287,6 +285,12 @@ class OtlpSinkTest extends ResultSinkContract {
       seen += point.getPositive().getBucketCounts(next++);
     }
     return Math.pow(2, (point.getPositive().getOffset() + next) * Math.pow(2, -point.getScale()));
+  }
+
+  private static Stats buy(Distribution times) {
+    Stats iterations =
+        StatsData.builder(Stats.Kind.ITERATIONS, "").succeeded(times.count()).times(times).build();
+    return StatsData.run(List.of(StatsData.scenario("buy", List.of(iterations))));
   }
 
   private static Distribution distribution(long... values) {

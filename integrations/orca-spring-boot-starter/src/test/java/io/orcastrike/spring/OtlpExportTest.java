@@ -32,8 +32,7 @@ class OtlpExportTest {
       OtlpSink sink = OtlpSink.to("http://127.0.0.1:" + collector.getAddress().getPort()).build();
 
       sink.ended(report);
-      assertThat(requests.getFirst())
-          .contains(report.info().runId(), "orca.iterations.response.duration");
+      assertThat(requests.getFirst()).contains(report.info().runId(), "orca.iterations.duration");
 
       assertThatIOException()
           .isThrownBy(() -> sink.ended(report))

@@ -39,7 +39,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> setup = new ConcurrentHashMap<>();
   private final Map<String, Long> counters = new ConcurrentHashMap<>();
-  private final Map<String, Queue<Long>> recorded = new ConcurrentHashMap<>();
+  private final Map<String, Queue<Double>> recorded = new ConcurrentHashMap<>();
   private final OpenResources resources = new OpenResources();
   private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
@@ -146,13 +146,13 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   }
 
   @Override
-  public void record(String distribution, long value) {
+  public void record(String distribution, double value) {
     recorded.computeIfAbsent(distribution, name -> new ConcurrentLinkedQueue<>()).add(value);
   }
 
   /** Returns the values recorded of a distribution, in order. */
-  public List<Long> recorded(String distribution) {
-    Queue<Long> all = recorded.get(distribution);
+  public List<Double> recorded(String distribution) {
+    Queue<Double> all = recorded.get(distribution);
     return all == null ? List.of() : List.copyOf(all);
   }
 

@@ -130,8 +130,8 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return totals;
   }
 
-  /** Returns the values recorded of a distribution, in order. */
-  public List<Long> values(String distribution) {
+  /** Returns the values recorded of a distribution, in order. Those of a share are 1 and 0. */
+  public List<Double> values(String distribution) {
     return all(IterationEvent.Value.class)
         .filter(value -> value.name().equals(distribution))
         .map(IterationEvent.Value::value)
@@ -260,8 +260,13 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public void record(String distribution, long value) {
+  public void record(String distribution, double value) {
     real.record(distribution, value);
+  }
+
+  @Override
+  public void record(String share, boolean isHit) {
+    real.record(share, isHit);
   }
 
   @Experimental

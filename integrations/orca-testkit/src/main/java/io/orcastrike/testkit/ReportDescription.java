@@ -4,17 +4,15 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Describes a run for the message of a failed assertion. */
 final class ReportDescription {
@@ -31,7 +29,12 @@ final class ReportDescription {
     report.reasons().stream().limit(MAX_LINES).forEach(r -> line(text, "because", r.toString()));
     line(text, "totals", totals(report.totals()));
     report.thresholds().forEach(threshold -> line(text, "threshold", threshold(threshold)));
-    List<String> times = ReportTimes.of(report);
+    List<String> times =
+        byName(report).entrySet().stream()
+            .filter(each -> each.getValue().kind() != Stats.Kind.PHASE)
+            .filter(each -> !each.getValue().times().isEmpty())
+            .map(each -> times(each.getKey(), each.getValue()))
+            .toList();
     times.stream().limit(MAX_TIMES).forEach(t -> line(text, "times", t));
     if (times.size() > MAX_TIMES) {
       line(text, "times", "and %s more".formatted(times.size() - MAX_TIMES));
@@ -46,14 +49,22 @@ final class ReportDescription {
 
   /** Lists what was measured, for when an assertion names something else. */
   static String measured(RunReport report) {
-    return report.series().stream()
-        .filter(series -> !series.key().warmUp())
-        .map(series -> series.key())
-        .filter(key -> key.kind() != SeriesKey.Kind.ALL_REQUESTS)
-        .map(ReportTimes::name)
-        .distinct()
-        .sorted()
-        .collect(Collectors.joining(", "));
+    return String.join(", ", byName(report).keySet());
+  }
+
+  /** Returns the figures of each scenario and its steps, sorted by name. */
+  private static Map<String, Stats> byName(RunReport report) {
+    Map<String, Stats> all = new TreeMap<>();
+    for (Stats scenario : report.measured().children()) {
+      all.put(scenario.name(), scenario);
+      all.put(scenario.name() + "/(iterations)", scenario.iterations());
+      StatsData.nodes(scenario)
+          .skip(1)
+          .map(Stats::name)
+          .filter(step -> !step.isEmpty())
+          .forEach(step -> all.put(scenario.name() + "/" + step, scenario.step(step)));
+    }
+    return all;
   }
 
   /** Formats a share, 0 to 1, such as {@code 2.5%}. */
@@ -95,39 +106,15 @@ final class ReportDescription {
     return "%s in %s: %s%s".formatted(times, place, error.message(), line);
   }
 
-  /** Formats the measured times, one line per scenario and step. */
-  private static final class ReportTimes {
-    private ReportTimes() {}
-
-    static List<String> of(RunReport report) {
-      Map<String, Distribution> times = new TreeMap<>();
-      for (SeriesStats series : report.series()) {
-        SeriesKey key = series.key();
-        if (!key.warmUp()
-            && (key.isIteration() || key.isRequestOrGroup())
-            && key.outcome() == IterationOutcome.SUCCEEDED) {
-          times.merge(name(key), series.judged(), Distribution::plus);
-        }
-      }
-      return times.entrySet().stream()
-          .filter(entry -> !entry.getValue().isEmpty())
-          .map(entry -> line(entry.getKey(), entry.getValue()))
-          .toList();
-    }
-
-    private static String name(SeriesKey key) {
-      return key.isIteration() ? key.scenario() : "%s/%s".formatted(key.scenario(), key.step());
-    }
-
-    private static String line(String name, Distribution times) {
-      return "%s: %s succeeded, p50 %s ms, p95 %s ms, p99 %s ms, max %s ms"
-          .formatted(
-              name,
-              Formats.count(times.count()),
-              Formats.millis(times.percentile(50)),
-              Formats.millis(times.percentile(95)),
-              Formats.millis(times.percentile(99)),
-              Formats.millis(times.max()));
-    }
+  private static String times(String name, Stats stats) {
+    Distribution times = stats.times();
+    return "%s: %s succeeded, p50 %s ms, p95 %s ms, p99 %s ms, max %s ms"
+        .formatted(
+            name,
+            Formats.count(stats.succeeded()),
+            Formats.millis(times.percentile(50)),
+            Formats.millis(times.percentile(95)),
+            Formats.millis(times.percentile(99)),
+            Formats.millis(times.max()));
   }
 }

@@ -1,16 +1,14 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.AbstractDoubleAssert;
 import org.assertj.core.api.AbstractLongAssert;
@@ -66,7 +64,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
         };
     rule(ended, "the run to start and finish normally").isComplete();
     Totals totals = nonNullReport().totals();
-    long requests = requests(IterationOutcome.SUCCEEDED);
+    long requests = withWarmUp(Stats::succeeded);
     // An endless loop ends no iteration.
     rule(
         totals.succeeded() > 0
@@ -74,17 +72,11 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
         "at least one successful iteration");
     return fewFail(
             totals.failed(), totals.succeeded() + totals.interrupted(), maxFailures, "iterations")
-        .fewFail(requests(IterationOutcome.FAILED), requests, maxFailures, "requests");
+        .fewFail(withWarmUp(Stats::failed), requests, maxFailures, "requests");
   }
 
-  private long requests(IterationOutcome outcome) {
-    return nonNullReport().series().stream()
-        .filter(
-            series ->
-                series.key().kind() == SeriesKey.Kind.ALL_REQUESTS
-                    && series.key().outcome() == outcome)
-        .mapToLong(SeriesStats::count)
-        .sum();
+  private long withWarmUp(ToLongFunction<Stats> count) {
+    return count.applyAsLong(actual.measured()) + count.applyAsLong(actual.warmUp());
   }
 
   private RunReportAssert fewFail(long failed, long others, double max, String what) {
@@ -193,24 +185,25 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
                         name, ReportDescription.percent(rate), ReportDescription.of(actual)));
   }
 
-  /** Begins assertions on the iterations of all scenarios together. */
-  public SeriesAssert iterations() {
-    return new SeriesAssert(nonNullReport(), Optional.empty());
+  /** Begins assertions on all requests together. */
+  public StatsAssert requests() {
+    return new StatsAssert(nonNullReport(), actual.measured(), "all scenarios", "requests");
   }
 
-  /** Begins assertions on the iterations of a scenario. */
-  public SeriesAssert scenario(String name) {
-    return new SeriesAssert(nonNullReport(), Optional.of(name));
+  /** Begins assertions on the requests of a scenario. */
+  public StatsAssert scenario(String name) {
+    Stats scenario = nonNullReport().measured().scenario(name);
+    return new StatsAssert(actual, scenario, "scenario \"%s\"".formatted(name), "requests");
   }
 
-  /** Begins assertions on a step of that name, in whatever scenario. */
-  public SeriesAssert step(String name) {
-    return iterations().step(name);
+  /** Begins assertions on a {@linkplain StatsAssert#step step}, in whatever scenario. */
+  public StatsAssert step(String name) {
+    return requests().step(name);
   }
 
-  /** Begins assertions on the requests of all scenarios together. */
-  public SeriesAssert allRequests() {
-    return iterations().allRequests();
+  /** Begins assertions on the whole iterations of all scenarios together. */
+  public StatsAssert iterations() {
+    return requests().iterations();
   }
 
   /** Begins assertions on anything else of the report. */

@@ -1,7 +1,10 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.Distribution;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -9,26 +12,22 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
-import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +36,15 @@ import java.util.OptionalDouble;
 /**
  * Builds a report with chosen contents, for testing code that reads reports. The run lasts ten
  * seconds and has one workload, {@code load}. Its totals and rates follow from the iterations and
- * requests that are added. It has no drones and no timeline; {@link SampleReports#passed} has both.
+ * requests that are added. As in a real run, each iteration of a scenario without steps is one
+ * request. It has no drones and no timeline; {@link SampleReports#passed} has both.
  *
  * <pre>{@code
  * RunReport report =
  *     SampleReports.builder("shop")
  *         .succeeded("buy", 99, Duration.ofMillis(900))
  *         .failed("buy", 1, "status 503")
- *         .threshold(Threshold.parse("p95(buy) < 800 ms"), 900)
+ *         .threshold(Threshold.parse("p95(scenario buy) < 800 ms"), 900)
  *         .verdict(Verdict.FAILED)
  *         .build();
  * }</pre>
@@ -77,14 +77,20 @@ public final class SampleReportBuilder {
 
   /** Adds successful iterations of a scenario that each took this long. */
   public SampleReportBuilder succeeded(String scenario, long count, Duration time) {
-    return record(iterations(scenario), count, time);
+    return record(key(scenario, Kind.ITERATION, "", ""), count, time);
   }
 
-  /** Adds iterations of a scenario that failed at once, as one group of errors. */
+  /**
+   * Adds iterations of a scenario that failed at once, as one group of errors. Each also counts as
+   * a failed request without a name.
+   */
   public SampleReportBuilder failed(String scenario, long count, String message) {
     ErrorKey key = new ErrorKey(scenario, "", RuntimeException.class.getName(), 0, "");
     errors.add(new ErrorGroupData(key, count, 0, SECONDS - 1, List.of(message), ""));
-    return record(iterations(scenario).with(IterationOutcome.FAILED, false), count, Duration.ZERO);
+    return record(
+        new SeriesKey(WORKLOAD, scenario, "", IterationOutcome.FAILED, false),
+        count,
+        Duration.ZERO);
   }
 
   /**
@@ -98,20 +104,19 @@ public final class SampleReportBuilder {
   /** Like {@link #step(String, String, long, Duration)}, for a request inside a group. */
   public SampleReportBuilder step(
       String scenario, String group, String step, long count, Duration time) {
-    record(iterations(scenario).withStep(Kind.ALL_REQUESTS, "", ""), count, time);
-    return record(iterations(scenario).withStep(Kind.REQUEST, group, step), count, time);
+    return record(key(scenario, Kind.REQUEST, group, step), count, time);
   }
 
   /** Adds successful calls of a group that each took this long. It adds no requests. */
   public SampleReportBuilder group(String scenario, String group, long count, Duration time) {
-    return record(iterations(scenario).withStep(Kind.GROUP, "", group), count, time);
+    return record(key(scenario, Kind.GROUP, "", group), count, time);
   }
 
   /** Adds a phase of a request, such as {@code first byte}, that took this long each time. */
   public SampleReportBuilder phase(
       String scenario, String request, String phase, long count, Duration time) {
     String name = SeriesKey.nameOfPhase(request, phase);
-    return record(iterations(scenario).withStep(Kind.PHASE, request, name), count, time);
+    return record(key(scenario, Kind.PHASE, request, name), count, time);
   }
 
   /** Sets the total of a custom counter. */
@@ -155,15 +160,10 @@ public final class SampleReportBuilder {
             .planned(Duration.ofSeconds(SECONDS))
             .tags(tags)
             .build();
-    Totals totals = totals();
+    Stats measured = new StatsTree(series()).measured(workload -> SECONDS);
+    Totals totals = totals(measured.iterations());
     double seconds = SECONDS;
     OptionalDouble rate = OptionalDouble.of(totals.started() / seconds);
-    Map<String, Double> scenarios = new HashMap<>();
-    times.forEach(
-        (key, values) -> {
-          long count = key.equals(iterations(key.scenario())) ? values.build().count() : 0;
-          scenarios.merge(key.scenario(), count / seconds, Double::sum);
-        });
     return RunReportData.builder(info, verdict)
         .reasons(reasons)
         .elapsed(info.planned())
@@ -171,17 +171,13 @@ public final class SampleReportBuilder {
         .totals(totals)
         .workloads(Map.of(WORKLOAD, totals))
         .rates(
-            new RatesData(
-                seconds,
-                Map.of(WORKLOAD, seconds),
-                Map.of(),
-                Map.of(),
-                rate,
-                rate,
-                OptionalDouble.of(totals.succeeded() / seconds),
-                scenarios,
-                OptionalDouble.of(count(Kind.ALL_REQUESTS, IterationOutcome.SUCCEEDED) / seconds)))
-        .series(times.entrySet().stream().map(SampleReportBuilder::series).toList())
+            RatesDataBuilder.builder()
+                .seconds(seconds)
+                .workloadSeconds(Map.of(WORKLOAD, seconds))
+                .planned(rate)
+                .started(rate)
+                .build())
+        .measured(measured)
         .thresholds(thresholds)
         .errors(
             errors.stream().sorted(Comparator.comparingLong(ErrorGroup::count).reversed()).toList())
@@ -190,8 +186,8 @@ public final class SampleReportBuilder {
         .build();
   }
 
-  private static SeriesKey iterations(String scenario) {
-    return new SeriesKey(WORKLOAD, scenario, "", IterationOutcome.SUCCEEDED, false);
+  private static SeriesKey key(String scenario, Kind kind, String parent, String step) {
+    return new SeriesKey(WORKLOAD, scenario, kind, parent, step, IterationOutcome.SUCCEEDED, false);
   }
 
   private SampleReportBuilder record(SeriesKey key, long count, Duration time) {
@@ -201,28 +197,34 @@ public final class SampleReportBuilder {
     return this;
   }
 
-  private static SeriesStats series(Map.Entry<SeriesKey, DistributionBuilder> times) {
-    SeriesKey key = times.getKey();
-    Distribution service = times.getValue().build();
-    return new SeriesStatsData(
-        key, key.hasResponseTimes() ? service : Distribution.EMPTY, service, 0);
+  /** Returns what was added, and the unnamed requests that follow from the iterations. */
+  private List<SeriesStats> series() {
+    List<SeriesStats> series = new ArrayList<>();
+    times.forEach(
+        (key, values) -> {
+          series.add(new SeriesStats(key, values.build()));
+          boolean hasSteps = hasSteps(key.scenario());
+          if (key.isIteration() && (!hasSteps || key.outcome() == IterationOutcome.FAILED)) {
+            Kind kind = hasSteps ? Kind.UNTIMED : Kind.REQUEST;
+            var unnamed =
+                new SeriesKey(WORKLOAD, key.scenario(), kind, "", "", key.outcome(), false);
+            series.add(new SeriesStats(unnamed, values.build()));
+          }
+        });
+    return series;
   }
 
-  private Totals totals() {
-    long succeeded = count(Kind.ITERATION, IterationOutcome.SUCCEEDED);
-    long failed = count(Kind.ITERATION, IterationOutcome.FAILED);
+  private boolean hasSteps(String scenario) {
+    return times.keySet().stream()
+        .anyMatch(key -> key.scenario().equals(scenario) && key.isRequestOrGroup());
+  }
+
+  private static Totals totals(Stats iterations) {
     return TotalsBuilder.builder(Totals.ZERO)
-        .planned(succeeded + failed)
-        .started(succeeded + failed)
-        .succeeded(succeeded)
-        .failed(failed)
+        .planned(iterations.count())
+        .started(iterations.count())
+        .succeeded(iterations.succeeded())
+        .failed(iterations.failed())
         .build();
-  }
-
-  private long count(Kind kind, IterationOutcome outcome) {
-    return times.entrySet().stream()
-        .filter(each -> each.getKey().kind() == kind && each.getKey().outcome() == outcome)
-        .mapToLong(each -> each.getValue().count())
-        .sum();
   }
 }

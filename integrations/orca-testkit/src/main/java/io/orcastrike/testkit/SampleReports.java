@@ -2,6 +2,7 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneLoss;
@@ -17,16 +18,15 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
@@ -37,24 +37,27 @@ import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.StatsDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
  * Synthetic reports for testing code that reads reports. Each scenario has one request, which has a
- * phase and is inside a group, so there are series of all those kinds.
+ * phase and is inside a group, so the figures have all those kinds. There is a custom counter, a
+ * distribution of whole numbers, one of fractions, and a share.
  */
 public final class SampleReports {
   /** A string containing markup, terminal escape codes and broken Unicode. */
@@ -72,18 +75,18 @@ public final class SampleReports {
 
   /** Returns a run of three drones that passed every threshold. */
   public static RunReport passed() {
-    return new Canned("shop", 2, 3, 1, SECONDS).report(Verdict.PASSED, List.of());
+    return new Canned("shop", "503", 2, 3, 1, SECONDS).report(Verdict.PASSED, List.of());
   }
 
   /** Returns a run with a failed threshold and some failed iterations. */
   public static RunReport failed() {
-    return new Canned("shop", 2, 3, 3, SECONDS)
-        .failed("threshold failed: p95(shop) was 9.5 ms (limit 5 ms)");
+    return new Canned("shop", "503", 2, 3, 3, SECONDS)
+        .failed("threshold failed: p95(step shop) was 9.75 ms (limit 5 ms)");
   }
 
   /** Returns a run whose load never started, so nothing was measured. */
   public static RunReport neverBegan() {
-    Canned canned = new Canned("shop", 0, 0, 0, 0);
+    Canned canned = new Canned("shop", "503", 0, 0, 0, 0);
     return canned.report(Verdict.NO_QUORUM, List.of(Notice.of(Kind.RUN, "0 of 3 drones joined")));
   }
 
@@ -94,12 +97,12 @@ public final class SampleReports {
 
   /** Returns a run in which a threshold failed and whose every name and text is the same. */
   public static RunReport named(String name) {
-    return new Canned(name, 2, 2, 2, SECONDS).failed(name);
+    return new Canned(name, name, 2, 2, 2, SECONDS).failed(name);
   }
 
-  /** Returns a very large run: over 200 series, 200 drones, 600 intervals, 100 errors. */
+  /** Returns a very large run: 40 scenarios, 200 drones, 600 intervals, 100 errors. */
   public static RunReport big() {
-    return new Canned("big", 40, 200, 100, 600).report(Verdict.PASSED, List.of());
+    return new Canned("big", "503", 40, 200, 100, 600).report(Verdict.PASSED, List.of());
   }
 
   /** Returns a run's progress at the given second. */
@@ -116,7 +119,7 @@ public final class SampleReports {
         .rateFactor(1)
         .totals(report.totals())
         .rates(report.rates())
-        .series(report.series().stream().filter(series -> !series.key().warmUp()).toList())
+        .measured(report.measured())
         .recent(recent.subList(Math.max(0, recent.size() - 60), recent.size()))
         .oldestRunning(Duration.ofMillis(7))
         .thresholds(report.thresholds())
@@ -137,11 +140,15 @@ public final class SampleReports {
    * Creates a report.
    *
    * @param name from which all names are made
+   * @param status of the requests that failed
    * @param errors how many kinds, one failed iteration each
    */
-  private record Canned(String name, int scenarios, int drones, int errors, int seconds) {
+  private record Canned(
+      String name, String status, int scenarios, int drones, int errors, int seconds) {
     /** Succeeded iterations of a scenario. */
     private static final int EACH = 1_000;
+
+    private static final int POINTS = 20;
 
     private Rates rates() {
       Totals totals = totals(1);
@@ -151,8 +158,6 @@ public final class SampleReports {
           .workloadSeconds(Map.of(name, time))
           .planned(OptionalDouble.of(totals.planned() / time))
           .started(OptionalDouble.of(totals.started() / time))
-          .throughput(OptionalDouble.of(totals.succeeded() / time))
-          .requests(OptionalDouble.of(totals.succeeded() / time))
           .build();
     }
 
@@ -170,21 +175,19 @@ public final class SampleReports {
           .rates(began ? rates() : RatesData.NONE)
           .totals(totals(1))
           .workloads(began ? Map.of(name, totals(1)) : Map.of())
-          .series(IntStream.range(0, scenarios).boxed().flatMap(i -> series(i).stream()).toList())
+          .measured(StatsData.run(IntStream.range(0, scenarios).mapToObj(this::scenario).toList()))
           .thresholds(began ? thresholds(verdict) : List.of())
           .errors(IntStream.range(0, errors).mapToObj(this::error).toList())
           .slowest(IntStream.range(0, scenarios).mapToObj(this::slow).toList())
           .checks(began ? List.of(new CheckResult(name, name, 2_000, 3)) : List.of())
           .counters(began ? Map.of(name, 1_000L) : Map.of())
-          .distributions(began ? Map.of(name, times(EACH, 40_000)) : Map.of())
+          .distributions(began ? distributions() : Map.of())
           .drones(IntStream.range(0, drones).mapToObj(this::drone).toList())
           .losses(
               began && verdict != Verdict.PASSED
                   ? List.of(new DroneLoss(name, 1, name))
                   : List.of())
           .timeline(IntStream.range(0, seconds).mapToObj(Canned::interval).toList())
-          .timeSeries(
-              IntStream.range(0, scenarios).boxed().flatMap(i -> timeSeries(i).stream()).toList())
           .steering(began ? List.of(new SteeringEvent(3, "rate 1.5", name, true, name)) : List.of())
           .warnings(began ? List.of(Notice.of(Kind.TEST, name)) : List.of())
           .build();
@@ -221,77 +224,83 @@ public final class SampleReports {
     }
 
     /** The errors are failures of the first scenario's request. */
-    private List<SeriesStats> series(int scenario) {
-      List<SeriesStats> series = new ArrayList<>();
-      for (SeriesKey key : keys(scenario)) {
-        Distribution service = service(key, scenario, EACH);
-        series.add(
-            new SeriesStatsData(
-                key, response(key, EACH), service, key.isIteration() ? 300_000 : 0));
-        if (scenario == 0 && errors > 0 && key.kind() != SeriesKey.Kind.PHASE) {
-          series.add(
-              new SeriesStatsData(
-                  key.with(IterationOutcome.FAILED, false),
-                  response(key, errors),
-                  service(key, scenario, errors),
-                  0));
-        }
+    private Stats scenario(int number) {
+      int failed = number == 0 ? errors : 0;
+      Map<String, Long> statuses = new TreeMap<>(Map.of("200", (long) EACH));
+      if (failed > 0) {
+        statuses.merge(status, (long) failed, Long::sum);
       }
-      return series;
-    }
-
-    private List<SeriesKey> keys(int scenario) {
-      SeriesKey whole =
-          new SeriesKey(name, name + "-" + scenario, "", IterationOutcome.SUCCEEDED, false);
-      String group = name + "-group";
-      return List.of(
-          whole,
-          whole.withStep(SeriesKey.Kind.ALL_REQUESTS, "", ""),
-          whole.withStep(SeriesKey.Kind.GROUP, "", group),
-          whole.withStep(SeriesKey.Kind.REQUEST, group, name),
-          whole.withStep(SeriesKey.Kind.PHASE, name, SeriesKey.nameOfPhase(name, "first byte")));
-    }
-
-    private static Distribution response(SeriesKey key, int count) {
-      return key.hasResponseTimes() ? times(count, 5_000) : Distribution.EMPTY;
-    }
-
-    private static Distribution service(SeriesKey key, int scenario, int count) {
-      return times(count, key.kind() == SeriesKey.Kind.PHASE ? 3_000 : 4_000 + 10L * scenario);
+      String firstByte = name + StatsData.BEFORE_PHASE + "first byte";
+      Stats phase = figures(Stats.Kind.PHASE, firstByte, 3_000, 0).build();
+      Stats request =
+          figures(Stats.Kind.REQUEST, name, 5_000, failed)
+              .statuses(statuses)
+              .sentBytes(100L * (EACH + failed))
+              .receivedBytes(2_000L * EACH)
+              .children(List.of(phase))
+              .build();
+      return StatsData.scenario(
+          name + "-" + number,
+          List.of(
+              figures(Stats.Kind.ITERATIONS, "", 5_000, failed)
+                  .paused(Duration.ofMillis(300))
+                  .build(),
+              figures(Stats.Kind.GROUP, name + "-group", 5_000, failed)
+                  .children(List.of(request))
+                  .build()));
     }
 
     /** Spreads the successes evenly over the run; the failures are at its start. */
-    private List<TimeSeries> timeSeries(int scenario) {
-      int blocks = Math.min(seconds, 20);
-      int length = seconds / blocks;
-      List<TimeSeries> all = new ArrayList<>();
-      for (SeriesStats series : series(scenario)) {
-        SeriesKey key = series.key();
-        int points = key.outcome() == IterationOutcome.SUCCEEDED ? blocks : 1;
-        int each = (int) series.count() / points;
-        all.add(
-            new TimeSeries(
-                key,
-                IntStream.range(0, points)
-                    .mapToObj(
-                        i ->
-                            new TimeSeries.Point(
-                                i * length,
-                                (i + 1) * length,
-                                response(key, each),
-                                service(key, scenario, each)))
-                    .toList()));
-      }
-      return all;
+    private StatsDataBuilder figures(Stats.Kind kind, String step, long shortest, int failed) {
+      int length = seconds / POINTS;
+      Distribution times = times(EACH / POINTS, shortest);
+      return StatsData.builder(kind, step)
+          .succeeded(EACH)
+          .failed(failed)
+          .throughput(OptionalDouble.of((double) EACH / seconds))
+          .times(times(EACH, shortest))
+          .failureTimes(times(failed, shortest))
+          .points(
+              IntStream.range(0, POINTS)
+                  .mapToObj(
+                      i ->
+                          new Stats.Point(
+                              i * length,
+                              (i + 1) * length,
+                              times.count(),
+                              i == 0 ? failed : 0,
+                              times))
+                  .toList());
+    }
+
+    private Map<String, CustomValues> distributions() {
+      return new TreeMap<>(
+          Map.of(
+              name,
+              custom(false, i -> 40_000 + 40 * i),
+              name + "-hits",
+              custom(true, i -> i % 4 == 0 ? 0 : 1),
+              name + "-score",
+              custom(false, i -> (i % 4 + 1) / 4.0)));
+    }
+
+    private static CustomValues custom(boolean isShare, IntToDoubleFunction value) {
+      DistributionBuilder values = new DistributionBuilder();
+      IntStream.range(0, EACH)
+          .mapToDouble(value)
+          .mapToLong(CustomValuesData::scale)
+          .forEach(values::record);
+      return new CustomValuesData(isShare, values.build());
     }
 
     private List<ThresholdResult> thresholds(Verdict verdict) {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
       OptionalLong breach = state == State.FAILED ? OptionalLong.of(3) : OptionalLong.empty();
+      Duration limit = Duration.ofMillis(state == State.FAILED ? 5 : 10);
+      long p95 = scenario(0).step(name).times().percentile(95).orElseThrow();
       return List.of(
-          ThresholdResultData.builder(
-                  Metric.p95(name).below(Duration.ofMillis(5)), Origin.PLAN, state)
-              .observed(OptionalDouble.of(state == State.FAILED ? 9.5 : 4.5))
+          ThresholdResultData.builder(Metric.p95().step(name).below(limit), Origin.PLAN, state)
+              .observed(OptionalDouble.of(p95 / 1e3))
               .firstBreach(breach)
               .build(),
           ThresholdResultData.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
@@ -313,8 +322,7 @@ public final class SampleReports {
           .number(42)
           .user(42)
           .beganMicros(1_500_000)
-          .responseMicros(9_990 + scenario)
-          .serviceMicros(7_990)
+          .tookMicros(9_990 + scenario)
           .outcome(IterationOutcome.SUCCEEDED)
           .trace(clipped())
           .steps(
@@ -350,16 +358,16 @@ public final class SampleReports {
       return IntervalDataBuilder.builder()
           .fromSecond(second)
           .toSecond(second + 1)
-          .target(101)
+          .due(101)
           .started(100)
           .succeeded(99)
           .failed(1)
           .dropped(1)
           .users(2)
-          .response(times(99, 5_000))
-          .requests(times(99, 5_000))
+          .iterationTimes(times(99, 5_000))
+          .succeededRequests(99)
+          .requestTimes(times(99, 5_000))
           .failedRequests(1)
-          .service(times(99, 4_000))
           .build();
     }
 

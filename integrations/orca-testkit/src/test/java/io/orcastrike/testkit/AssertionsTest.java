@@ -20,7 +20,7 @@ class AssertionsTest {
   @Test
   void succeedForPassedRun() {
     assertThat(passed).passed().isComplete().isBalanced().doesNotHaveVerdict(Verdict.INVALID);
-    assertThat(passed).hasThreshold("p95(shop) < 5 ms", State.PASSED).hasWarning("shop");
+    assertThat(passed).hasThreshold("p95(step shop) < 10 ms", State.PASSED).hasWarning("shop");
     assertThat(passed).planned().isEqualTo(2_004);
     assertThat(passed).started().isEqualTo(2_001);
     assertThat(passed).succeeded().isEqualTo(2_000);
@@ -33,10 +33,10 @@ class AssertionsTest {
   }
 
   @Test
-  void exposeResponseAndServiceTimes() {
+  void exposeFiguresOfRequestsAndIterations() {
     assertThat(passed).scenario("shop-1").p50().isBetween(ofMillis(7), ofMillis(8));
     assertThat(passed).scenario("shop-1").max().isBetween(ofMillis(9), ofMillis(11));
-    assertThat(passed).scenario("shop-1").service().p99().isLessThan(ofMillis(9));
+    assertThat(passed).requests().throughput().isEqualTo(100);
     assertThat(passed).iterations().mean().isBetween(ofMillis(7), ofMillis(8));
     assertThat(passed).scenario("shop-1").hasNoErrors().count().isEqualTo(1_000);
     assertThat(passed).iterations().count().isEqualTo(2_001);
@@ -61,10 +61,29 @@ class AssertionsTest {
     assertThat(report).step("price").count().isEqualTo(30);
     assertThat(report).step("checkout").count().isEqualTo(10);
     assertThat(report).step("pay > first byte").count().isEqualTo(10);
-    assertThat(report).allRequests().hasNoErrors().count().isEqualTo(45);
-    assertThat(report).scenario("buy").allRequests().count().isEqualTo(40);
-    fails(() -> assertThat(report).allRequests().p99().isLessThan(ofMillis(2)))
-        .hasMessageContaining("p99 of all requests of all scenarios (response)");
+    assertThat(report).requests().hasNoErrors().count().isEqualTo(45);
+    assertThat(report).scenario("buy").count().isEqualTo(40);
+    assertThat(report).scenario("buy").iterations().p50().isBetween(ofMillis(9), ofMillis(10));
+    fails(() -> assertThat(report).requests().p99().isLessThan(ofMillis(2)))
+        .hasMessageContaining("p99 of requests of all scenarios");
+  }
+
+  @Test
+  void agreeWithReportWhenGroupContainsRequestOfSameName() {
+    RunReport report =
+        SampleReports.builder("shop")
+            .succeeded("buy", 10, ofMillis(200))
+            .group("buy", "pay", 10, ofMillis(200))
+            .step("buy", "pay", "pay", 10, ofMillis(1))
+            .build();
+
+    assertThat(report)
+        .step("pay")
+        .p50()
+        .isEqualTo(report.measured().step("pay").p50().orElseThrow())
+        .isBetween(ofMillis(200), ofMillis(201));
+    assertThat(report).step("pay").count().isEqualTo(10);
+    assertThat(report).requests().p50().isEqualTo(ofMillis(1));
   }
 
   @Test
@@ -77,7 +96,7 @@ class AssertionsTest {
   void countLoopingUsersThatWereInterruptedAsNotFailed() {
     RunReport one =
         SampleReports.builder("shop")
-            .step("loop", "poll", 5, ofMillis(1))
+            .step("loop", "poll", 500, ofMillis(1))
             .failed("loop", 1, "reset")
             .build();
     RunReport hundred =
@@ -86,7 +105,7 @@ class AssertionsTest {
             .build();
 
     assertThat(hundred).works(0.01);
-    fails(() -> assertThat(hundred).works(0));
+    fails(() -> assertThat(hundred).works(0)).hasMessageContaining("of the iterations to fail");
   }
 
   @Test
@@ -106,13 +125,13 @@ class AssertionsTest {
     fails(() -> assertThat(failed).passed())
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
-        .hasMessageContaining("because: threshold failed: p95(shop) was 9.5 ms (limit 5 ms)")
+        .hasMessageContaining("because: threshold failed: p95(step shop) was 9.75 ms (limit 5 ms)")
         .hasMessageContaining("totals: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
-        .hasMessageContaining("threshold: p95(shop) < 5 ms failed, observed 9.5 ms")
+        .hasMessageContaining("threshold: p95(step shop) < 5 ms failed, observed 9.75 ms")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")
         .hasMessageContaining("warning: shop");
     fails(() -> assertThat(failed).scenario("shop-0").p99().isLessThan(ofMillis(1)))
-        .hasMessageContaining("p99 of scenario \"shop-0\" (response)")
+        .hasMessageContaining("p99 of requests of scenario \"shop-0\"")
         .hasMessageContaining("totals: ");
     fails(() -> assertThat(failed).hasNoErrors());
     fails(() -> assertThat(SampleReports.builder("idle").build()).hasNoErrors())

@@ -88,7 +88,7 @@ class FakesTest {
     assertThat(it.failedChecks()).containsExactly("is long");
     assertThat(it.pauses()).containsExactly(Duration.ofHours(1));
     assertThat(it.counters()).isEqualTo(Map.of("pages", 5L));
-    assertThat(it.values("size")).containsExactly(4L);
+    assertThat(it.values("size")).containsExactly(4.0);
     assertThat(it.values("age")).isEmpty();
     assertThat(it.events()).hasSize(7);
   }

@@ -7,11 +7,11 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SampleReportBuilderTest {
@@ -33,21 +33,32 @@ class SampleReportBuilderTest {
     assertThat(report.totals().started()).isEqualTo(100);
     assertThat(report.totals().failed()).isEqualTo(10);
     assertThat(report.totals().balanced()).isTrue();
-    assertThat(report.rates().throughput().orElseThrow()).isEqualTo(9);
-    assertThat(report.rates().scenarioThroughput()).isEqualTo(Map.of("buy", 9.0, "browse", 0.0));
-    assertThat(report.rates().requests().orElseThrow()).isEqualTo(50);
-    assertThat(report.series().getFirst().judged().percentile(50).orElseThrow()).isEqualTo(100);
-    assertThat(report.series().getFirst().judged().max().orElseThrow()).isEqualTo(200);
+    Stats iterations = report.measured().scenario("buy").iterations();
+    assertThat(iterations.throughput()).hasValue(9);
+    assertThat(iterations.p50()).hasValue(FAST);
+    assertThat(iterations.max()).hasValue(FAST.multipliedBy(2));
+    assertThat(report.measured().throughput()).hasValue(50);
+    assertThat(report.measured().failed()).isEqualTo(10);
     assertThat(report.errors())
         .extracting(ErrorGroup::message, ErrorGroup::count)
         .containsExactly(tuple("status 503", 7L), tuple("timeout", 3L));
   }
 
   @Test
+  void countsIterationsWithoutStepsAsRequests() {
+    Stats requests =
+        builder.succeeded("ping", 9, FAST).failed("ping", 1, "reset").build().measured();
+
+    assertThat(requests.count()).isEqualTo(10);
+    assertThat(requests.errorRate()).hasValue(0.1);
+    assertThat(requests.p95()).hasValue(FAST);
+  }
+
+  @Test
   void judgesThresholdsByTheirObservedValues() {
     RunReport report =
         builder
-            .threshold(Threshold.parse("p95(buy) < 800 ms"), 900)
+            .threshold(Threshold.parse("p95(scenario buy) < 800 ms"), 900)
             .threshold(Threshold.parse("errorRate < 1%"), 0.005)
             .build();
 

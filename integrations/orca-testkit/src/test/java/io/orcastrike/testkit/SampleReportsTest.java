@@ -27,7 +27,9 @@ class SampleReportsTest {
     assertThat(report.thresholds())
         .filteredOn(each -> each.state() == State.FAILED)
         .extracting(ThresholdResult::expression)
-        .containsExactly("p95(shop) < 5 ms");
-    assertThat(report.reasons()).extracting(Notice::subject).containsExactly("p95(shop) < 5 ms");
+        .containsExactly("p95(step shop) < 5 ms");
+    assertThat(report.reasons())
+        .extracting(Notice::subject)
+        .containsExactly("p95(step shop) < 5 ms");
   }
 }

@@ -8,7 +8,7 @@ public final class Datasets {
   /** Metrics, per interval, drone and series: counts and distributions. */
   public static final String SERIES = "orca.series";
 
-  /** Metrics, per interval: rates, users, requests, iterations and response of the whole swarm. */
+  /** Metrics, per interval: rates, users, requests, iterations and times of the whole swarm. */
   public static final String SWARM = "orca.swarm";
 
   /** Metrics, per interval and drone: the drone's health. */
@@ -17,7 +17,10 @@ public final class Datasets {
   /** Metrics, per point and series of the system under test; written at the end of a run. */
   public static final String TARGET = "orca.target";
 
-  /** Metrics, at the end of a run: its verdict, series, connections, thresholds and findings. */
+  /**
+   * Metrics, at the end of a run: its verdict, scenarios, series, connections, thresholds and
+   * findings.
+   */
   public static final String SUMMARY = "orca.summary";
 
   /** Logs: what happened, and errors. */
@@ -25,6 +28,9 @@ public final class Datasets {
 
   /** {@link Fields#SUMMARY_KIND} of the one document about the run. */
   public static final String SUMMARY_OF_RUN = "run";
+
+  /** {@link Fields#SUMMARY_KIND} of all measured requests of a scenario. */
+  public static final String SUMMARY_OF_SCENARIO = "scenario";
 
   /** {@link Fields#SUMMARY_KIND} of a series over the whole run. */
   public static final String SUMMARY_OF_SERIES = "series";

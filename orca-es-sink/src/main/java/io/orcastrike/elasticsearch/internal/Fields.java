@@ -56,11 +56,9 @@ public final class Fields {
   /** The address of the test. */
   public static final String ARTIFACT = "orca.test.artifact";
 
-  public static final String WORKLOAD = "orca.workload";
-
   public static final String SCENARIO = "orca.scenario";
 
-  /** The step; absent for whole iterations and for all requests. */
+  /** The step; absent for whole iterations and for unnamed requests. */
   public static final String STEP = "orca.step";
 
   public static final String WARM_UP = "orca.warm_up";
@@ -72,7 +70,7 @@ public final class Fields {
 
   // Series, and their summaries
 
-  /** iteration, all_requests, request, group, phase or waiting. Add up only series of one kind. */
+  /** iteration, request, group, phase, status or bytes. Add up only series of one kind. */
   public static final String SERIES_KIND = "orca.series.kind";
 
   /** The group around a step, or a phase's request; absent otherwise. */
@@ -84,25 +82,23 @@ public final class Fields {
   /** succeeded, failed or interrupted. */
   public static final String OUTCOME = "orca.outcome";
 
-  /**
-   * A histogram of response time, measured from the due time; only for iterations and all requests.
-   */
-  public static final String RESPONSE_MS = "orca.response.ms";
+  /** A histogram of the times. */
+  public static final String TIME_MS = "orca.time.ms";
 
-  /** The prefix of the statistics of response time. */
-  public static final String RESPONSE = "orca.response";
+  /** The prefix of the statistics of the times. */
+  public static final String TIME = "orca.time";
 
-  /** A histogram of service time, measured from the actual start. */
-  public static final String SERVICE_MS = "orca.service.ms";
+  /** A status of a request's responses, such as 200 or NOT_FOUND. */
+  public static final String RESPONSES_STATUS = "orca.responses.status";
 
-  /** The prefix of the statistics of service time. */
-  public static final String SERVICE = "orca.service";
+  /** How many responses had the status, accepted or not. */
+  public static final String RESPONSES_COUNT = "orca.responses.count";
 
-  /** The histogram that thresholds evaluate: response time if there is one, else service time. */
-  public static final String JUDGED_MS = "orca.judged.ms";
+  /** The size of the requests' bodies. */
+  public static final String BYTES_SENT = "orca.bytes.sent";
 
-  /** The prefix of the statistics of the time that thresholds evaluate. */
-  public static final String JUDGED = "orca.judged";
+  /** The size of the responses' bodies. */
+  public static final String BYTES_RECEIVED = "orca.bytes.received";
 
   // The swarm, per interval
 
@@ -122,8 +118,11 @@ public final class Fields {
 
   public static final String REQUESTS_FAILED = "orca.requests.failed";
 
-  /** The prefix of the statistics of the response time of successful requests. */
-  public static final String REQUESTS_RESPONSE = "orca.requests.response";
+  /** The prefix of the statistics of the times of successful requests; also in summaries. */
+  public static final String REQUESTS_TIME = "orca.requests.time";
+
+  /** The prefix of the statistics of the times of successful iterations. */
+  public static final String ITERATIONS_TIME = "orca.iterations.time";
 
   public static final String USERS = "orca.users.active";
 
@@ -188,6 +187,12 @@ public final class Fields {
   public static final String REASONS = "orca.reasons";
 
   public static final String COMPLETE = "orca.complete";
+
+  /** Of the measured requests of a run or a scenario, 0 to 1. */
+  public static final String REQUESTS_ERROR_RATE = "orca.requests.error_rate";
+
+  /** Successful requests per second of measured load, of a run or a scenario. */
+  public static final String REQUESTS_THROUGHPUT = "orca.requests.throughput";
 
   public static final String ITERATIONS_INTERRUPTED = "orca.iterations.interrupted";
 

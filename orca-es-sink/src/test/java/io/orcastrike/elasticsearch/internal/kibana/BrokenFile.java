@@ -172,9 +172,10 @@ final class BrokenFile {
   }
 
   void vega(Consumer<ObjectNode> mistake) {
-    ObjectNode spec = (ObjectNode) ImportFile.read(vis("Response, all").path("spec").asText());
+    ObjectNode spec =
+        (ObjectNode) ImportFile.read(vis("Iteration time, all").path("spec").asText());
     mistake.accept(spec);
-    vis("Response, all").put("spec", spec.toPrettyString());
+    vis("Iteration time, all").put("spec", spec.toPrettyString());
   }
 
   void data(Consumer<ObjectNode> mistake) {

@@ -110,9 +110,9 @@ class DashboardLintTest {
         on("no field of orca.swarm: orca.count", file -> file.field("Rate", "m0", "orca.count")),
         on("no max of a KEYWORD", file -> file.field("Rate", "m0", "orca.run.id")),
         on("no sum of a KEYWORD", file -> file.field("Outcomes", "m0", "orca.step")),
-        on("no sum of a HISTOGRAM", file -> file.field("Outcomes", "m0", "orca.service.ms")),
+        on("no sum of a HISTOGRAM", file -> file.field("Outcomes", "m0", "orca.time.ms")),
         on("no percentiles of a KEYWORD", file -> file.field("Steps", "m2", "orca.step")),
-        on("no percentiles of a DOUBLE", file -> file.field("Steps", "m2", "orca.service.p50_ms")),
+        on("no percentiles of a DOUBLE", file -> file.field("Steps", "m2", "orca.time.p50_ms")),
         on("no terms of a LONG", file -> file.field("Outcomes", "b1", "orca.count")),
         on("no date_histogram of a KEYWORD", file -> file.field("Rate", "b0", "orca.run.id")),
         on("no cardinality of a LONG", file -> file.field("Drones", "m0", "orca.count")),
@@ -133,7 +133,7 @@ class DashboardLintTest {
 
   static Stream<Arguments> vega() {
     return Stream.of(
-        on("no JSON", file -> file.vis("Response, all").put("spec", "{")),
+        on("no JSON", file -> file.vis("Iteration time, all").put("spec", "{")),
         on("another $schema", file -> file.vega(spec -> spec.put("$schema", "v4"))),
         on("warn of the version", file -> file.vega(spec -> spec.remove("config"))),
         on("follow the controls", file -> file.url(url -> url.remove("%context%"))),
@@ -150,7 +150,7 @@ class DashboardLintTest {
         on("no value at 100%", file -> file.percentiles(p -> p.withArray("percents").add(100))),
         on(
             "no percentiles of a DOUBLE",
-            file -> file.percentiles(p -> p.put("field", "orca.response.p99_ms"))),
+            file -> file.percentiles(p -> p.put("field", "orca.time.p99_ms"))),
         on("are not in logs", file -> file.url(url -> url.put("index", "logs-orca.event-*"))));
   }
 

@@ -7,17 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.elasticsearch.RealRun;
+import io.orcastrike.elasticsearch.Series;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.ThresholdResult;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -63,42 +61,40 @@ class PanelValuesTest {
 
   @Test
   void countsIterations() {
-    Predicate<SeriesStats> judged = one -> one.key().isIteration() && !one.key().warmUp();
+    Predicate<Series> judged = one -> one.isIteration() && !one.warmUp();
     assertThat(PanelAnswer.of(OVERVIEW, "Iterations").number("m0")).isEqualTo(count(judged));
     assertThat(PanelAnswer.of(OVERVIEW, "Failed").number("m0"))
         .isEqualTo(count(judged.and(PanelValuesTest::isFailure)))
         .isPositive();
     assertThat(PanelAnswer.of(OVERVIEW, "Drones").number("m0")).isEqualTo(3);
     assertThat(PanelAnswer.of(OVERVIEW, "Outcomes").sums("b1", "m0"))
-        .isEqualTo(
-            counts(
-                one -> one.key().isIteration(),
-                one -> one.key().outcome().name().toLowerCase(Locale.ROOT)));
+        .isEqualTo(counts(Series::isIteration, Series::outcome));
   }
 
   @Test
   void showsWorstIntervalForRatesUsersAndPercentiles() {
     PanelAnswer rate = PanelAnswer.of(OVERVIEW, "Rate");
     assertThat(rate.greatest("m0"))
-        .isCloseTo(worst(interval -> interval.target() / (double) interval.seconds()), NEAR);
+        .isCloseTo(worst(interval -> interval.due() / (double) interval.seconds()), NEAR);
     assertThat(rate.greatest("m1"))
         .isCloseTo(worst(interval -> interval.started() / (double) interval.seconds()), NEAR);
     assertThat(PanelAnswer.of(OVERVIEW, "Active users").greatest("m0"))
         .isEqualTo(worst(Interval::users));
-    PanelAnswer response = PanelAnswer.of(OVERVIEW, "Response, worst interval");
-    assertThat(response.greatest("m1"))
-        .isCloseTo(worst(interval -> interval.response().percentile(95).orElse(0) / 1e3), NEAR)
+    PanelAnswer times = PanelAnswer.of(OVERVIEW, "Iteration time, worst interval");
+    assertThat(times.greatest("m1"))
+        .isCloseTo(
+            worst(interval -> interval.iterationTimes().percentile(95).orElse(0) / 1e3), NEAR)
         .isPositive();
-    assertThat(response.greatest("m3"))
-        .isCloseTo(worst(interval -> interval.response().max().orElse(0) / 1e3), NEAR);
+    assertThat(times.greatest("m3"))
+        .isCloseTo(worst(interval -> interval.iterationTimes().max().orElse(0) / 1e3), NEAR);
   }
 
   @Test
   void showsRequestsErrorsAndTheirLatency() {
     double requests =
-        worst(each -> (each.requests().count() + each.failedRequests()) / (double) each.seconds());
+        worst(each -> (each.succeededRequests() + each.failedRequests()) / (double) each.seconds());
     double errors = worst(each -> each.failedRequests() / (double) each.seconds());
-    double p95 = worst(each -> each.requests().percentile(95).orElse(0) / 1e3);
+    double p95 = worst(each -> each.requestTimes().percentile(95).orElse(0) / 1e3);
 
     PanelAnswer rates = PanelAnswer.of(OVERVIEW, "Requests and errors");
     assertThat(rates.greatest("m0")).isCloseTo(requests, NEAR);
@@ -106,8 +102,7 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(OVERVIEW, "Request latency, worst interval").greatest("m1"))
         .isCloseTo(p95, NEAR);
     assertThat(PanelAnswer.of(OVERVIEW, "Requests per second").sums("b1", "m0"))
-        .isEqualTo(
-            counts(one -> one.key().kind() == SeriesKey.Kind.REQUEST, one -> one.key().scenario()));
+        .isEqualTo(counts(one -> one.kind().equals("request"), Series::scenario));
     assertThat(PanelAnswer.of("Grafana", "Requests and errors A").greatest("1"))
         .isCloseTo(requests, NEAR);
     assertThat(PanelAnswer.of("Grafana", "Requests and errors B").greatest("1"))
@@ -140,22 +135,20 @@ class PanelValuesTest {
 
   @Test
   void scenarioAndStepPercentilesMatchReport() {
-    assertThat(PanelAnswer.of(TREND, "Response p95 by scenario").sums("b1", "m0"))
-        .isEqualTo(p95s(one -> one.key().isIteration(), one -> one.key().scenario()));
+    assertThat(PanelAnswer.of(TREND, "Iteration p95 by scenario").sums("b1", "m0"))
+        .isEqualTo(p95s(Series::isIteration, Series::scenario));
     assertThat(PanelAnswer.of(TREND, "Request p95 by scenario").sums("b1", "m0"))
         .isEqualTo(
-            p95s(
-                one -> one.key().kind() == SeriesKey.Kind.ALL_REQUESTS,
-                one -> one.key().scenario()));
-    assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
-        .isEqualTo(p95s(one -> one.key().isRequestOrGroup(), one -> one.key().step()));
+            report.measured().children().stream()
+                .collect(toMap(Stats::name, one -> one.times().percentile(95).orElse(0) / 1e3)));
+    assertThat(PanelAnswer.of(TREND, "p95 by request").sums("b1", "m0"))
+        .isEqualTo(p95s(one -> one.kind().equals("request"), Series::step));
   }
 
-  private Map<String, Double> p95s(
-      Predicate<SeriesStats> which, Function<SeriesStats, String> name) {
-    return report.series().stream()
-        .filter(which.and(one -> !isFailure(one) && !one.key().warmUp()))
-        .collect(toMap(name, one -> one.judged().percentile(95).orElse(0) / 1e3));
+  private Map<String, Double> p95s(Predicate<Series> which, Function<Series, String> name) {
+    return Series.of(report).stream()
+        .filter(which.and(one -> !isFailure(one) && !one.warmUp()))
+        .collect(toMap(name, one -> one.times().percentile(95).orElse(0) / 1e3));
   }
 
   @Test
@@ -181,8 +174,7 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(ERRORS, "Failed requests").sums("b1", "m0"))
         .isEqualTo(Map.of("pay", all));
     assertThat(PanelAnswer.of(ERRORS, "Failed iterations by scenario").sums("b1", "m0"))
-        .isEqualTo(
-            counts(one -> one.key().isIteration() && isFailure(one), o -> o.key().scenario()));
+        .isEqualTo(counts(one -> one.isIteration() && isFailure(one), Series::scenario));
     assertThat(PanelAnswer.of(ERRORS, "Events").json().findValuesAsText("action"))
         .containsOnlyOnce("error", "run-started", "run-ended")
         .doesNotContain("error-total");
@@ -193,7 +185,7 @@ class PanelValuesTest {
     assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
     assertThat(total("Iterations failed A")).isEqualTo(report.totals().failed());
     assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
-        .isCloseTo(worst(interval -> interval.requests().percentile(95).orElse(0) / 1e3), NEAR);
+        .isCloseTo(worst(interval -> interval.requestTimes().percentile(95).orElse(0) / 1e3), NEAR);
     assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
         .isEqualTo(Map.of("failed", (double) report.totals().started()));
   }
@@ -209,40 +201,38 @@ class PanelValuesTest {
   void percentileCurveIsExact() {
     assumeTrue(run.histograms(), "the server has no histogram type: see ORCA_ES_URL");
     JsonNode curves =
-        PanelAnswer.of(OVERVIEW, "Response, all percentiles by scenario (exact)")
+        PanelAnswer.of(OVERVIEW, "Iteration time, all percentiles by scenario (exact)")
             .json()
             .at("/aggregations/documents/curves/buckets");
     assertThat(curves).hasSize(2);
     for (JsonNode curve : curves) {
-      SeriesStats series =
-          report.series().stream()
-              .filter(one -> one.key().isIteration() && !one.key().warmUp() && !isFailure(one))
-              .filter(one -> one.key().scenario().equals(curve.path("key").asText()))
+      Series series =
+          Series.of(report).stream()
+              .filter(one -> one.isIteration() && !one.warmUp() && !isFailure(one))
+              .filter(one -> one.scenario().equals(curve.path("key").asText()))
               .findFirst()
               .orElseThrow();
       for (JsonNode point : curve.at("/percentiles/values")) {
-        double expected =
-            series.response().percentile(point.path("key").asDouble()).orElse(0) / 1e3;
+        double expected = series.times().percentile(point.path("key").asDouble()).orElse(0) / 1e3;
         assertThat(point.path("value").asDouble())
-            .as("%s of %s", point, series.key())
+            .as("%s of %s", point, series)
             .isCloseTo(expected, Offset.offset(expected * 0.002));
       }
     }
   }
 
-  private static boolean isFailure(SeriesStats series) {
-    return series.key().outcome() != IterationOutcome.SUCCEEDED;
+  private static boolean isFailure(Series series) {
+    return !series.outcome().equals("succeeded");
   }
 
-  private double count(Predicate<SeriesStats> which) {
-    return report.series().stream().filter(which).mapToLong(SeriesStats::count).sum();
+  private double count(Predicate<Series> which) {
+    return Series.of(report).stream().filter(which).mapToLong(Series::count).sum();
   }
 
-  private Map<String, Double> counts(
-      Predicate<SeriesStats> which, Function<SeriesStats, String> name) {
-    return report.series().stream()
+  private Map<String, Double> counts(Predicate<Series> which, Function<Series, String> name) {
+    return Series.of(report).stream()
         .filter(which)
-        .collect(Collectors.groupingBy(name, TreeMap::new, summingDouble(SeriesStats::count)));
+        .collect(Collectors.groupingBy(name, TreeMap::new, summingDouble(Series::count)));
   }
 
   private double worst(ToDoubleFunction<Interval> figure) {

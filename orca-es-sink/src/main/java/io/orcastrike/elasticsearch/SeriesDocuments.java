@@ -1,0 +1,128 @@
+package io.orcastrike.elasticsearch;
+
+import io.orcastrike.elasticsearch.DataStreams.Dataset;
+import io.orcastrike.elasticsearch.internal.Fields;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Stats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Flattens figures to documents. The sums of scenarios and of the run are left out, so that each
+ * request is counted in one document only.
+ */
+final class SeriesDocuments {
+  private final RunDocuments run;
+  private final Dataset dataset;
+  private final DocumentBuilder common;
+  private final List<Object> identity;
+
+  /**
+   * Creates the documents of one interval or summary.
+   *
+   * @param common the fields that all of them have
+   * @param identity what tells them from others of the run and data set
+   */
+  SeriesDocuments(RunDocuments run, Dataset dataset, DocumentBuilder common, Object... identity) {
+    this.run = run;
+    this.dataset = dataset;
+    this.common = common;
+    this.identity = List.of(identity);
+  }
+
+  private record Place(boolean warmUp, String scenario, String parent, String step) {}
+
+  List<Document> of(Stats measured, Stats warmUp) {
+    List<Document> all = new ArrayList<>();
+    measured.children().forEach(scenario -> addParts(all, false, scenario.name(), "", scenario));
+    warmUp.children().forEach(scenario -> addParts(all, true, scenario.name(), "", scenario));
+    return all;
+  }
+
+  private void addParts(
+      List<Document> all, boolean warmUp, String scenario, String parent, Stats within) {
+    for (Stats node : within.children()) {
+      Place place = new Place(warmUp, scenario, parent, node.name());
+      for (IterationOutcome outcome : IterationOutcome.values()) {
+        outcome(place, node, outcome).ifPresent(all::add);
+      }
+      if (node.kind() == Stats.Kind.REQUEST) {
+        node.statuses().forEach((status, count) -> all.add(status(place, status, count)));
+        if (node.sentBytes() > 0 || node.receivedBytes() > 0) {
+          all.add(bytes(place, node));
+        }
+      }
+      addParts(all, warmUp, scenario, node.name(), node);
+    }
+  }
+
+  private Optional<Document> outcome(Place place, Stats node, IterationOutcome outcome) {
+    record Ended(long count, Distribution times, String eventOutcome) {}
+    Ended ended =
+        switch (outcome) {
+          case SUCCEEDED -> new Ended(node.succeeded(), node.times(), "success");
+          case FAILED -> new Ended(node.failed(), node.failureTimes(), "failure");
+          case INTERRUPTED -> new Ended(node.interrupted(), Distribution.EMPTY, "unknown");
+        };
+    if (ended.count == 0) {
+      return Optional.empty();
+    }
+    String kind =
+        switch (node.kind()) {
+          case ITERATIONS -> "iteration";
+          case UNNAMED -> "request";
+          default -> node.kind().name().toLowerCase(Locale.ROOT);
+        };
+    DocumentBuilder body =
+        common
+            .copy()
+            .put(Fields.OUTCOME, outcome.name().toLowerCase(Locale.ROOT))
+            .put(Fields.EVENT_OUTCOME, ended.eventOutcome)
+            .put(Fields.COUNT, ended.count)
+            .putTimes(Fields.TIME, ended.times);
+    if (dataset == Dataset.SERIES) {
+      body.put("_doc_count", ended.count);
+    }
+    return Optional.of(end(body, place, kind, outcome.name()));
+  }
+
+  private Document status(Place place, String status, long count) {
+    DocumentBuilder body =
+        common.copy().put(Fields.RESPONSES_STATUS, status).put(Fields.RESPONSES_COUNT, count);
+    return end(body, place, "status", status);
+  }
+
+  private Document bytes(Place place, Stats request) {
+    DocumentBuilder body =
+        common
+            .copy()
+            .put(Fields.BYTES_SENT, request.sentBytes())
+            .put(Fields.BYTES_RECEIVED, request.receivedBytes());
+    return end(body, place, "bytes", "");
+  }
+
+  private Document end(DocumentBuilder body, Place place, String kind, String detail) {
+    body.put(Fields.SCENARIO, place.scenario)
+        .put(Fields.SERIES_KIND, kind)
+        .put(Fields.WARM_UP, place.warmUp);
+    if (!place.parent.isEmpty()) {
+      body.put(Fields.PARENT, place.parent);
+    }
+    if (!place.step.isEmpty()) {
+      body.put(Fields.STEP, place.step);
+    }
+    return run.end(
+        dataset,
+        body,
+        identity,
+        place.warmUp,
+        place.scenario,
+        place.parent,
+        place.step,
+        kind,
+        detail);
+  }
+}
