@@ -94,6 +94,7 @@
             <configuration>
               <includes>
                 <include>io/orcastrike/report/compare/SimulatedRun*</include>
+                <include>io/orcastrike/report/compare/Tally*</include>
               </includes>
             </configuration>
           </execution>

@@ -240,7 +240,7 @@ public final class Baseline {
           HistoryPage.write(files.resolve(HistoryPage.NAME), folder, report, ignored);
       if (!unreadable.isEmpty()) {
         warnings.add(
-            "history.html leaves out %s that cannot be read; delete %s%s"
+            "history.html leaves out %s (damaged, or from another Orca version and not comparable); delete %s%s"
                 .formatted(
                     Formats.plural(unreadable.size(), "record"),
                     unreadable.getFirst(),

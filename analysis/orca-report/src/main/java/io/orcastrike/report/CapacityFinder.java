@@ -9,6 +9,8 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +89,8 @@ public final class CapacityFinder {
    * @param best the run at the highest passing load, or the last trial if none passed
    * @param failed the run that did not take place as planned, and so ended the search
    * @param files the files of the search that were written, without those of its trials
-   * @param warnings about files that could not be written
+   * @param warnings the default thresholds that the best run broke with only a warning, and files
+   *     that could not be written
    */
   @Experimental
   public record Result(
@@ -147,13 +151,15 @@ public final class CapacityFinder {
             search.ending(trials.trials()),
             search.conclude(thresholds, trials.trials()));
     files.write(result, trials.best());
+    Stream<String> broken =
+        trials.best().stream().flatMap(TrialEvaluator::warnings).map(Notice::toString);
     return new Result(
         result,
         verdict(result.outcome()),
         trials.best(),
         trials.failed(),
         files.written(),
-        files.troubles());
+        Stream.concat(broken, files.troubles().stream()).toList());
   }
 
   private Verdict verdict(SearchOutcome outcome) {

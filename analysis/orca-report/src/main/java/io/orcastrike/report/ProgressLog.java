@@ -125,7 +125,7 @@ public final class ProgressLog implements ResultSink {
   private static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     ProgressSummary.Requests requests = now.requests();
-    Distribution response = requests.response();
+    Distribution times = requests.times();
     long failed = now.failedIterations();
     boolean isCurrent = progress.hasCurrentData();
     return "t=%ss %s requests=%s err=%s%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
@@ -135,9 +135,9 @@ public final class ProgressLog implements ResultSink {
             isCurrent ? rate(now.requestRate()) : "-",
             Formats.percent(requests.errorRate()),
             failed > 0 ? " failed_iterations=" + failed : "",
-            millis(response, 50),
-            millis(response, 95),
-            millis(response, 99),
+            millis(times, 50),
+            millis(times, 95),
+            millis(times, 99),
             now.thresholdsPassed(),
             progress.thresholds().size(),
             now.working(),

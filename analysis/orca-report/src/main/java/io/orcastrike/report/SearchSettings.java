@@ -48,6 +48,13 @@ record SearchSettings(
           Subject.THRESHOLDS, "no threshold to search for: the plan defines none");
     }
     for (Threshold threshold : kept) {
+      if (threshold.from().isPositive() || threshold.until().isPresent()) {
+        throw new InvalidSearchException(
+            Subject.THRESHOLDS,
+            ("\"%s\" applies to a period of the plan's load, which a trial replaces; give the"
+                 + " search thresholds without a period")
+                .formatted(threshold));
+      }
       Optional<String> scenario = takenForDistribution(threshold, plan);
       if (scenario.isPresent()) {
         throw new InvalidSearchException(
@@ -60,11 +67,11 @@ record SearchSettings(
   }
 
   private static Optional<String> takenForDistribution(Threshold threshold, Plan plan) {
-    return threshold.metric() instanceof Metric.Distribution distribution
+    return threshold.metric().kind() == Threshold.Kind.DISTRIBUTION
         ? plan.workloads().stream()
             .flatMap(workload -> workload.scenarios().stream())
             .map(scenario -> scenario.name())
-            .filter(distribution.name()::equals)
+            .filter(threshold.metric().subject().orElseThrow()::equals)
             .findFirst()
         : Optional.empty();
   }
@@ -129,7 +136,7 @@ record SearchSettings(
   }
 
   TrialEvaluator evaluator() {
-    return new TrialEvaluator(plan, thresholds, journey);
+    return new TrialEvaluator(plan, journey);
   }
 
   /** Says how long a trial takes. */

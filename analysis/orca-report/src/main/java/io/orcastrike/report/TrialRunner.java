@@ -85,8 +85,9 @@ final class TrialRunner {
 
   private void evaluate(double load, RunReport report, CapacityFinder.Listener listener) {
     Optional<Trial> trial = settings.evaluator().of(load, report);
-    if (trial.isEmpty()) {
-      failed = Optional.of(report);
+    Optional<RunReport> outlasted = settings.evaluator().outlasted(report);
+    if (trial.isEmpty() || outlasted.isPresent()) {
+      failed = Optional.of(outlasted.orElse(report));
     } else if (settings.journey().length().isZero() && learnJourney(report)) {
       files.setTrialAside();
       listener.planned(settings.trialTime());

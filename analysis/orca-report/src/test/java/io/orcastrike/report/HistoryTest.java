@@ -142,6 +142,8 @@ class HistoryTest {
           """
           /measures         | [null]
           /measures         | {}
+          /schema           | null
+          /schema           | "orca.result/3"
           /measures/0/kind  | null
           /measures/0/value | null
           /measures/0/value | 1.7e308
@@ -158,7 +160,26 @@ class HistoryTest {
 
     assertThat(result.passed()).isTrue();
     assertThat(result.warnings())
-        .containsExactly("history.html leaves out 1 record that cannot be read; delete " + record);
+        .containsExactly(
+            "history.html leaves out 1 record (damaged, or from another Orca version and not"
+                + " comparable); delete "
+                + record);
+  }
+
+  @Test
+  void doesNotCompareWithARunOfAnEarlierSchema() throws IOException {
+    baseline().check(run(1).report());
+    Path stored = onlyFileIn(folder.resolve("kept"));
+    replace(stored, JSON.readTree(stored.toFile()), "/schema", "\"orca.result/3\"");
+
+    Baseline.Result result = baseline().check(run(2).report());
+
+    assertThat(result.comparison()).isEmpty();
+    assertThat(result.storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(result.warnings())
+        .singleElement()
+        .asString()
+        .contains("another Orca version", "not comparable", stored.toString());
   }
 
   @Test

@@ -1,23 +1,23 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -223,9 +223,10 @@ final class SimulatedTeam {
   /** Returns the share that the comment on a pull request says would have been noticed. */
   private double sensitivity(Figure figure) {
     Comparison comparison = check.of(run(), Job.PULL_REQUEST).orElseThrow();
+    Selector judged = steps == 0 ? Subjects.requests("visit") : Subjects.iterations("visit");
     return figure == Figure.TIME
         ? comparison.changes().stream()
-            .filter(change -> change.key().isIteration() && change.figure().equals("p95"))
+            .filter(change -> change.key().equals(judged) && change.figure().equals("p95"))
             .findFirst()
             .orElseThrow()
             .smallest()
@@ -257,12 +258,13 @@ final class SimulatedTeam {
     machine = MEMORY * machine + Math.sqrt(1 - MEMORY * MEMORY) * random.nextGaussian();
     double speed = Math.exp(noiseOfTimes * (machine + outlier()));
     double millis = truth.get(Figure.TIME) * speed;
-    List<SeriesStats> series = new ArrayList<>();
-    for (int step = 0; step <= steps; step++) {
-      String name = step == 0 ? "" : "page " + step;
-      SeriesKey key = new SeriesKey("all", "visit", name, IterationOutcome.SUCCEEDED, false);
-      Distribution times = times(step == 0 ? millis : millis / steps);
-      series.add(new SeriesStatsData(key, times, times, 0));
+    Distribution whole = times(millis);
+    List<Stats> parts = new ArrayList<>(List.of(node(Stats.Kind.ITERATIONS, "", whole)));
+    for (int step = 1; step <= steps; step++) {
+      parts.add(node(Stats.Kind.REQUEST, "page " + step, times(millis / steps)));
+    }
+    if (steps == 0) {
+      parts.add(node(Stats.Kind.UNNAMED, "", whole));
     }
     return RunReportData.builder(
             RunInfoData.builder(Integer.toString(10_000 + ++runs), "shop")
@@ -279,10 +281,8 @@ final class SimulatedTeam {
                 .workloadSeconds(Map.of("all", 60.0))
                 .planned(OptionalDouble.of(5))
                 .started(OptionalDouble.of(5))
-                .throughput(OptionalDouble.of(5))
-                .requests(OptionalDouble.of(5))
                 .build())
-        .series(series)
+        .measured(StatsData.run(List.of(StatsData.scenario("visit", parts))))
         .probes(List.of(new ProbeResult("JvmProbe", true)))
         .costs(
             List.of(
@@ -290,6 +290,10 @@ final class SimulatedTeam {
                 cost(Figure.BYTES, Math.exp(noiseOfBytes * (random.nextGaussian() + outlier()))),
                 cost(Figure.SQL, Math.exp(0.002 * random.nextGaussian()))))
         .build();
+  }
+
+  private static Stats node(Stats.Kind kind, String name, Distribution times) {
+    return StatsData.builder(kind, name).succeeded(times.count()).times(times).build();
   }
 
   /** Returns 0, or rarely 4 to 10 standard deviations; two in three outliers are low. */

@@ -1,10 +1,10 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.api.Selector;
 
 /** The implementation of {@link Comparison.Change}. */
 record ChangeData(
-    SeriesKey key,
+    Selector key,
     Kind kind,
     String figure,
     double before,

@@ -1,11 +1,12 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,34 +85,36 @@ final class ChangeDetector {
    * @param otherSteps the scenarios whose mix of steps differs, so that all requests say nothing
    */
   List<Change> of(
-      Set<SeriesKey> scenarios, Predicate<SeriesKey> otherLoad, Predicate<SeriesKey> otherSteps) {
+      Set<String> scenarios, Predicate<String> otherLoad, Predicate<String> otherSteps) {
     int figures =
         scenarios.stream().mapToInt(each -> overallKeys(each, otherSteps).size()).sum()
             * (OF_SCENARIO.size() + 1);
     double deviations = deviations(figures);
-    for (SeriesKey scenario : scenarios) {
+    for (String scenario : scenarios) {
       figures += steps(scenario).size() * OF_STEP.size();
     }
     double deviationsOfSteps = deviations(figures);
     List<List<Figure>> byScenario = new ArrayList<>();
-    for (SeriesKey scenario : scenarios) {
+    for (String scenario : scenarios) {
       found.clear();
       boolean isSameLoad = !otherLoad.test(scenario) && before.hasLoadOf(after, scenario);
       noteOmissions(scenario, isSameLoad, otherSteps.test(scenario));
-      for (SeriesKey overall : overallKeys(scenario, otherSteps)) {
+      List<Selector> keys = overallKeys(scenario, otherSteps);
+      for (Selector overall : keys) {
         addErrors(overall);
-        if (overall.isIteration()) {
+        if (overall.equals(keys.getFirst())) {
           addChecks(scenario);
         }
+        // The requests of a short iteration come together, so they would add only false alarms.
         if (isSameLoad
             && coverSameParts(scenario)
-            && (overall.isIteration() || !isShort(scenario))) {
+            && (overall.equals(keys.getLast()) || !isShort(scenario))) {
           addThroughput(overall, deviations);
         }
         addLatencies(overall, OF_SCENARIO, deviations);
         addGrowth(overall, deviations);
       }
-      for (SeriesKey step : steps(scenario)) {
+      for (Selector step : steps(scenario)) {
         addErrors(step);
         addLatencies(step, OF_STEP, deviationsOfSteps);
       }
@@ -141,12 +144,12 @@ final class ChangeDetector {
         .toList();
   }
 
-  private void noteOmissions(SeriesKey scenario, boolean isSameLoad, boolean hasOtherSteps) {
+  private void noteOmissions(String scenario, boolean isSameLoad, boolean hasOtherSteps) {
     String timing = "the runs differ in duration or warm-up";
     boolean isAligned = coverSameParts(scenario);
     if (!isSameLoad || !isAligned) {
       omit(
-          "The completion rate of %s was not compared: ",
+          "The throughput of %s was not compared: ",
           isAligned ? "the load differs" : timing, scenario);
     }
     if (!steps(scenario).isEmpty() && (hasOtherSteps || !isAligned)) {
@@ -156,26 +159,26 @@ final class ChangeDetector {
     }
   }
 
-  private void omit(String what, String why, SeriesKey scenario) {
-    omissions.computeIfAbsent(what + why + ".", any -> new ArrayList<>()).add(scenario.scenario());
+  private void omit(String what, String why, String scenario) {
+    omissions.computeIfAbsent(what + why + ".", any -> new ArrayList<>()).add(scenario);
   }
 
   /**
    * Tells whether both runs measured the same parts of a scenario's iterations. If not, rates and
    * the mix of requests differ whatever the target does.
    */
-  private boolean coverSameParts(SeriesKey scenario) {
-    return before.hasSameTiming(after, scenario.workload()) || isShort(scenario);
+  private boolean coverSameParts(String scenario) {
+    return before.hasSameTiming(after, scenario) || isShort(scenario);
   }
 
   /**
    * Tells whether the start and end of the load cannot fake a change. They shift a rate by at most
    * an iteration's share of the load's duration.
    */
-  private boolean isShort(SeriesKey scenario) {
+  private boolean isShort(String scenario) {
     return Stream.of(before, after)
         .noneMatch(
-            run -> run.isCutOff(scenario) || run.lastsLongerThan(settings.minChange(), scenario));
+            run -> run.isCutOff(scenario) || run.relativeLength(scenario) > settings.minChange());
   }
 
   /**
@@ -257,33 +260,37 @@ final class ChangeDetector {
   }
 
   /**
-   * Returns the keys of a scenario's iterations and, if they are comparable, of all its requests.
+   * Returns the keys of a scenario's requests, if they are comparable, and of its iterations. In a
+   * scenario without steps, both are the same.
    */
-  private List<SeriesKey> overallKeys(SeriesKey scenario, Predicate<SeriesKey> otherSteps) {
+  private List<Selector> overallKeys(String scenario, Predicate<String> otherSteps) {
+    if (before.steps(scenario).isEmpty() && after.steps(scenario).isEmpty()) {
+      return List.of(Subjects.requests(scenario));
+    }
     return steps(scenario).isEmpty() || otherSteps.test(scenario) || !coverSameParts(scenario)
-        ? List.of(scenario)
-        : List.of(scenario, RunSamples.requests(scenario));
+        ? List.of(Subjects.iterations(scenario))
+        : List.of(Subjects.requests(scenario), Subjects.iterations(scenario));
   }
 
-  private List<SeriesKey> steps(SeriesKey scenario) {
-    List<SeriesKey> steps = new ArrayList<>(after.steps(scenario));
+  private List<Selector> steps(String scenario) {
+    List<Selector> steps = new ArrayList<>(after.steps(scenario));
     steps.retainAll(before.steps(scenario));
     return steps;
   }
 
-  private void addErrors(SeriesKey key) {
+  private void addErrors(Selector key) {
     addShare(key, Kind.ERRORS, "errors", run -> run.errors(key));
   }
 
-  private void addChecks(SeriesKey scenario) {
+  private void addChecks(String scenario) {
     for (CheckResult check : after.checks(scenario)) {
       String figure = "check \"%s\"".formatted(check.name());
-      addShare(scenario, Kind.CHECK, figure, run -> run.failed(check));
+      addShare(Subjects.requests(scenario), Kind.CHECK, figure, run -> run.failed(check));
     }
   }
 
   private void addShare(
-      SeriesKey key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
+      Selector key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
     Reference reference = reference(run -> share.apply(run).value());
     EventShare was = share.apply(reference.run());
     EventShare is = share.apply(after);
@@ -305,27 +312,23 @@ final class ChangeDetector {
     return errors.value() - than.value() >= min && errors.isAbove(than, DEVIATIONS_OF_ERRORS);
   }
 
-  /**
-   * Unlike their throughput in a report, the rate of iterations leaves out those that ended late.
-   */
-  private void addThroughput(SeriesKey key, double deviations) {
-    String figure = key.isIteration() ? "completion rate" : "throughput";
+  private void addThroughput(Selector key, double deviations) {
     Reference reference =
         reference(run -> run.total(key) > 0 ? -run.throughput(key).value() : Double.NaN);
     EventRate was = reference.run().throughput(key);
     EventRate is = after.throughput(key);
-    if (was.events() + is.events() > 0) {
+    if (was.value() + is.value() > 0) {
       double smallest =
           smallest(
               settings.minChange(),
               less ->
-                  isLess(new EventRate(was.events() * (1 - less), was.seconds()), was, deviations));
+                  isLess(new EventRate(was.value() * (1 - less), was.seconds()), was, deviations));
       Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
-      fellBehind |= outcome == Outcome.WORSE && after.hasDueTimes(key);
+      fellBehind |= outcome == Outcome.WORSE && after.hasOnlyArrivals(key.scenario().orElseThrow());
       found.add(
           new Figure(
               new ChangeData(
-                  key, Kind.THROUGHPUT, figure, was.value(), is.value(), smallest, outcome),
+                  key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome),
               reference.spread()));
     }
   }
@@ -335,8 +338,8 @@ final class ChangeDetector {
     return than.value() - rate.value() >= min && than.isAbove(rate, deviations);
   }
 
-  private void addLatencies(SeriesKey key, List<Integer> percents, double deviations) {
-    if (!before.hasSucceeded(key) || !after.hasSucceeded(key)) {
+  private void addLatencies(Selector key, List<Integer> percents, double deviations) {
+    if (before.measured(key).times().isEmpty() || after.measured(key).times().isEmpty()) {
       return; // reported as errors
     }
     for (int percent : percents) {
@@ -372,7 +375,7 @@ final class ChangeDetector {
   }
 
   /** Detects latency that grows during the run, as with a leaking or overloaded target. */
-  private void addGrowth(SeriesKey key, double deviations) {
+  private void addGrowth(Selector key, double deviations) {
     LatencySample first = after.atFirst(key);
     LatencySample last = after.atLast(key);
     Reference reference = reference(run -> Math.log(run.growth(key)));
@@ -390,9 +393,9 @@ final class ChangeDetector {
     }
   }
 
-  /** Tells whether a change is of the p95 of a scenario, or of all its requests. */
+  /** Tells whether a change is of the p95 of a scenario's requests or iterations. */
   static boolean isHeadline(Change change) {
-    return change.key().hasResponseTimes() && change.figure().equals(HEADLINE);
+    return change.key().step().isEmpty() && change.figure().equals(HEADLINE);
   }
 
   static Outcome outcome(boolean worse, boolean better) {

@@ -7,9 +7,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
+import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,14 +23,13 @@ final class ChangeSummary {
   private static final int MAX_SENTENCES = 10;
 
   /**
-   * Worse before better, failures before times, scenarios before steps before all requests, and the
+   * Worse before better, failures before times, requests before steps before iterations, and the
    * largest first.
    */
   private static final Comparator<Change> ORDER =
       Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
           .thenComparing(ChangeSummary::isTime)
-          .thenComparing(change -> !change.key().isIteration())
-          .thenComparing(change -> !change.key().isRequestOrGroup())
+          .thenComparing(change -> change.key().scope())
           .thenComparingDouble(change -> isTime(change) ? -factor(change) : 0);
 
   private ChangeSummary() {}
@@ -64,7 +64,7 @@ final class ChangeSummary {
 
   private static String subject(Change change) {
     boolean worse = change.outcome() == Outcome.WORSE;
-    String name = StepSummary.nameOf(change.key());
+    String name = Subjects.name(change.key());
     String fails = worse ? " fails more often" : " fails less often";
     return switch (change.kind()) {
       case ERRORS -> name + fails;
@@ -73,8 +73,8 @@ final class ChangeSummary {
           "%s %s of %s succeed"
               .formatted(
                   worse ? "fewer" : "more",
-                  change.key().isIteration() ? "iterations" : "requests",
-                  change.key().scenario());
+                  change.key().scope() == Scope.ITERATIONS ? "iterations" : "requests",
+                  change.key().scenario().orElseThrow());
       case LATENCY -> name + (worse ? " is slower" : " is faster");
       case GROWTH -> name + " keeps getting slower";
     };
@@ -107,7 +107,7 @@ final class ChangeSummary {
   static String smallest(List<Change> changes) {
     Map<String, Double> smallest = new LinkedHashMap<>();
     for (Change change : changes) {
-      if (change.key().hasResponseTimes() && !Double.isNaN(change.smallest())) {
+      if (change.key().step().isEmpty() && !Double.isNaN(change.smallest())) {
         smallest.merge(change.figure(), change.smallest(), Math::max);
       }
     }

@@ -1,8 +1,8 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Selector;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -18,6 +18,9 @@ public interface Comparison {
 
   /** Returns the reasons for the outcome, in plain words, the most important first. */
   List<String> reasons();
+
+  /** Returns the reasons without those that {@linkplain CostChange#describe describe} a cost. */
+  List<String> otherReasons();
 
   /** Returns the smallest detectable changes, as text; may be empty. */
   String smallest();
@@ -140,14 +143,11 @@ public interface Comparison {
     }
   }
 
-  /** How a figure of a series changed. */
+  /** How a figure of a scenario or step changed. */
   @Experimental
   interface Change {
-    /**
-     * Returns which series changed. All steps of one name have the key of a request outside any
-     * group.
-     */
-    SeriesKey key();
+    /** Returns what changed: the requests of a scenario, its iterations, or one of its steps. */
+    Selector key();
 
     /**
      * Returns what was compared, which determines the unit: a share from 0 to 1 for errors and
@@ -182,7 +182,7 @@ public interface Comparison {
       CHECK,
       /** The iterations or requests per second that succeeded during the measured load. */
       THROUGHPUT,
-      /** A percentile of the response time or service time. */
+      /** A percentile of the times. */
       LATENCY,
       /** The median latency in the last third of a run, divided by that in the first. */
       GROWTH

@@ -8,6 +8,7 @@ import java.util.List;
 record ComparisonData(
     Outcome outcome,
     List<String> reasons,
+    List<String> otherReasons,
     String smallest,
     List<Change> changes,
     List<CostChange> costs,
@@ -19,6 +20,7 @@ record ComparisonData(
     implements Comparison {
   ComparisonData {
     reasons = List.copyOf(reasons);
+    otherReasons = List.copyOf(otherReasons);
     changes = List.copyOf(changes);
     costs = List.copyOf(costs);
     unjudged = List.copyOf(unjudged);

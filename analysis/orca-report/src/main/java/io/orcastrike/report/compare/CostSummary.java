@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison.Change;
@@ -96,7 +97,7 @@ final class CostSummary {
     }
     for (Change change : changes) {
       if (ChangeDetector.isHeadline(change) && change.outcome() == Outcome.NOISE) {
-        String of = change.key().isIteration() ? "scenario " : "request ";
+        String of = change.key().scope() == Scope.ITERATIONS ? "iteration " : "request ";
         smallest.merge(of + change.figure(), change.smallest(), Math::max);
       }
     }

@@ -5,15 +5,9 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
-import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -95,8 +89,8 @@ public final class RunComparer {
   }
 
   /**
-   * Returns the run with the median p95, which stands for its side in tables and charts. That is
-   * the p95 of iterations or, if a run finished none, of requests.
+   * Returns the run with the median p95 of requests, which stands for its side in tables and
+   * charts.
    *
    * @throws IllegalArgumentException if there are no runs
    */
@@ -104,23 +98,10 @@ public final class RunComparer {
     if (runs.isEmpty()) {
       throw new IllegalArgumentException("runs must not be empty");
     }
-    boolean haveIterations = runs.stream().allMatch(run -> times(run, Kind.ITERATION).count() > 0);
-    Kind kind = haveIterations ? Kind.ITERATION : Kind.ALL_REQUESTS;
     return runs.stream()
-        .sorted(Comparator.comparingLong(run -> times(run, kind).percentile(95).orElse(0)))
+        .sorted(Comparator.comparingLong(run -> run.measured().times().percentile(95).orElse(0)))
         .toList()
         .get((runs.size() - 1) / 2);
-  }
-
-  private static Distribution times(RunReport report, Kind kind) {
-    DistributionBuilder all = new DistributionBuilder();
-    for (SeriesStats series : report.series()) {
-      SeriesKey key = series.key();
-      if (key.kind() == kind && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
-        all.add(series.response());
-      }
-    }
-    return all.build();
   }
 
   private static Comparison compare(
@@ -143,6 +124,7 @@ public final class RunComparer {
       return comparison
           .outcome(Outcome.NOT_COMPARABLE)
           .reasons(mismatches)
+          .otherReasons(mismatches)
           .smallest("")
           .changes(List.of())
           .costs(List.of())
@@ -150,13 +132,13 @@ public final class RunComparer {
           .notes(List.of())
           .build();
     }
-    Set<SeriesKey> scenarios = RunSamples.scenarios(after);
+    Set<String> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
     Shortfalls less = new Shortfalls(before, after, settings);
     Shortfalls more = new Shortfalls(after, before, settings);
-    Predicate<SeriesKey> otherLoad =
+    Predicate<String> otherLoad =
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
-    Predicate<SeriesKey> otherSteps =
+    Predicate<String> otherSteps =
         scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
     ChangeDetector detector = new ChangeDetector(earlier, later, history, settings);
     List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
@@ -176,10 +158,13 @@ public final class RunComparer {
     Set<Outcome> outcomes = EnumSet.of(reasons.isEmpty() ? Outcome.NOISE : Outcome.WORSE);
     changes.forEach(change -> outcomes.add(change.outcome()));
     costs.changes().forEach(change -> outcomes.add(change.outcome()));
-    costs.changes().stream()
-        .filter(change -> change.outcome() != Outcome.NOISE)
-        .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
-        .forEach(change -> reasons.add(change.describe(name -> name)));
+    int firstCost = reasons.size();
+    List<String> ofCosts =
+        costs.changes().stream()
+            .filter(change -> change.outcome() != Outcome.NOISE)
+            .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
+            .map(change -> change.describe(name -> name))
+            .toList();
     costs.heavierCalls().ifPresent(reasons::add);
     if (costs.isWorsePerCall()) {
       outcomes.add(Outcome.WORSE);
@@ -209,6 +194,7 @@ public final class RunComparer {
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
       reasons.addAll(0, doubts);
+      firstCost += doubts.size();
       outcome = Outcome.NOT_COMPARABLE;
     } else {
       outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
@@ -216,7 +202,7 @@ public final class RunComparer {
     List<String> unjudged = new ArrayList<>(costs.unjudged());
     changes.stream()
         .filter(change -> isUnjudgedTime(change, settings))
-        .map(change -> change.figure() + " of " + StepSummary.nameOf(change.key()))
+        .map(change -> change.figure() + " of " + Subjects.name(change.key()))
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
@@ -232,6 +218,8 @@ public final class RunComparer {
     }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
+    comparison.otherReasons(List.copyOf(reasons));
+    reasons.addAll(firstCost, ofCosts);
     return comparison
         .outcome(outcome)
         .reasons(reasons)

@@ -2,15 +2,14 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -64,7 +63,7 @@ final class SetupDifferences {
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));
-    addSeries(found, before, after);
+    addSteps(found, before, after);
     add(found, "probes", String.join(", ", probes(before)), String.join(", ", probes(after)));
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
     add(found, "Orca", first.orcaVersion(), second.orcaVersion());
@@ -96,9 +95,16 @@ final class SetupDifferences {
     RunSamples its = new RunSamples(one);
     RunSamples others = new RunSamples(other);
     return RunSamples.scenarios(one).stream()
-        .flatMap(scenario -> Stream.concat(Stream.of(scenario), its.steps(scenario).stream()))
+        .flatMap(
+            scenario ->
+                Stream.concat(
+                    Stream.of(Subjects.iterations(scenario)), its.steps(scenario).stream()))
         .filter(key -> others.total(key) == 0 && its.total(key) > minCalls)
-        .map(key -> (key.isIteration() ? "scenario " : "step ") + StepSummary.nameOf(key));
+        .map(
+            key ->
+                key.step().isEmpty()
+                    ? "scenario " + key.scenario().orElseThrow()
+                    : "step " + Subjects.name(key));
   }
 
   private static void add(List<Difference> to, String what, String before, String after) {
@@ -136,25 +142,29 @@ final class SetupDifferences {
     return digests;
   }
 
-  private static void addSeries(List<Difference> to, RunReport before, RunReport after) {
-    Set<String> first = series(before);
-    Set<String> second = series(after);
+  private static void addSteps(List<Difference> to, RunReport before, RunReport after) {
+    Set<String> first = succeeded(before);
+    Set<String> second = succeeded(after);
     first.stream()
         .filter(name -> !second.contains(name))
-        .forEach(name -> add(to, "series", name, ""));
+        .forEach(name -> add(to, "scenario or step", name, ""));
     second.stream()
         .filter(name -> !first.contains(name))
-        .forEach(name -> add(to, "series", "", name));
+        .forEach(name -> add(to, "scenario or step", "", name));
   }
 
-  /** Returns the names of the successful series. */
-  private static Set<String> series(RunReport report) {
-    return report.series().stream()
-        .map(SeriesStats::key)
-        .filter(key -> key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp())
-        .filter(key -> key.kind() != SeriesKey.Kind.ALL_REQUESTS)
-        .map(StepSummary::nameOf)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+  /** Returns the names of the scenarios and steps that had a success. */
+  private static Set<String> succeeded(RunReport report) {
+    Set<String> names = new LinkedHashSet<>();
+    for (Stats scenario : report.measured().children()) {
+      StatsData.nodes(scenario)
+          .filter(each -> each.succeeded() > 0 && !each.name().isEmpty())
+          .map(
+              each ->
+                  (each.kind() == Stats.Kind.SCENARIO ? "" : scenario.name() + " / ") + each.name())
+          .forEach(names::add);
+    }
+    return names;
   }
 
   private static String seconds(RunInfo info) {

@@ -1,23 +1,19 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.api.internal.Formats.threeDigits;
-import static io.orcastrike.result.IterationOutcome.FAILED;
-import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
-import io.orcastrike.report.compare.OfferedLoad.Range;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.api.Selector;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Finds where the later of two runs asked less of the target: less load, or a scenario, step or
@@ -27,7 +23,7 @@ final class Shortfalls {
   /** Something that is reached at most this often, relative to before, is reached less often. */
   private static final double MAX_REACH = 0.75;
 
-  /** The false-positive rate for two equal runs, over all scenarios, steps and checks together. */
+  /** The false-positive rate for two equal runs, over all steps and checks together. */
   private static final double FALSE_ALARMS = 0.01;
 
   private static final int MAX_REASONS = 10;
@@ -39,8 +35,8 @@ final class Shortfalls {
   private final RunSamples was;
   private final RunSamples is;
   private final List<String> reasons = new ArrayList<>();
-  private final Set<SeriesKey> lessLoaded = new HashSet<>();
-  private final Set<SeriesKey> withRarerSteps = new HashSet<>();
+  private final Set<String> lessLoaded = new HashSet<>();
+  private final Set<String> withRarerSteps = new HashSet<>();
   private final double significance;
 
   Shortfalls(RunReport before, RunReport after, CompareSettings settings) {
@@ -48,22 +44,20 @@ final class Shortfalls {
     this.after = after;
     was = new RunSamples(before);
     is = new RunSamples(after);
-    Set<SeriesKey> scenarios = RunSamples.scenarios(before);
+    Set<String> scenarios = RunSamples.scenarios(before);
     int steps = scenarios.stream().mapToInt(scenario -> was.steps(scenario).size()).sum();
-    significance = Math.log((scenarios.size() + steps + before.checks().size()) / FALSE_ALARMS);
+    significance = Math.log((steps + before.checks().size()) / FALSE_ALARMS);
     if (after.info().scale() < before.info().scale()) {
       reasons.add(
           "less load: scale from %s to %s".formatted(before.info().scale(), after.info().scale()));
     }
     for (String workload : before.workloads().keySet()) {
       if (addLoad(workload, settings)) {
-        scenarios.stream().filter(key -> key.workload().equals(workload)).forEach(lessLoaded::add);
+        lessLoaded.addAll(was.shares(workload).keySet());
       }
+      addScenarios(workload);
     }
-    for (SeriesKey scenario : scenarios) {
-      addScenario(scenario);
-      was.steps(scenario).forEach(this::addStep);
-    }
+    scenarios.forEach(scenario -> was.steps(scenario).forEach(this::addStep));
     before.checks().forEach(this::addCheck);
   }
 
@@ -73,12 +67,12 @@ final class Shortfalls {
   }
 
   /** Tells whether the later run planned less load for a scenario. */
-  boolean hasLessLoad(SeriesKey scenario) {
+  boolean hasLessLoad(String scenario) {
     return lessLoaded.contains(scenario);
   }
 
   /** Tells whether the later run reached a step of a scenario less often. */
-  boolean hasRarerSteps(SeriesKey scenario) {
+  boolean hasRarerSteps(String scenario) {
     return withRarerSteps.contains(scenario);
   }
 
@@ -86,120 +80,107 @@ final class Shortfalls {
     if (!after.workloads().containsKey(workload)) {
       return reasons.add("workload %s is missing".formatted(workload));
     }
-    OfferedLoad first = new OfferedLoad(before, workload);
-    OfferedLoad second = new OfferedLoad(after, workload);
-    if (first.hasDueTimes() || second.hasDueTimes()) {
-      return addIfLess(workload, first.arrivals(), second.arrivals(), "iterations per second");
-    }
-    if (addIfLess(workload, first.users(), second.users(), "users on average")) {
-      return true;
+    OfferedLoad load = OfferedLoad.of(workload, before, after);
+    if (load.hasFallen()) {
+      return reasons.add(
+          "less load in workload %s: %s".formatted(workload, load.text("users on average")));
     }
     // The same users may pause for longer. With the same orders, throughput is compared instead.
-    boolean isCutOff =
-        RunSamples.scenarios(before).stream()
-            .filter(key -> key.workload().equals(workload))
-            .anyMatch(this::isCutOff);
-    EventRate earlier = isCutOff ? was.requestRate(workload) : first.started();
-    EventRate now = isCutOff ? is.requestRate(workload) : second.started();
-    if (!SetupDifferences.sameOrders(before, after)
-        && now.value() <= (1 - settings.minChange()) * earlier.value()
-        && earlier.isAbove(now, RunSamples.SURE)) {
-      return reasons.add(
-          "workload %s started fewer %s, with different settings: from %s to %s per second"
-              .formatted(
-                  workload,
-                  isCutOff ? REQUESTS : ITERATIONS,
-                  threeDigits(earlier.value()),
-                  threeDigits(now.value())));
+    if (load.isRate() || SetupDifferences.sameOrders(before, after)) {
+      return false;
     }
-    return false;
-  }
-
-  private boolean addIfLess(String workload, Range first, Range second, String unit) {
-    return second.isBelow(first)
+    EventRate earlier = requestRate(was, workload);
+    EventRate now = requestRate(is, workload);
+    return now.value() <= (1 - settings.minChange()) * earlier.value()
+        && earlier.isAbove(now, RunSamples.SURE)
         && reasons.add(
-            "less load in workload %s: from %s to %s %s"
-                .formatted(
-                    workload, threeDigits(first.value()), threeDigits(second.value()), unit));
+            "workload %s made fewer requests, with different settings: from %s to %s per second"
+                .formatted(workload, threeDigits(earlier.value()), threeDigits(now.value())));
   }
 
-  private void addScenario(SeriesKey scenario) {
-    Predicate<SeriesKey> workload = key -> key.workload().equals(scenario.workload());
-    EventShare first = new EventShare(was.total(scenario), count(before, Kind.ITERATION, workload));
-    EventShare second = new EventShare(is.total(scenario), count(after, Kind.ITERATION, workload));
-    if (addIfRarer("scenario " + scenario.scenario(), first, second, ITERATIONS, 1)) {
-      lessLoaded.add(scenario);
-    }
+  private static EventRate requestRate(RunSamples run, String workload) {
+    return run.shares(workload).keySet().stream()
+        .map(run::requestRate)
+        .reduce((one, other) -> new EventRate(one.value() + other.value(), one.seconds()))
+        .orElse(new EventRate(0, 0));
+  }
+
+  private void addScenarios(String workload) {
+    Map<String, Double> shares = is.shares(workload);
+    was.shares(workload)
+        .forEach(
+            (scenario, earlier) -> {
+              double now = shares.getOrDefault(scenario, 0.0);
+              if (!shares.isEmpty() && now <= MAX_REACH * earlier) {
+                addRarer("scenario " + scenario, earlier, now, ITERATIONS);
+                lessLoaded.add(scenario);
+              }
+            });
   }
 
   /** Counts the warm-up too, since it may end in the middle of an iteration. */
-  private void addStep(SeriesKey step) {
-    SeriesKey scenario = RunSamples.scenario(step);
+  private void addStep(Selector step) {
+    String scenario = step.scenario().orElseThrow();
     boolean isCutOff = isCutOff(scenario);
-    SeriesKey per = isCutOff ? RunSamples.requests(scenario) : scenario;
-    double now = is.total(step, SUCCEEDED, FAILED);
+    Selector per = isCutOff ? Subjects.requests(scenario) : Subjects.iterations(scenario);
+    double now = is.total(step, Stats::succeeded) + is.total(step, Stats::failed);
     // Failed calls may have been retried, so fewer of them are no shortfall.
-    double earlier = now == 0 ? was.total(step, SUCCEEDED, FAILED) : was.total(step, SUCCEEDED);
+    double earlier =
+        was.total(step, Stats::succeeded) + (now == 0 ? was.total(step, Stats::failed) : 0);
     boolean isRarer =
         addIfRarer(
-            "step " + StepSummary.nameOf(step),
+            "step " + Subjects.name(step),
             new EventShare(earlier, was.total(per)),
-            new EventShare(now, is.total(per, SUCCEEDED)),
+            new EventShare(now, is.total(per, Stats::succeeded)),
             isCutOff ? REQUESTS : ITERATIONS,
-            burst(key -> key.byName().equals(step)));
+            burst(step));
     if (isRarer) {
       withRarerSteps.add(scenario);
     }
   }
 
   /** Tells whether a scenario's iterations are no measure of its work, so that requests must be. */
-  private boolean isCutOff(SeriesKey scenario) {
+  private boolean isCutOff(String scenario) {
     return was.isCutOff(scenario) || is.isCutOff(scenario);
   }
 
   private void addCheck(CheckResult check) {
-    Predicate<SeriesKey> its = key -> key.scenario().equals(check.scenario());
-    List<SeriesKey> scenarios = RunSamples.scenarios(before).stream().filter(its).toList();
-    boolean isCutOff = scenarios.stream().anyMatch(this::isCutOff);
-    Kind per = isCutOff ? Kind.ALL_REQUESTS : Kind.ITERATION;
-    // A journey that began during the warm-up may evaluate the check after it.
-    boolean withWarmUp =
-        !isCutOff && scenarios.stream().anyMatch(each -> was.lastsLongerThan(1 - MAX_REACH, each));
-    Predicate<SeriesKey> succeeded = its.and(key -> key.outcome() == SUCCEEDED && !key.warmUp());
+    String scenario = check.scenario();
+    boolean isCutOff = isCutOff(scenario);
+    Selector per = isCutOff ? Subjects.requests(scenario) : Subjects.iterations(scenario);
+    // A measured journey that began in the warm-up may have evaluated the check there.
+    boolean spansWarmUp = !isCutOff && after.warmUp().scenario(scenario).count() > 0;
+    double began =
+        is.measured(per).succeeded() / (spansWarmUp ? 1 + is.relativeLength(scenario) : 1);
     double now = is.failed(check).all();
     double earlier = check.passed() + (now == 0 ? check.failed() : 0);
     addIfRarer(
-        "check \"%s\" of %s".formatted(check.name(), check.scenario()),
-        new EventShare(earlier, count(before, per, its.and(key -> withWarmUp || !key.warmUp()))),
-        new EventShare(now, count(after, per, succeeded)),
+        "check \"%s\" of %s".formatted(check.name(), scenario),
+        new EventShare(earlier, was.measured(per).count()),
+        new EventShare(now, began),
         isCutOff ? REQUESTS : ITERATIONS,
-        burst(succeeded.and(SeriesKey::isRequestOrGroup)));
-  }
-
-  private static double count(RunReport run, Kind kind, Predicate<SeriesKey> which) {
-    return run.series().stream()
-        .filter(each -> each.key().kind() == kind && which.test(each.key()))
-        .mapToLong(SeriesStats::count)
-        .sum();
+        was.steps(scenario).stream().mapToDouble(this::burst).max().orElse(1));
   }
 
   /**
    * Returns how many calls came together in the earlier run, as in a loop that few iterations
    * enter. This is the index of dispersion of the calls over time: about 1 for independent calls.
    */
-  private double burst(Predicate<SeriesKey> steps) {
-    double burst = 1;
-    for (TimeSeries series : before.timeSeries()) {
-      if (!series.key().warmUp() && !series.points().isEmpty() && steps.test(series.key())) {
-        int grain = series.points().getFirst().toSecond() - series.points().getFirst().fromSecond();
-        long seconds =
-            Math.max(before.elapsed().toSeconds(), series.points().getLast().fromSecond());
-        double[] calls = new double[(int) (seconds / grain) + 1];
-        series.points().forEach(point -> calls[point.fromSecond() / grain] += point.count());
-        burst = Math.max(burst, OfferedLoad.varianceOfSum(calls) / Arrays.stream(calls).sum());
-      }
+  private double burst(Selector step) {
+    List<Stats.Point> points = was.measured(step).points();
+    if (points.isEmpty()) {
+      return 1;
     }
-    return burst;
+    int grain = points.getFirst().toSecond() - points.getFirst().fromSecond();
+    long seconds = Math.max(before.elapsed().toSeconds(), points.getLast().fromSecond());
+    double[] calls = new double[(int) (seconds / grain) + 1];
+    points.forEach(each -> calls[each.fromSecond() / grain] += each.succeeded() + each.failed());
+    // Successive differences give a variance that a trend barely affects.
+    double squares =
+        IntStream.range(1, calls.length)
+            .mapToDouble(i -> Math.pow(calls[i] - calls[i - 1], 2))
+            .sum();
+    return Math.max(1, squares / 2 / Arrays.stream(calls).sum());
   }
 
   /** Adds a reason if the calls per iteration or request fell by more than chance explains. */
@@ -216,13 +197,17 @@ final class Shortfalls {
     if (!alwaysThenNever && logLikelihoodRatio(first, second) / together <= significance) {
       return false;
     }
+    return addRarer(what, first.value(), second.value(), per);
+  }
+
+  private boolean addRarer(String what, double earlier, double now, String per) {
     return reasons.add(
         "%s is %s: from %s to %s times per 100 %s"
             .formatted(
                 what,
-                second.of() == 0 ? "no longer reached" : "reached less often",
-                threeDigits(100 * first.value()),
-                threeDigits(100 * second.value()),
+                now == 0 ? "no longer reached" : "reached less often",
+                threeDigits(100 * earlier),
+                threeDigits(100 * now),
                 per));
   }
 

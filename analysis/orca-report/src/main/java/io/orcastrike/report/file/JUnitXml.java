@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
@@ -98,7 +99,10 @@ public final class JUnitXml implements ResultSink {
 
   private static String problem(RunReport report) {
     return switch (report.verdict()) {
-      case PASSED -> "";
+      case PASSED ->
+          report.reasons().isEmpty()
+              ? ""
+              : "<system-out>%s</system-out>".formatted(Xml.escape(reasons(report)));
       case FAILED -> element("failure", "verdict", reasons(report));
       case INTERNAL_ERROR,
           USAGE,
@@ -135,7 +139,7 @@ public final class JUnitXml implements ResultSink {
   private static String reasons(RunReport report) {
     return report.verdict()
         + ": "
-        + String.join("; ", report.reasons().stream().map(Notice::toString).toList());
+        + String.join("; ", Notices.reasons(report).stream().map(Notice::toString).toList());
   }
 
   private static String element(String name, String type, String message) {

@@ -9,13 +9,12 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +35,7 @@ final class LaterConstants extends DeserializationProblemHandler {
           Threshold.Unit.NONE,
           DroneResult.State.INCOMPLETE,
           IterationOutcome.FAILED,
+          Stats.Kind.PHASE, // which is part of no sum of requests or iterations
           Notice.Kind.OTHER,
           Finding.Kind.OTHER,
           TargetMetric.Kind.NUMBER);
@@ -46,14 +46,15 @@ final class LaterConstants extends DeserializationProblemHandler {
           ThresholdResult.State.class,
           Threshold.Comparison.class,
           DroneResult.State.class,
-          IterationOutcome.class);
+          IterationOutcome.class,
+          Stats.Kind.class);
 
   private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]{0,63}");
   private static final int MAX_NAMED = 10;
 
   private final Set<String> unknown = new TreeSet<>();
 
-  /** False once a series, a threshold or a drone cannot be judged. */
+  /** False once a step, a threshold or a drone cannot be judged. */
   private boolean isComplete = true;
 
   private LaterConstants() {}
@@ -61,8 +62,6 @@ final class LaterConstants extends DeserializationProblemHandler {
   /** Returns the report in a document, with a warning if it has unknown constants. */
   static RunReport read(JsonNode document) throws IOException {
     LaterConstants later = new LaterConstants();
-    later.removeUnknownKinds(document.path("series"));
-    later.removeUnknownKinds(document.path("timeSeries"));
     RunReport report =
         ReportMapper.JSON.reader().withHandler(later).treeToValue(document, RunReport.class);
     if (later.unknown.isEmpty()) {
@@ -81,19 +80,6 @@ final class LaterConstants extends DeserializationProblemHandler {
         .complete(report.complete() && later.isComplete)
         .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
         .build();
-  }
-
-  /** Under any other kind, such a series would be added to figures that it is no part of. */
-  private void removeUnknownKinds(JsonNode series) {
-    for (Iterator<JsonNode> each = series.iterator(); each.hasNext(); ) {
-      String kind = each.next().path("key").path("kind").asText();
-      if (Stream.of(SeriesKey.Kind.values()).noneMatch(known -> known.name().equals(kind))
-          && CONSTANT.matcher(kind).matches()) {
-        unknown.add(kind);
-        isComplete = false;
-        each.remove();
-      }
-    }
   }
 
   @Override

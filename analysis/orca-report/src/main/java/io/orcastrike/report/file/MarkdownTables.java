@@ -4,7 +4,6 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.ConnectionTables;
@@ -12,6 +11,7 @@ import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.ThresholdList;
@@ -68,7 +68,7 @@ record MarkdownTables(RunReport report) {
   }
 
   String slowest() {
-    return table(StepTable.slowest(report, MAX_SLOWEST));
+    return table(StepTable.slowest(report.measured(), MAX_SLOWEST));
   }
 
   String errors() {
@@ -84,11 +84,12 @@ record MarkdownTables(RunReport report) {
     return table(RunTables.load(report.totals()));
   }
 
-  String series() {
-    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
+  String steps() {
+    List<StepRow> rows = StepRow.of(report.measured());
     return table(StepTable.steps(rows, MAX_STEPS))
         + table(StepTable.phases(rows, MAX_STEPS))
-        + table(StepTable.unsuccessful(report.series()));
+        + table(StepTable.failures(rows, MAX_STEPS))
+        + table(StepTable.responses(rows, MAX_STEPS));
   }
 
   private static String nameAndNote(LedgerResult ledger) {

@@ -31,7 +31,8 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,7 +62,9 @@ final class ReportMapper {
           .addModule(new JavaTimeModule())
           .addModule(
               new SimpleModule()
-                  .addSerializer(new DistributionSerializer(1, true))
+                  .addSerializer(new DistributionSerializer(true, true))
+                  .addSerializer(new CustomValuesSerializer())
+                  .addDeserializer(CustomValuesData.class, new CustomValuesDeserializer())
                   .addDeserializer(Distribution.class, new DistributionDeserializer())
                   .addKeySerializer(String.class, new KeySerializer()))
           .addModule(resultRecords())
@@ -158,32 +161,32 @@ final class ReportMapper {
   }
 
   /**
-   * Writes summary statistics, which are null without values, and the encoded histogram. Times in
-   * the histogram are microseconds.
+   * Writes figures in milliseconds, which are null without values, and the encoded histogram. Times
+   * in the histogram are microseconds.
    */
   private static final class DistributionSerializer extends StdSerializer<Distribution>
       implements ContextualSerializer {
     private static final long serialVersionUID = 1L;
-    private static final double MICROS = 1e3;
 
-    private final double unit;
     private final boolean hasFigures;
+    private final boolean hasHistogram;
 
-    DistributionSerializer(double unit, boolean hasFigures) {
+    DistributionSerializer(boolean hasFigures, boolean hasHistogram) {
       super(Distribution.class);
-      this.unit = unit;
       this.hasFigures = hasFigures;
+      this.hasHistogram = hasHistogram;
     }
 
-    /** Treats record components as times. Distributions in a map are the test's custom metrics. */
+    /** To keep the file small, points have only the histogram, and the index only the figures. */
     @Override
     public JsonSerializer<?> createContextual(
         SerializerProvider provider, @Nullable BeanProperty property) {
-      if (property == null || !property.getType().hasRawClass(Distribution.class)) {
+      if (property == null) {
         return this;
       }
-      boolean isPoint = property.getMember().getDeclaringClass() == TimeSeries.Point.class;
-      return new DistributionSerializer(MICROS, !isPoint);
+      Class<?> owner = property.getMember().getDeclaringClass();
+      return new DistributionSerializer(
+          owner != Stats.Point.class, owner.getNestHost() != StatsIndex.class);
     }
 
     @Override
@@ -201,15 +204,17 @@ final class ReportMapper {
         figure(json, "p999", Formats.orNaN(values.percentile(99.9)));
         figure(json, "max", Formats.orNaN(values.max()));
       }
-      json.writeBinaryField("histogram", values.encoded());
+      if (hasHistogram) {
+        json.writeBinaryField("histogram", values.encoded());
+      }
       json.writeEndObject();
     }
 
-    private void figure(JsonGenerator json, String name, double figure) throws IOException {
+    private static void figure(JsonGenerator json, String name, double figure) throws IOException {
       if (Double.isNaN(figure)) {
         json.writeNullField(name);
       } else {
-        json.writeNumberField(name, figure / unit);
+        json.writeNumberField(name, figure / 1e3);
       }
     }
   }
@@ -224,14 +229,54 @@ final class ReportMapper {
     @Override
     public Distribution deserialize(JsonParser json, DeserializationContext context)
         throws IOException {
-      JsonNode histogram = context.readTree(json).path("histogram");
-      try {
-        // Unpacked, a long timeline or the series of many baselines would take far more memory.
-        return Distribution.decode(histogram.binaryValue()).packed();
-      } catch (IOException | RuntimeException e) {
-        throw context.weirdStringException(
-            histogram.asText(), Distribution.class, "missing histogram");
+      return histogram(context.readTree(json), context);
+    }
+  }
+
+  private static Distribution histogram(JsonNode values, DeserializationContext context)
+      throws IOException {
+    JsonNode histogram = values.path("histogram");
+    try {
+      // Unpacked, a long timeline or the steps of many baselines would take far more memory.
+      return Distribution.decode(histogram.binaryValue()).packed();
+    } catch (IOException | RuntimeException e) {
+      throw context.weirdStringException(
+          histogram.asText(), Distribution.class, "missing histogram");
+    }
+  }
+
+  /** Writes figures in the author's unit, and the histogram of the scaled values. */
+  private static final class CustomValuesSerializer extends StdSerializer<CustomValuesData> {
+    private static final long serialVersionUID = 1L;
+
+    CustomValuesSerializer() {
+      super(CustomValuesData.class);
+    }
+
+    @Override
+    public void serialize(CustomValuesData values, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeStartObject();
+      for (Map.Entry<String, @Nullable Object> figure : values.figures().entrySet()) {
+        provider.defaultSerializeField(figure.getKey(), figure.getValue(), json);
       }
+      json.writeBinaryField("histogram", values.scaled().encoded());
+      json.writeEndObject();
+    }
+  }
+
+  private static final class CustomValuesDeserializer extends StdDeserializer<CustomValuesData> {
+    private static final long serialVersionUID = 1L;
+
+    CustomValuesDeserializer() {
+      super(CustomValuesData.class);
+    }
+
+    @Override
+    public CustomValuesData deserialize(JsonParser json, DeserializationContext context)
+        throws IOException {
+      JsonNode values = context.readTree(json);
+      return new CustomValuesData(values.path("isShare").asBoolean(), histogram(values, context));
     }
   }
 }

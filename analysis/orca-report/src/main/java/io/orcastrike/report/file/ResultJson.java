@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultJson implements ResultSink {
   /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.result/3";
+  public static final String SCHEMA = "orca.result/4";
 
   /** The file's name. */
   public static final String NAME = "result.json";
@@ -45,7 +46,13 @@ public final class ResultJson implements ResultSink {
     ObjectNode document = ReportMapper.document(SCHEMA);
     document.put("exitCode", report.verdict().exitCode());
     document.setAll((ObjectNode) ReportMapper.tree(report));
+    addIndex(document, "measured", report.measured());
+    addIndex(document, "warmUp", report.warmUp());
     return ReportMapper.text(document);
+  }
+
+  private static void addIndex(ObjectNode document, String tree, Stats run) {
+    ((ObjectNode) document.get(tree)).setAll((ObjectNode) ReportMapper.tree(StatsIndex.of(run)));
   }
 
   /** Writes the document to a file atomically. */
@@ -57,7 +64,7 @@ public final class ResultJson implements ResultSink {
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
    * question marks. Unknown fields are ignored, and those that an earlier version did not write are
    * empty. A constant that only a later version knows is replaced, never by a pass, and a warning
-   * names it. If a series, a threshold or a drone then cannot be judged, the report is not
+   * names it. If a step, a threshold or a drone then cannot be judged, the report is not
    * {@linkplain RunReport#complete complete}, and a verdict of {@code PASSED} becomes {@code
    * UNKNOWN}.
    *
@@ -107,7 +114,8 @@ public final class ResultJson implements ResultSink {
     }
     if (!document.path("schema").asText().equals(SCHEMA)) {
       throw new IOException(
-          "unsupported schema (expected \"%s\", found %s); the file was written by another Orca version: %s"
+          ("unsupported schema (expected \"%s\", found %s); the file was written by another Orca"
+                  + " version, and its figures are not comparable: %s")
               .formatted(
                   SCHEMA, document.has("schema") ? document.get("schema") : "missing", file));
     }

@@ -8,8 +8,8 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
@@ -18,9 +18,9 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
@@ -81,8 +81,10 @@ public final class SummaryMarkdown implements ResultSink {
     String changes =
         changes(report, comparison, accepted) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
     if (report.verdict() == Verdict.PASSED) {
+      StringBuilder visible = new StringBuilder(changes);
+      addTexts(visible, "", Notices.ofDefaults(report));
       return "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
-          .formatted(changes, text(report));
+          .formatted(visible, text(report));
     }
     return comparison.outcome() == Comparison.Outcome.WORSE
         ? changes + "\n" + text(report)
@@ -110,19 +112,18 @@ public final class SummaryMarkdown implements ResultSink {
                 Formats.plural(comparison.runsBefore(), "earlier run")))
         .append(plain(ComparisonTables.unjudged(comparison)))
         .append('\n');
-    List<String> others = new ArrayList<>(comparison.reasons());
+
     List<String> costs = new ArrayList<>();
     for (Comparison.Outcome outcome :
         List.of(Comparison.Outcome.WORSE, Comparison.Outcome.BETTER)) {
       for (Comparison.CostChange cost : comparison.costs()) {
         if (cost.outcome() == outcome) {
-          others.remove(cost.describe(name -> name));
           costs.add(cost.describe(MarkdownFormatter::inlineCode));
         }
       }
     }
     addParagraph(document, costs);
-    addTexts(document, "", others);
+    addTexts(document, "", comparison.otherReasons());
     addParagraph(document, comparison.notes().stream().map(MarkdownFormatter::plain).toList());
     return document.append(MarkdownTables.table(CostTables.changes(comparison.costs()))).toString();
   }
@@ -139,19 +140,20 @@ public final class SummaryMarkdown implements ResultSink {
     StringBuilder document = new StringBuilder();
     document.append("## %s %s\n\n".formatted(mark(report.verdict()), title(report)));
     document.append(facts(report)).append("\n");
-    addTexts(document, "", report.reasons().stream().map(Notice::toString).toList());
+    addTexts(document, "", Notices.reasons(report).stream().map(Notice::toString).toList());
     addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
     document.append(tables.thresholds());
     document.append(tables.ledgers()).append(tables.costs());
     document.append(timeBreakdown(report));
     document.append(tables.slowest());
+    addParagraph(document, StepTable.notes(report));
     document.append(tables.errors());
     document.append(tables.connections());
     addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
     addTexts(
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
     document.append("\n<details><summary>Load and all steps</summary>\n");
-    document.append(tables.load()).append(tables.series()).append("\n</details>\n");
+    document.append(tables.load()).append(tables.steps()).append("\n</details>\n");
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"
             .formatted(
@@ -178,40 +180,38 @@ public final class SummaryMarkdown implements ResultSink {
 
   /** Returns one line with thresholds, validity and totals. */
   private static String facts(RunReport report) {
-
     long kept =
         report.thresholds().stream()
             .filter(each -> each.state() == ThresholdResult.State.PASSED)
             .count();
     String lag = RunTables.worstLag(report.drones());
     int drones = report.info().drones().size();
+    // A run that never began has no thresholds either, whatever its plan says.
+    String none = report.verdict() == Verdict.PASSED ? "in the plan" : "judged";
     return String.join(
         " · ",
-        "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
+        report.thresholds().isEmpty()
+            ? "**no thresholds %s**".formatted(none)
+            : "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
         "**%s** (%s)".formatted(Validity.of(report), lag),
-        StepSummary.total(report.series(), report.rates()).map(SummaryMarkdown::requests).orElse("")
-            + "%s, %s dropped"
-                .formatted(
-                    iterations(report.totals()), Formats.count(report.totals().dropped().total())),
+        counts(report.measured(), "request"),
+        "%s, %s dropped"
+            .formatted(
+                counts(report.measured().iterations(), "iteration"),
+                Formats.count(report.totals().dropped().total())),
         Formats.threeDigits(report.elapsed().toNanos() / 1e9) + " s",
         Formats.plural(drones, "drone"));
   }
 
-  private static String iterations(Totals totals) {
-    long finished = totals.succeeded() + totals.failed();
-    return finished == 0
-        ? "no iteration finished"
-        : "%s iterations, %s failed"
-            .formatted(Formats.count(finished), percent((double) totals.failed() / finished));
-  }
-
-  private static String requests(StepSummary all) {
-    return "%s, %s failed · "
-        .formatted(Formats.plural(all.count(), "request"), percent(all.errorRate()));
+  private static String counts(Stats of, String noun) {
+    return of.succeeded() + of.failed() == 0
+        ? "no %s finished".formatted(noun)
+        : "%s, %s failed"
+            .formatted(Formats.plural(of.count(), noun), percent(of.errorRate().orElseThrow()));
   }
 
   private static String timeBreakdown(RunReport report) {
-    List<TimeShare> shares = TimeShare.of(report.series());
+    List<TimeShare> shares = TimeShare.of(report.measured(), report.warmUp());
     if (shares.isEmpty()) {
       return "";
     }

@@ -73,7 +73,7 @@ final class CapacitySection {
     double max = Arrays.stream(p99).filter(Double::isFinite).max().orElse(1);
     SvgChart plot =
         new SvgChart(
-                "Response p50, p95 and p99 in milliseconds, logarithmic, by " + by,
+                "Latency p50, p95 and p99 in milliseconds, logarithmic, by " + by,
                 Axis.upTo(loads[loads.length - 1]),
                 Axis.latency(min, max))
             .line("p99, by " + by, ChartColor.RED, false, loads, p99)

@@ -8,7 +8,7 @@ import io.orcastrike.report.internal.chart.HeatMap;
 import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,11 @@ final class ChartsSection {
     figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
     figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
     figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
-    String load = LoadSection.rates(report) + " " + LoadSection.sums(report.totals());
+    String load =
+        "In all, with any warm-up: %s.%s"
+            .formatted(
+                LoadSection.sums(report.totals()),
+                RunTables.rates(report, ", ").map(" On average: %s."::formatted).orElse(""));
     figure(Chart.LOAD, load, charts.load());
     html.end();
     marks(timeline.marks());
@@ -66,14 +70,13 @@ final class ChartsSection {
   }
 
   private static HtmlWriter curve(RunReport report, @Nullable RunReport earlier) {
-    StepSummary now = StepSummary.requestsOrIterations(report.series(), report.rates());
     List<PercentileCurve.Line> lines = new ArrayList<>();
-    lines.add(new PercentileCurve.Line("response", ChartColor.RED, false, now.response()));
-    lines.add(new PercentileCurve.Line("service", ChartColor.GREEN, true, now.service()));
+    lines.add(
+        new PercentileCurve.Line("this run", ChartColor.RED, false, report.measured().times()));
     if (earlier != null) {
-      StepSummary before = StepSummary.requestsOrIterations(earlier.series(), earlier.rates());
       lines.add(
-          new PercentileCurve.Line("earlier response", ChartColor.GREY, false, before.response()));
+          new PercentileCurve.Line(
+              "earlier run", ChartColor.GREY, true, earlier.measured().times()));
     }
     return PercentileCurve.svg(lines);
   }

@@ -1,12 +1,12 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -35,11 +35,11 @@ final class ComparisonSection {
           CostTables.changes(comparison.costs()),
           change -> new String[] {"class", tone(change.outcome()).styled()});
     }
-    changes(html, "scenario", comparison, SeriesKey::hasResponseTimes);
+    changes(html, "scenario", comparison, key -> key.step().isEmpty());
     if (!comparison.smallest().isEmpty()) {
       html.element("p", "Smallest detectable changes: %s.".formatted(comparison.smallest()));
     }
-    changes(html, "step", comparison, SeriesKey::isRequestOrGroup);
+    changes(html, "step", comparison, key -> key.step().isPresent());
     if (!comparison.setUp().isEmpty()) {
       html.element("h3", "Setup differences");
       HtmlTable.write(
@@ -59,7 +59,7 @@ final class ComparisonSection {
   }
 
   private static void changes(
-      HtmlWriter html, String of, Comparison comparison, Predicate<SeriesKey> which) {
+      HtmlWriter html, String of, Comparison comparison, Predicate<Selector> which) {
     List<Comparison.Change> changes =
         comparison.changes().stream()
             .filter(change -> which.test(change.key()))

@@ -20,7 +20,7 @@ final class CustomMetricsSection {
     var metrics = RunTables.customMetrics(report, 2 * MAX_ROWS);
     if (!metrics.rows().isEmpty()) {
       html.section("own", "Custom metrics");
-      HtmlTable.write(html, "own-table", "Custom counters and distributions", metrics);
+      HtmlTable.write(html, "own-table", "Custom counters, distributions and shares", metrics);
       html.end();
     }
   }

@@ -4,7 +4,6 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.SeriesStats;
 import java.util.List;
 
 /** The table of errors. */
@@ -13,22 +12,18 @@ final class ErrorsSection {
 
   private ErrorsSection() {}
 
-  /**
-   * Writes the table.
-   *
-   * @param run the series of the run
-   */
-  static void write(HtmlWriter html, List<ErrorGroup> errors, List<SeriesStats> run, RunInfo info) {
+  static void write(HtmlWriter html, List<ErrorGroup> errors, RunInfo info) {
     html.section("errors", "Errors");
     if (errors.isEmpty()) {
       html.element("p", "None.", "class", "quiet").end();
       return;
     }
+    html.element("p", "These counts include any warm-up.", "class", "quiet");
     HtmlTable.write(
         html,
         "errors-table",
         "Errors by type, status and line",
-        ErrorTable.full(errors, run, id -> RerunSection.command(info, id), MAX_GROUPS),
+        ErrorTable.full(errors, id -> RerunSection.command(info, id), MAX_GROUPS),
         group ->
             new String[] {
               "data-first",

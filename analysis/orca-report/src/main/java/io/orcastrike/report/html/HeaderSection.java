@@ -5,12 +5,13 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,16 +33,16 @@ final class HeaderSection {
     this.report = report;
   }
 
-  void write(List<StepSummary> rows) {
+  void write() {
     html.begin("header").begin("div", "class", "title");
     html.element("h1", report.info().plan(), "dir", "auto");
     html.element("p", subtitle(), "class", "quiet", "dir", "auto");
     html.end().begin("div", "class", "answers");
     verdict();
     ValiditySummary.of(report).write(html, ValiditySummary.machines(report));
-    TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
+    TimeBreakdownSection.write(html, TimeBreakdown.of(report.measured(), report.warmUp()));
     html.end();
-    totals(rows);
+    totals();
     findings();
     facts(report.info());
     html.end();
@@ -68,7 +69,7 @@ final class HeaderSection {
     tone.write(html, 26);
     html.element("strong", report.verdict().name().replace('_', ' ')).end();
     html.element("p", verdictText());
-    TextList.write(html, report.reasons().stream().map(Notice::toString).toList());
+    TextList.write(html, Notices.reasons(report).stream().map(Notice::toString).toList());
     if (comparison != null && comparison.outcome().exitCode() != 0) {
       ComparisonSection.writeOutcome(html, "Comparison: ", comparison, "");
     }
@@ -76,38 +77,32 @@ final class HeaderSection {
   }
 
   /** Writes the totals of the measured load. */
-  private void totals(List<StepSummary> rows) {
+  private void totals() {
+    Stats all = report.measured();
     html.begin("p", "id", "totals");
-    StepSummary.total(report.series(), report.rates()).ifPresent(this::requests);
-    total("iteration", rows.stream().filter(StepSummary::isIteration).toList());
+    total(all, "request");
+    all.times().percentile(95).ifPresent(p95 -> total(Formats.millis(p95) + " ms", "at p95"));
+    all.throughput()
+        .ifPresent(rate -> total(Formats.number(rate), "successful requests per second"));
+    total(all.iterations(), "iteration");
     Long requests = report.counters().get(Traffic.REQUESTS.counter());
-    if (requests != null) {
-      total(Formats.count(requests), requests == 1 ? "HTTP request" : "HTTP requests");
-      long bytes = report.counters().getOrDefault(Traffic.BYTES_RECEIVED.counter(), 0L);
-      total(Formats.bytes(bytes), "of response bodies");
+    if (requests != null && requests != all.count()) {
+      total(Formats.count(requests), "HTTP requests with redirects, retries and page resources");
     }
-    if (report.series().stream().anyMatch(series -> series.key().warmUp())) {
+    if (all.sentBytes() + all.receivedBytes() > 0) {
+      total(Formats.bytes(all.sentBytes()), "sent");
+      total(Formats.bytes(all.receivedBytes()), "received");
+    }
+    if (report.warmUp().count() > 0) {
       // HTTP requests count from the end of the shortest warm-up, so they may include a longer one.
       html.element("span", "requests and iterations without the warm-up");
     }
     html.end();
   }
 
-  private void requests(StepSummary all) {
-    total("request", List.of(all));
-    if (!all.response().isEmpty()) {
-      total(Formats.millis(all.response().percentile(95)) + " ms", "at p95");
-    }
-    if (!Double.isNaN(all.perSecond())) {
-      total(Formats.number(all.perSecond()), "successful requests per second");
-    }
-  }
-
-  private void total(String noun, List<StepSummary> rows) {
-    long count = rows.stream().mapToLong(StepSummary::count).sum();
-    long failed = rows.stream().mapToLong(StepSummary::failed).sum();
-    String what = count == 1 ? noun : noun + "s";
-    total(Formats.count(count), "%s, %s failed".formatted(what, Formats.count(failed)));
+  private void total(Stats of, String noun) {
+    String what = of.count() == 1 ? noun : noun + "s";
+    total(Formats.count(of.count()), "%s, %s failed".formatted(what, Formats.count(of.failed())));
   }
 
   private void total(String figure, String what) {
@@ -178,7 +173,14 @@ final class HeaderSection {
   private String verdictText() {
     long failed = report.thresholds().stream().filter(each -> each.state() == State.FAILED).count();
     return switch (report.verdict()) {
-      case PASSED -> "All thresholds passed.";
+      case PASSED -> {
+        if (report.thresholds().isEmpty()) {
+          yield "The plan has no thresholds, and no default threshold failed.";
+        }
+        yield Notices.ofDefaults(report).isEmpty()
+            ? "All thresholds passed."
+            : "The plan's thresholds passed, with a warning:";
+      }
       case FAILED ->
           failed > 0 ? Formats.plural(failed, "threshold") + " failed:" : "Why it failed:";
       case INVALID -> "The drones had trouble, so the target cannot be judged:";

@@ -75,7 +75,11 @@ public final class HistoryPage {
     PageFrame.beginPlain(html, title);
     html.begin("header").element("h1", title).element("p", overview());
     if (!unreadable.isEmpty()) {
-      html.element("p", "Left out, because they cannot be read: " + unreadable, "class", "worse");
+      html.element(
+          "p",
+          "Left out, because they cannot be read or are not comparable: " + unreadable,
+          "class",
+          "worse");
     }
     html.end();
     if (!runs.isEmpty()) {

@@ -50,7 +50,7 @@ final class HtmlTable {
     }
   }
 
-  /** The percent sign is in the title, as in "errors %" and "% of calls", and not in the cells. */
+  /** The percent sign is in the title, as in "errors %" and "% of opened", and not in the cells. */
   private static String title(Column<?> column) {
     if (column.kind() != Column.Kind.SHARE) {
       return column.title();

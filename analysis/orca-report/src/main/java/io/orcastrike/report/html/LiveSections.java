@@ -3,12 +3,13 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 
 /** Renders a run's current state, in the same sections as its report. */
@@ -23,7 +24,7 @@ final class LiveSections {
     this.progress = progress;
   }
 
-  static void write(HtmlWriter html, RunInfo info, Progress progress, List<StepSummary> rows) {
+  static void write(HtmlWriter html, RunInfo info, Progress progress, List<StepRow> rows) {
     new LiveSections(html, info, progress).write(rows);
   }
 
@@ -32,19 +33,19 @@ final class LiveSections {
     html.begin("header").element("h1", "Waiting for the load to start").end();
   }
 
-  private void write(List<StepSummary> rows) {
+  private void write(List<StepRow> rows) {
     html.begin("header").begin("div", "class", "title").element("h1", info.plan(), "dir", "auto");
     String drones = Formats.plural(info.drones().size(), "drone");
     html.element("p", "Run %s · %s".formatted(info.runId(), drones), "class", "quiet").end();
     html.begin("div", "class", "answers");
     writeStatus();
     trust().write(html, machines());
-    TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
+    TimeBreakdownSection.write(html, TimeBreakdown.of(progress.measured(), StatsData.NONE));
     html.end().end();
     ThresholdSection.write(html, progress.thresholds());
-    StepsSection.write(html, rows);
+    StepsSection.write(html, rows, List.of());
     ChartsSection.writePlaces(html);
-    ErrorsSection.write(html, progress.errors(), progress.series(), info);
+    ErrorsSection.write(html, progress.errors(), info);
     drones();
   }
 

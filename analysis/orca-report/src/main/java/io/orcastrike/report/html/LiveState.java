@@ -4,7 +4,7 @@ import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -151,13 +151,12 @@ final class LiveState {
       LiveSections.writeWaiting(main);
       return LiveMessage.of(version, LiveMessage.Kind.WAITING, 1, main, "");
     }
-    List<StepSummary> rows = StepSummary.of(progress.series(), progress.rates());
+    List<StepRow> rows = StepRow.of(progress.measured());
     LiveSections.write(main, info, progress, rows);
-    double seconds = progress.elapsed().toNanos() / 1e9;
     String data =
         PageData.write(
             rows,
-            PackedTimeSeries.whole(progress.series(), rows, seconds),
+            PackedTimeSeries.whole(rows, progress.elapsed()),
             history.moments(),
             ChartTimeline.marks(progress.losses(), progress.thresholds()),
             Lanes.of(target.series(), List.of(), progress.thresholds()),

@@ -2,8 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.RunTables;
-import io.orcastrike.result.Rates;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +20,5 @@ final class LoadSection {
     sums.add("dropped " + Formats.count(totals.dropped().total()));
     sums.addAll(RunTables.unfinished(totals));
     return String.join(" · ", sums);
-  }
-
-  /** Returns the average rates of a run as text. */
-  static String rates(RunReport report) {
-    Rates rates = report.rates();
-    return rates.seconds() == 0
-        ? ""
-        : "Planned %s/s, started %s/s, throughput %s/s, over %s s of measured load."
-            .formatted(
-                Formats.number(rates.planned().orElse(Double.NaN)),
-                Formats.number(rates.started().orElse(Double.NaN)),
-                Formats.number(rates.throughput().orElse(Double.NaN)),
-                Formats.threeDigits(rates.seconds()));
   }
 }

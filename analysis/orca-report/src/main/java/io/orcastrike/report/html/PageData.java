@@ -11,7 +11,7 @@ import io.orcastrike.report.internal.chart.HeatMap;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import java.io.ByteArrayOutputStream;
@@ -42,11 +42,11 @@ final class PageData {
 
   /** Returns the full data of a run. */
   static String of(RunReport report) {
-    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
+    List<StepRow> rows = StepRow.of(report.measured());
     ChartTimeline timeline = ChartTimeline.of(report);
     return write(
         rows,
-        PackedTimeSeries.of(report, rows),
+        PackedTimeSeries.of(rows, report.elapsed()),
         timeline.moments(),
         timeline.marks(),
         Lanes.of(report),
@@ -55,11 +55,10 @@ final class PageData {
 
   /** Returns the data to overlay on another run's page, without a timeline. */
   static String ofEarlier(RunReport report) {
-    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
-    double seconds = report.elapsed().toNanos() / 1e9;
+    List<StepRow> rows = StepRow.of(report.measured());
     return write(
         rows,
-        PackedTimeSeries.whole(report.series(), rows, seconds),
+        PackedTimeSeries.whole(rows, report.elapsed()),
         List.of(),
         List.of(),
         Lanes.NONE,
@@ -68,7 +67,7 @@ final class PageData {
 
   /** Returns the JSON from which the page draws its charts. */
   static String write(
-      List<StepSummary> rows,
+      List<StepRow> rows,
       PackedTimeSeries timeSeries,
       List<ChartPoint> moments,
       List<ChartTimeline.Mark> marks,
@@ -93,16 +92,14 @@ final class PageData {
     }
   }
 
-  private void writeRows(List<StepSummary> rows) throws IOException {
+  private void writeRows(List<StepRow> rows) throws IOException {
     json.writeArrayFieldStart("rows");
-    for (StepSummary row : rows) {
+    for (StepRow row : rows) {
       json.writeStartObject();
-      StepSummary.Key key = row.key();
-      json.writeStringField("workload", HtmlWriter.brief(key.workload()));
-      json.writeStringField("scenario", HtmlWriter.brief(key.scenario()));
-      json.writeStringField("kind", key.kind().name());
-      json.writeStringField("parent", HtmlWriter.brief(key.parent()));
-      json.writeStringField("step", HtmlWriter.brief(key.name()));
+      json.writeStringField("scenario", HtmlWriter.brief(row.scenario()));
+      json.writeStringField("kind", row.stats().kind().name());
+      json.writeStringField("parent", HtmlWriter.brief(row.parent()));
+      json.writeStringField("step", HtmlWriter.brief(row.name()));
       json.writeBooleanField("isPhase", row.isCallPhase());
       json.writeEndObject();
     }
@@ -115,12 +112,8 @@ final class PageData {
     writeNumbers("to", timeSeries.grid(), PackedTimeSeries.Piece::toSecond);
     json.writeEndObject();
     json.writeArrayFieldStart("series");
-    for (PackedTimeSeries.Packed series : timeSeries.series()) {
-      json.writeStartObject();
-      json.writeNumberField("row", series.row());
-      json.writeStringField("outcome", series.outcome().name());
-      json.writeStringField("blocks", series.blocks());
-      json.writeEndObject();
+    for (String series : timeSeries.series()) {
+      json.writeString(series);
     }
     json.writeEndArray();
   }
@@ -129,17 +122,17 @@ final class PageData {
     json.writeObjectFieldStart("time");
     writeNumbers("from", all, ChartPoint::fromSecond);
     writeNumbers("to", all, ChartPoint::toSecond);
-    writeNumbers("target", all, moment -> moment.interval().target());
+    writeNumbers("target", all, moment -> moment.interval().due());
     writeNumbers("started", all, moment -> moment.interval().started());
-    writeNumbers("succeeded", all, moment -> moment.interval().requests().count());
+    writeNumbers("succeeded", all, moment -> moment.interval().succeededRequests());
     writeNumbers("failed", all, moment -> moment.interval().failedRequests());
     writeNumbers("failedIterations", all, moment -> moment.interval().failed());
     writeNumbers("dropped", all, moment -> moment.interval().dropped());
     writeNumbers("users", all, moment -> moment.interval().users());
-    writeTimes("response50", all, moment -> moment.percentiles().p50());
-    writeTimes("response95", all, moment -> moment.percentiles().p95());
-    writeTimes("response99", all, moment -> moment.percentiles().p99());
-    writeTimes("response100", all, moment -> moment.percentiles().max());
+    writeTimes("p50", all, moment -> moment.percentiles().p50());
+    writeTimes("p95", all, moment -> moment.percentiles().p95());
+    writeTimes("p99", all, moment -> moment.percentiles().p99());
+    writeTimes("p100", all, moment -> moment.percentiles().max());
 
     json.writeEndObject();
   }

@@ -5,11 +5,11 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,15 +72,14 @@ public final class ReportPage {
 
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
-    List<StepSummary> rows = StepSummary.of(report.series(), report.rates());
-    new HeaderSection(html, report, comparison).write(rows);
-    HtmlWriter details = details(rows);
+    new HeaderSection(html, report, comparison).write();
+    HtmlWriter details = details();
     html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
     details.sections().forEach((id, heading) -> html.element("a", heading, "href", "#" + id));
     html.end().add(details);
   }
 
-  private HtmlWriter details(List<StepSummary> rows) {
+  private HtmlWriter details() {
     HtmlWriter html = new HtmlWriter();
     if (comparison != null && earlier != null) {
       ComparisonSection.write(html, earlier, comparison);
@@ -91,10 +90,10 @@ public final class ReportPage {
     TargetSection.write(html, report);
     ThresholdSection.write(html, report.thresholds());
     LedgersSection.write(html, report.ledgers());
-    StepsSection.write(html, rows);
+    StepsSection.write(html, StepRow.of(report.measured()), StepTable.notes(report));
     ChartsSection.write(html, report, earlier);
     SlowestSection.write(html, report);
-    ErrorsSection.write(html, report.errors(), report.series(), report.info());
+    ErrorsSection.write(html, report.errors(), report.info());
     ConnectionsSection.write(html, report.connections());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);

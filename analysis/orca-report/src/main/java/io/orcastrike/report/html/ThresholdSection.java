@@ -17,7 +17,12 @@ final class ThresholdSection {
   static void write(HtmlWriter html, List<ThresholdResult> thresholds) {
     html.section("thresholds", "Thresholds");
     if (thresholds.isEmpty()) {
-      html.element("p", "The plan defines no thresholds.", "class", "quiet");
+      html.element(
+          "p",
+          "No threshold of the plan was judged. A default threshold is listed only if it did not"
+              + " pass.",
+          "class",
+          "quiet");
     }
     html.begin("div", "class", "cards");
     ThresholdList list = new ThresholdList(thresholds);

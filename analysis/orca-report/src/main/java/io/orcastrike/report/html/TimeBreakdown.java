@@ -1,110 +1,67 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartColor;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.TimeShare;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * A breakdown of a scenario's response time. A group stands for the steps inside it.
+ * A scenario's {@linkplain TimeShare shares of the time}, as parts of a bar.
  *
- * @param scenario its name
- * @param iterations how many finished
- * @param responseMicros the total of their response times
- * @param parts the components of the time, as totals
+ * @param parts whose shares add up to 1
  */
-record TimeBreakdown(String scenario, long iterations, double responseMicros, List<Part> parts) {
-  /** By how much rounding in the histograms may inflate a sum. */
-  private static final double ROUNDING = 1.01;
-
+record TimeBreakdown(Stats scenario, List<Part> parts) {
   private static final int MAX_STEPS = 6;
-
-  /** A part of the time. */
-  record Part(String name, ChartColor ink, double micros) {}
 
   private static final List<ChartColor> STEPS =
       List.of(ChartColor.BLUE, ChartColor.GREEN, ChartColor.SKY, ChartColor.PURPLE);
 
+  /** A part of the time. */
+  record Part(String name, ChartColor ink, double share) {}
+
   /** Returns a breakdown for each scenario, largest total time first. */
-  static List<TimeBreakdown> of(List<StepSummary> rows) {
-    return rows.stream()
-        .filter(StepSummary::isIteration)
-        .map(row -> of(row, rows))
-        .filter(each -> each.sumMicros() > 0)
-        .sorted(Comparator.comparingDouble(TimeBreakdown::sumMicros).reversed())
+  static List<TimeBreakdown> of(Stats run, Stats warmUp) {
+    Map<String, List<TimeShare>> scenarios =
+        TimeShare.of(run, warmUp).stream()
+            .collect(
+                Collectors.groupingBy(
+                    TimeShare::scenario, LinkedHashMap::new, Collectors.toList()));
+    return scenarios.values().stream()
+        .sorted(Comparator.comparingDouble(shares -> -sum(shares)))
+        .map(shares -> new TimeBreakdown(run.scenario(shares.getFirst().scenario()), parts(shares)))
         .toList();
   }
 
-  private static TimeBreakdown of(StepSummary whole, List<StepSummary> rows) {
-    List<StepSummary> own =
-        rows.stream()
-            .filter(row -> row.isStep() && row.key().iterations().equals(whole.key()))
-            .toList();
-    List<Map.Entry<String, Double>> steps =
-        own.stream()
-            .filter(row -> row.depth() == 1)
-            .map(row -> Map.entry(row.key().step(), micros(row, own)))
-            .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-            .toList();
+  private static List<Part> parts(List<TimeShare> shares) {
+    double all = sum(shares);
     List<Part> parts = new ArrayList<>();
-    double waited = whole.totalResponseMicros() - whole.totalServiceMicros();
-    add(parts, "waiting to start", ChartColor.ORANGE, waited);
     double others = 0;
-    double all = 0;
-    for (int i = 0; i < steps.size(); i++) {
-      double micros = steps.get(i).getValue();
-      all += micros;
-      if (i < MAX_STEPS) {
-        add(parts, steps.get(i).getKey(), STEPS.get(i % STEPS.size()), micros);
+    double outside = 0;
+    for (TimeShare each : shares) {
+      if (each.step().isEmpty()) {
+        outside = each.share();
+      } else if (parts.size() < MAX_STEPS) {
+        parts.add(
+            new Part(each.step(), STEPS.get(parts.size() % STEPS.size()), each.share() / all));
       } else {
-        others += micros;
+        others += each.share();
       }
     }
-    add(parts, "other steps", ChartColor.GREY, others);
-    add(parts, "outside of steps", ChartColor.GREY, whole.totalServiceMicros() - all);
-    return new TimeBreakdown(
-        whole.key().scenario(),
-        whole.response().count() + whole.failed(),
-        whole.totalResponseMicros(),
-        parts);
+    parts.add(new Part("other steps", ChartColor.GREY, others / all));
+    parts.add(new Part("outside of steps", ChartColor.GREY, outside / all));
+    return parts.stream().filter(part -> part.share > 0).toList();
   }
 
-  /** A group that never succeeded, such as an endless loop, has at least the time of its steps. */
-  private static double micros(StepSummary step, List<StepSummary> all) {
-    if (!step.service().isEmpty()) {
-      return step.totalServiceMicros();
-    }
-    double inside =
-        all.stream()
-            .filter(row -> row.key().parent().equals(step.key().step()))
-            .mapToDouble(StepSummary::totalServiceMicros)
-            .sum();
-    return Math.max(step.totalServiceMicros(), inside);
-  }
-
-  private static void add(List<Part> parts, String name, ChartColor ink, double micros) {
-    if (micros > 0) {
-      parts.add(new Part(name, ink, micros));
-    }
-  }
-
-  /**
-   * Tells whether the parts add up to the finished iterations. They exceed them if steps ran at the
-   * same time, or in iterations that began in the warm-up or did not finish.
-   */
-  boolean addsUp() {
-    return sumMicros() <= ROUNDING * responseMicros;
-  }
-
-  double sumMicros() {
-    return parts.stream().mapToDouble(Part::micros).sum();
+  private static double sum(List<TimeShare> shares) {
+    return shares.stream().mapToDouble(TimeShare::share).sum();
   }
 
   Part largest() {
-    return parts.stream()
-        .max(Comparator.comparingDouble(Part::micros))
-        .orElse(new Part("nothing", ChartColor.GREY, 0));
+    return parts.stream().max(Comparator.comparingDouble(Part::share)).orElseThrow();
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** Shows each scenario's time breakdown as a stacked bar. */
 final class TimeBreakdownSection {
@@ -37,8 +38,8 @@ final class TimeBreakdownSection {
         "12");
     double at = 0;
     for (TimeBreakdown.Part part : spent.parts()) {
-      double width = part.micros() / spent.sumMicros() * WIDTH;
-      html.begin("g").element("title", describe(part, spent));
+      double width = part.share() * WIDTH;
+      html.begin("g").element("title", describe(part));
       html.begin(
               "rect",
               "x",
@@ -64,15 +65,12 @@ final class TimeBreakdownSection {
     return html.end();
   }
 
-  private static String describe(TimeBreakdown.Part part, TimeBreakdown spent) {
-    String mean =
-        spent.addsUp() ? Formats.millis(part.micros() / spent.iterations()) + " ms, " : "";
-    return "%s: %s%s"
-        .formatted(part.name(), mean, Formats.percent(part.micros() / spent.sumMicros()));
+  private static String describe(TimeBreakdown.Part part) {
+    return part.name() + ": " + Formats.percent(part.share());
   }
 
   private static String description(TimeBreakdown spent) {
-    return String.join("; ", spent.parts().stream().map(part -> describe(part, spent)).toList());
+    return String.join("; ", spent.parts().stream().map(TimeBreakdownSection::describe).toList());
   }
 
   static void write(HtmlWriter html, List<TimeBreakdown> scenarios) {
@@ -84,13 +82,14 @@ final class TimeBreakdownSection {
     }
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       TimeBreakdown.Part largest = spent.largest();
-      html.begin("p").element("strong", spent.scenario(), "dir", "auto", "class", "name");
-      String share = Formats.percent(largest.micros() / spent.sumMicros());
+      html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
+      String share = Formats.percent(largest.share());
+      OptionalDouble mean = spent.scenario().iterations().times().mean();
       html.text(
-          spent.iterations() == 0
+          mean.isEmpty()
               ? " %s of the time in ".formatted(share)
-              : " %s ms on average, %s of it "
-                  .formatted(Formats.millis(spent.responseMicros() / spent.iterations()), share));
+              : " %s ms per iteration, %s of it "
+                  .formatted(Formats.millis(mean.getAsDouble()), share));
       html.element("bdi", largest.name()).end();
       html.add(TimeBreakdownSection.svg(spent));
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("machine")
 class JourneySearchTest {
-  private static final Threshold FEW_ERRORS = Metric.errorRate().below(0.2);
+  private static final Threshold FEW_ERRORS = Metric.errorRate().iterations().below(0.2);
 
   @TempDir Path folder;
 
@@ -43,7 +43,7 @@ class JourneySearchTest {
     Trial trial = onlyTrial(search(this::visit, 50, FEW_ERRORS));
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(trial.errorRate().orElseThrow()).isEqualTo(1);
+    assertThat(trial.errorRate().orElseThrow()).as("one of two steps").isBetween(0.4, 0.6);
     assertThat(trial.reason()).contains("threshold failed: errorRate", "not crowded");
     assertThat(trialTimes).hasSize(2);
     assertThat(trialTimes.getLast()).startsWith("a journey lasts ");
@@ -58,12 +58,13 @@ class JourneySearchTest {
             this::visit,
             10,
             Metric.p50().below(ofSeconds(2)),
+            Metric.throughput().iterations().above(perSecond(5)),
             Metric.throughput().step("pay").above(perSecond(5)));
     RunReport report = result.best().orElseThrow();
 
     assertThat(onlyTrial(result).outcome()).as("%s", report.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(onlyTrial(result).achieved().orElseThrow()).isBetween(7.0, 10.0);
-    assertThat(report.rates().throughput().orElseThrow()).isBetween(7.0, 13.0);
+    assertThat(report.measured().iterations().throughput().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(report.totals().interrupted()).isPositive();
     assertThat(report.reasons()).isEmpty();
   }

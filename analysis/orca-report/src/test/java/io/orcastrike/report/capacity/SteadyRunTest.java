@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.ArrivalRate.WhenFull;
@@ -26,15 +27,14 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +50,7 @@ class SteadyRunTest {
   private static final ArrivalRate PLANNED =
       arrivalRate(perSecond(0)).rampTo(perSecond(7), Duration.ofHours(1));
   private static final TrialEvaluator READING =
-      new TrialEvaluator(Script.plan(PLANNED, it -> {}), List.of(), Journey.BRIEF);
+      new TrialEvaluator(Script.plan(PLANNED, it -> {}), Journey.BRIEF);
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
@@ -59,11 +59,14 @@ class SteadyRunTest {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.info().planned()).isEqualTo(SETTLE.plus(HOLD));
     assertThat(report.totals().planned()).isEqualTo(150 + 30);
-    assertThat(report.find(key(true)).orElseThrow().count()).isEqualTo(30);
-    assertThat(report.find(key(false)).orElseThrow().count()).isEqualTo(150);
+    assertThat(report.rates().workloadArrivals().get("load")).isCloseTo(150, within(1e-6));
+    assertThat(report.rates().workloadScenarios())
+        .isEqualTo(Map.of("load", Map.of("scenario", 1.0)));
+    assertThat(report.warmUp().count()).isEqualTo(30);
+    assertThat(report.measured().count()).isEqualTo(150);
     assertThat(report.thresholds())
         .extracting(ThresholdResult::expression)
-        .containsExactly("errorRate < 50%", "slowdown < 2 by default");
+        .containsExactly("errorRate < 50%");
     assertThat(READING.of(150, report))
         .contains(
             TrialDataBuilder.builder()
@@ -71,17 +74,13 @@ class SteadyRunTest {
                 .unit(LoadUnit.ARRIVALS_PER_SECOND)
                 .achieved(OptionalDouble.of(150))
                 .errorRate(OptionalDouble.of(0))
-                .p50Micros(report.find(key(false)).orElseThrow().response().percentile(50))
-                .p95Micros(report.find(key(false)).orElseThrow().response().percentile(95))
-                .p99Micros(report.find(key(false)).orElseThrow().response().percentile(99))
+                .p50Micros(report.measured().times().percentile(50))
+                .p95Micros(report.measured().times().percentile(95))
+                .p99Micros(report.measured().times().percentile(99))
                 .outcome(Capacity.Outcome.PASSED)
                 .reason("")
                 .runId(report.info().runId())
                 .build());
-  }
-
-  private static SeriesKey key(boolean warmUp) {
-    return new SeriesKey("load", "scenario", "", IterationOutcome.SUCCEEDED, warmUp);
   }
 
   @Test
@@ -98,7 +97,7 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold failed: errorRate was 50% (limit 10%); 50 of the run's 100 iterations"
+            "threshold failed: errorRate was 50% (limit 10%); 50 of 100 requests"
                 + " failed, most often in scenario \"scenario\": required: every other");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
@@ -111,7 +110,7 @@ class SteadyRunTest {
         steady(limited, it -> it.pause(Duration.ofMillis(100)), 100, EASY).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     Trial trial =
-        new TrialEvaluator(Script.plan(limited, it -> {}), List.of(), Journey.BRIEF)
+        new TrialEvaluator(Script.plan(limited, it -> {}), Journey.BRIEF)
             .of(100, report)
             .orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
@@ -158,7 +157,10 @@ class SteadyRunTest {
   @Test
   void rejectsIncompatibleThresholdsAndPlans() {
     assertThatThrownBy(
-            () -> steady(PLANNED, it -> {}, 9, Metric.p95("gone").below(HOLD)).start().await())
+            () ->
+                steady(PLANNED, it -> {}, 9, Metric.p95().scenario("gone").below(HOLD))
+                    .start()
+                    .await())
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("unknown scenario");
     assertThatThrownBy(
@@ -177,7 +179,9 @@ class SteadyRunTest {
                 0.25,
                 Optional.empty(),
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
-                List.of(EASY, Metric.p99("a b").step("c").below(SETTLE).over(HOLD).abort())))) {
+                List.of(
+                    EASY,
+                    Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort())))) {
       Message.Announcement announce =
           AnnouncementBuilder.builder()
               .test("test")

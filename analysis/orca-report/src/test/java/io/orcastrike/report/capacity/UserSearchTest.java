@@ -6,6 +6,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
@@ -14,6 +15,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.Script;
 import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @Tag("machine")
 class UserSearchTest {
-  private static final Threshold FAST = Metric.p95().allRequests().below(ofMillis(500));
+  private static final Threshold FAST = Metric.p95().below(ofMillis(500));
   private static final Threshold FEW_ERRORS = Metric.errorRate().below(0.01);
 
   private final Semaphore worker = new Semaphore(1, true);
@@ -92,10 +94,8 @@ class UserSearchTest {
     CapacityFinder.Result result =
         search(paced, body, FEW_ERRORS).settle(ofSeconds(3)).maxTrials(1).build().find();
 
-    assertThat(result.best().orElseThrow().series())
-        .filteredOn(series -> series.key().step().equals("log in"))
-        .singleElement()
-        .matches(series -> series.key().warmUp() && series.count() == 20);
+    assertThat(result.best().orElseThrow().warmUp().step("log in").count()).isEqualTo(20);
+    assertThat(result.best().orElseThrow().measured().step("log in").count()).isZero();
   }
 
   @Test
@@ -113,6 +113,32 @@ class UserSearchTest {
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(trial.reason()).contains("of its pace");
+  }
+
+  @Test
+  void passesSteadyWaitThatTheLimitAllows() throws Exception {
+    Threshold patient = Metric.p95().below(ofSeconds(3));
+
+    // 70 users wait for 1.4 s each, far longer than the first ones did.
+    CapacityFinder.Result result =
+        search(70, it -> it.step("page", this::serve), patient)
+            .settle(ofSeconds(4))
+            .hold(ofSeconds(4))
+            .maxTrials(1)
+            .build()
+            .find();
+
+    Trial trial = result.capacity().trials().getFirst();
+    assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
+    assertThat(trial.reason()).startsWith("slowdown");
+    assertThat(result.warnings()).singleElement().asString().startsWith("slowdown");
+  }
+
+  @Test
+  void refusesThresholdWithAPeriod() {
+    assertThatThrownBy(() -> search(4, it -> {}, FAST.from(ofSeconds(5))).build())
+        .isInstanceOf(InvalidSearchException.class)
+        .hasMessageContaining("applies to a period");
   }
 
   @Test

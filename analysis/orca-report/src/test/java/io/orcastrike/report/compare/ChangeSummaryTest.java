@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.report.internal.format.Subjects;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangeSummaryTest {
   @Test
   void tellsCloseSharesApart() {
-    SeriesKey key = new SeriesKey("load", "browse", "", IterationOutcome.SUCCEEDED, false);
     Change change =
-        new ChangeData(key, Change.Kind.ERRORS, "errors", 0.1, 0.104, 0.002, Outcome.WORSE);
+        new ChangeData(
+            Subjects.requests("browse"),
+            Change.Kind.ERRORS,
+            "errors",
+            0.1,
+            0.104,
+            0.002,
+            Outcome.WORSE);
 
     assertThat(ChangeSummary.of(List.of(change)))
         .containsExactly("browse fails more often: from 10% to 10.4%");

@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.report.internal.format.Subjects;
 import java.util.List;
 import java.util.Map;
 
@@ -20,15 +20,16 @@ public final class Comparisons {
 
   private Comparisons() {}
 
-  /** Returns a comparison in which the p95 of a series has halved. */
-  public static Comparison faster(SeriesKey key) {
+  /** Returns a comparison in which the p95 of a scenario has halved. */
+  public static Comparison faster(String scenario) {
     return new ComparisonData(
         Comparison.Outcome.BETTER,
+        List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
         List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
         "p95 20%",
         List.of(
             new ChangeData(
-                key,
+                Subjects.requests(scenario),
                 Comparison.Change.Kind.LATENCY,
                 "p95",
                 20,

@@ -8,15 +8,14 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,15 +48,15 @@ class CostComparisonTest {
     assertThat(comparison.notes())
         .singleElement()
         .asString()
-        .matches("A change in scenario p95 below \\d+% would not have been noticed.");
+        .matches("A change in request p95 below \\d+% would not have been noticed.");
     assertThat(SummaryMarkdown.text(change, comparison))
         .startsWith(
             "## ❌ Orca: shop: WORSE than 3 earlier runs\n\n%s %s\n\nA change in"
                 .formatted(allocation.replace("Owners.show", "`Owners.show`"), statements));
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
-        .contains(allocation, statements, "A change in scenario p95");
+        .contains(allocation, statements, "A change in request p95");
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("Comparison: worse", allocation, statements, "A change in scenario p95");
+        .contains("Comparison: worse", allocation, statements, "A change in request p95");
   }
 
   @Test
@@ -312,16 +311,16 @@ class CostComparisonTest {
     return atRate(rate, new SimulatedRun(1), cost);
   }
 
-  /** Returns a run whose iterations were due at a rate, and so waited a little. */
+  /** Returns a run whose iterations were due at a rate. */
   private static RunReport atRate(int rate, SimulatedRun run, CostResult cost) {
     RunReport report = run.rate(rate).lasting(300, 30).report();
-    SeriesStats its = report.series().getFirst();
     long due = 300L * rate;
     return RunReportData.toBuilder(report)
-        .series(
-            List.of(
-                new SeriesStatsData(
-                    its.key(), its.response(), Distribution.EMPTY, 0, its.duringLoad())))
+        .rates(
+            RatesDataBuilder.builder((RatesData) report.rates())
+                .workloadArrivals(Map.of("shoppers", (double) rate))
+                .workloadScenarios(Map.of("shoppers", Map.of("browse", 1.0)))
+                .build())
         .workloads(Map.of("shoppers", new Totals(due, due, due, 0, 0, Totals.Dropped.ZERO, 0, 0)))
         .probes(BOTH)
         .costs(List.of(cost))

@@ -2,12 +2,14 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey.Kind;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +26,7 @@ class JourneyComparisonTest {
     assertThat(slower.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(slower.reasons())
         .anyMatch(reason -> reason.startsWith("fewer requests of visit succeed"))
-        .anyMatch(reason -> reason.startsWith("visit / all requests is slower"))
+        .anyMatch(reason -> reason.startsWith("visit is slower"))
         .anyMatch(reason -> reason.startsWith("visit / buy is slower"))
         .noneMatch(reason -> reason.contains("reached"));
   }
@@ -59,12 +61,21 @@ class JourneyComparisonTest {
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
     assertThat(comparison.reasons())
-        .anyMatch(reason -> reason.startsWith("workload a started fewer requests"));
+        .anyMatch(reason -> reason.startsWith("workload a made fewer requests"));
   }
 
   @Test
   void comparesJourneysOfDifferentLengthThatOutlastTheWarmUp() {
     assertAlike(journey(1).arrivals("a", 10, 300), journey(2).arrivals("a", 10, 70));
+  }
+
+  @Test
+  void allowsForChecksThatMeasuredJourneysMadeInTheWarmUp() {
+    Consumer<ModelledRun> checksEarly = run -> run.pausesLast = true;
+
+    assertAlike(
+        journey(1).with(checksEarly).arrivals("a", 10, 300),
+        journey(2).with(checksEarly).arrivals("a", 10, 70));
   }
 
   @Test
@@ -75,7 +86,7 @@ class JourneyComparisonTest {
     assertAlike(late, early);
     assertThat(compare(late, early).notes())
         .contains(
-            "The completion rate of visit was not compared: the runs differ in duration or"
+            "The throughput of visit was not compared: the runs differ in duration or"
                 + " warm-up.",
             "The requests of visit were compared only step by step: the runs differ in duration or"
                 + " warm-up.");
@@ -122,7 +133,7 @@ class JourneyComparisonTest {
         .singleElement()
         .satisfies(
             change -> {
-              assertThat(change.key().kind()).isEqualTo(Kind.ALL_REQUESTS);
+              assertThat(change.key().scope()).isEqualTo(Scope.REQUESTS);
               assertThat(change.before()).isBetween(9.8, 10.0);
               assertThat(change.outcome()).isEqualTo(Outcome.NOISE);
             });
@@ -140,7 +151,7 @@ class JourneyComparisonTest {
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
     assertThat(comparison.changes())
-        .filteredOn(change -> change.key().step().equals("buy"))
+        .filteredOn(change -> change.key().step().equals(Optional.of("buy")))
         .extracting(Change::figure)
         .containsExactly("errors", "p50", "p95");
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.report.TextSummary;
@@ -9,6 +10,7 @@ import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultData;
@@ -34,7 +36,12 @@ class RunComparerTest {
         .containsExactly(
             "errors",
             "check \"has items\"",
-            "completion rate",
+            "p50",
+            "p95",
+            "p99",
+            "growth",
+            "errors",
+            "throughput",
             "p50",
             "p95",
             "p99",
@@ -55,7 +62,7 @@ class RunComparerTest {
     Comparison comparison = compare(run, run);
     assertThat(change(comparison, "errors").kind()).isEqualTo(Change.Kind.ERRORS);
     assertThat(change(comparison, "check \"has items\"").kind()).isEqualTo(Change.Kind.CHECK);
-    assertThat(change(comparison, "completion rate").kind()).isEqualTo(Change.Kind.THROUGHPUT);
+    assertThat(change(comparison, "throughput").kind()).isEqualTo(Change.Kind.THROUGHPUT);
     assertThat(change(comparison, "p95").kind()).isEqualTo(Change.Kind.LATENCY);
     assertThat(change(comparison, "growth").kind()).isEqualTo(Change.Kind.GROWTH);
   }
@@ -66,9 +73,28 @@ class RunComparerTest {
     RunReport after = new SimulatedRun(2).slower(1.5).report();
     Change p95 = change(compare(before, after), "p95");
     assertThat(p95.before())
-        .isEqualTo(before.series().get(0).judged().percentile(95).orElseThrow() / 1e3);
-    assertThat(p95.after())
-        .isEqualTo(after.series().get(0).judged().percentile(95).orElseThrow() / 1e3);
+        .isEqualTo(before.measured().times().percentile(95).orElseThrow() / 1e3);
+    assertThat(p95.after()).isEqualTo(after.measured().times().percentile(95).orElseThrow() / 1e3);
+  }
+
+  @Test
+  void comparesTheFiguresThatThresholdsJudge() {
+    RunReport run = new SimulatedRun(1).steps(2).warmUp(20).errors(0.1).report();
+    Stats browse = run.measured().scenario("browse");
+    List<Change> changes = compare(run, run).changes();
+
+    assertThat(changes)
+        .filteredOn(change -> change.kind() == Change.Kind.ERRORS)
+        .extracting(change -> change.key().toString(), Change::after)
+        .containsExactly(
+            tuple("(scenario browse)", browse.errorRate().orElseThrow()),
+            tuple("(scenario browse, iterations)", browse.iterations().errorRate().orElseThrow()),
+            tuple("(scenario browse, step step 0)", 0.0),
+            tuple("(scenario browse, step step 1)", 0.0));
+    assertThat(changes)
+        .filteredOn(change -> change.kind() == Change.Kind.THROUGHPUT)
+        .extracting(Change::after)
+        .containsExactly(browse.iterations().throughput().orElseThrow());
   }
 
   @Test
@@ -92,7 +118,7 @@ class RunComparerTest {
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).capacity(0.5).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons().get(0))
-        .isEqualTo("fewer iterations of browse succeed: from 50.0 to 25.0 per second");
+        .isEqualTo("fewer requests of browse succeed: from 50.0 to 25.0 per second");
     assertThat(comparison.reasons().get(1)).startsWith("browse keeps getting slower: p50 is ");
     assertThat(comparison.reasons().get(2)).startsWith("browse is slower: ");
   }
@@ -150,8 +176,8 @@ class RunComparerTest {
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).errors(1).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(change(comparison, "errors").after()).isEqualTo(1);
-    assertThat(change(comparison, "completion rate").outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.setUp()).contains(new Difference("series", "browse", ""));
+    assertThat(change(comparison, "throughput").outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(comparison.setUp()).contains(new Difference("scenario or step", "browse", ""));
   }
 
   @Test
@@ -171,7 +197,7 @@ class RunComparerTest {
     Comparison comparison = compare(kept, broken);
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons())
-        .containsExactly("threshold p95(browse) < 80 ms now fails: from 45 ms to 81 ms");
+        .containsExactly("threshold p95(scenario browse) < 80 ms now fails: from 45 ms to 81 ms");
     assertThat(compare(broken, broken).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(compare(broken, kept).outcome()).isEqualTo(Outcome.NOISE);
   }
@@ -202,7 +228,7 @@ class RunComparerTest {
   void reportsSmallestDetectableChange() {
     RunReport run = new SimulatedRun(1).rate(5).report();
     assertThat(compare(run, run).smallest())
-        .matches("errors 0\\.\\d+%, check .*, completion rate 1\\d%, p50 .*, p95 .*, p99 .*");
+        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d%, p50 .*, p95 .*, p99 .*");
     Change p50 = change(compare(run, run), "p50");
     double more = 1 + p50.smallest();
     assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
@@ -216,12 +242,12 @@ class RunComparerTest {
             new SimulatedRun(1).parameter("rate", "50").report(),
             new SimulatedRun(2).parameter("rate", "40").rate(40).report());
     assertThat(comparison.setUp()).contains(new Difference("parameter rate", "50", "40"));
-    assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("completion rate"));
+    assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("throughput"));
     SteeringEvent obeyed = new SteeringEvent(30, "rate 2", "terminal", true, "");
     assertThat(
             compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(obeyed).report())
                 .changes())
-        .noneMatch(change -> change.figure().equals("completion rate"));
+        .noneMatch(change -> change.figure().equals("throughput"));
   }
 
   @Test
@@ -231,15 +257,7 @@ class RunComparerTest {
     Change p50 = change(compare(before, after), "p50");
     assertThat(p50.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(p50.before())
-        .isEqualTo(
-            before.series().stream()
-                    .filter(series -> !series.key().warmUp())
-                    .findFirst()
-                    .orElseThrow()
-                    .judged()
-                    .percentile(50)
-                    .orElseThrow()
-                / 1e3);
+        .isEqualTo(before.measured().times().percentile(50).orElseThrow() / 1e3);
   }
 
   @Test

@@ -116,14 +116,14 @@ class ShortfallsTest {
   }
 
   @Test
-  void reportsFewerIterationsWhenParameterIncreasesThinkTime() {
+  void reportsFewerRequestsWhenParameterIncreasesThinkTime() {
     assertNotComparable(
         new ModelledRun(1).users("a", 10, 20),
         new ModelledRun(2)
             .with(run -> run.pauseSeconds = 1)
             .with(run -> run.parameters = Map.of("think", "1s"))
             .users("a", 10, 20),
-        "workload a started fewer iterations");
+        "workload a made fewer requests");
   }
 
   @Test

@@ -5,30 +5,26 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
-import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -221,28 +217,30 @@ public final class SimulatedRun {
 
   /** Draws it. */
   public RunReport report() {
-    Map<SeriesKey, List<TimeSeries.Point>> timeSeries = new LinkedHashMap<>();
+    Tally measured = new Tally();
+    Tally warm = new Tally();
     double level = random.nextGaussian() * wave;
     int end = (int) Math.round(seconds / capacity);
     for (int from = 0; from < end; from += grain) {
       int to = Math.min(end, from + grain);
       double times = slower * Math.exp(level) * Math.pow(1 + leak, from);
-      for (String step : steps) {
-        add(
-            timeSeries,
-            key(step, IterationOutcome.SUCCEEDED, from),
-            from,
-            to,
-            count(from, to),
-            times);
-      }
+      Tally scenario = (from < warmUp ? warm : measured).part(Kind.SCENARIO, "browse");
+      Tally iterations = scenario.part(Kind.ITERATIONS, "");
       long count = count(from, to);
+      for (String step : steps) {
+        add(scenario.part(Kind.REQUEST, step), from, to, draw(from, count, times));
+      }
       long failed = Math.round(count * errors + (errors > 0 ? random.nextDouble() - 0.5 : 0));
-      add(timeSeries, key("", IterationOutcome.SUCCEEDED, from), from, to, count - failed, times);
-      add(timeSeries, key("", IterationOutcome.FAILED, from), from, to, failed, times);
+      Distribution successes = draw(from, count - failed, times);
+      Distribution failures = draw(from, failed, times);
+      add(iterations, from, to, successes);
+      iterations.failures.add(failures);
+      Tally unnamed = scenario.part(Kind.UNNAMED, "");
+      add(unnamed, from, to, steps.isEmpty() ? successes : Distribution.EMPTY);
+      unnamed.failures.add(failures);
       level = memory * level + Math.sqrt(1 - memory * memory) * wave * random.nextGaussian();
     }
-    return report(timeSeries);
+    return report(measured.build(seconds - warmUp), warm.build(warmUp));
   }
 
   private long count(int from, int to) {
@@ -250,13 +248,13 @@ public final class SimulatedRun {
     return Math.round(rate * capacity * (to - from) * (ramp ? 2 * middle : 1));
   }
 
-  private void add(
-      Map<SeriesKey, List<TimeSeries.Point>> to,
-      SeriesKey key,
-      int from,
-      int end,
-      long n,
-      double level) {
+  private void add(Tally tally, int from, int to, Distribution successes) {
+    tally.successes(from, to).add(successes);
+    tally.succeededInLoad += to <= seconds ? successes.count() : 0;
+    tally.afterLoad += to <= seconds ? 0 : successes.count();
+  }
+
+  private Distribution draw(int from, long n, double level) {
     DistributionBuilder values = new DistributionBuilder();
     for (long i = 0; i < n; i++) {
       double deviation = random.nextGaussian();
@@ -266,38 +264,10 @@ public final class SimulatedRun {
       values.record(
           Math.round(waited + MEDIAN_MICROS * level * slope * tail * Math.exp(spread * deviation)));
     }
-    if (n > 0) {
-      Distribution all = values.build();
-      Distribution response = key.isIteration() ? all : Distribution.EMPTY;
-      to.computeIfAbsent(key, any -> new ArrayList<>())
-          .add(new TimeSeries.Point(from, end, response, all));
-    }
+    return values.build();
   }
 
-  private SeriesKey key(String step, IterationOutcome outcome, int second) {
-    return new SeriesKey("shoppers", "browse", step, outcome, second < warmUp);
-  }
-
-  private RunReport report(Map<SeriesKey, List<TimeSeries.Point>> blocks) {
-    List<TimeSeries> timeSeries = new ArrayList<>();
-    List<SeriesStats> series = new ArrayList<>();
-    blocks.forEach(
-        (key, its) -> {
-          timeSeries.add(new TimeSeries(key, its));
-          DistributionBuilder sum = new DistributionBuilder();
-          its.forEach(point -> sum.add(point.service()));
-          Distribution service = sum.build();
-          series.add(
-              new SeriesStatsData(
-                  key,
-                  key.isIteration() ? service : Distribution.EMPTY,
-                  service,
-                  0,
-                  its.stream()
-                      .filter(point -> !key.warmUp() && point.toSecond() <= seconds)
-                      .mapToLong(TimeSeries.Point::count)
-                      .sum()));
-        });
+  private RunReport report(Stats measured, Stats warm) {
     return RunReportData.builder(info(), verdict)
         .reasons(
             verdict == Verdict.PASSED
@@ -306,40 +276,30 @@ public final class SimulatedRun {
         .elapsed(Duration.ofSeconds(seconds))
         .complete(complete)
         .workloads(Map.of("shoppers", Totals.ZERO))
-        .rates(rates(series))
-        .series(series)
+        .rates(rates(measured.iterations().count()))
+        .measured(measured)
+        .warmUp(warm)
         .thresholds(List.of(threshold()))
         .checks(List.of(check()))
         .drones(List.of(drone()))
-        .timeSeries(timeSeries)
         .steering(steering)
         .build();
   }
 
-  private Rates rates(List<SeriesStats> series) {
+  private Rates rates(long iterations) {
     double measured = seconds - warmUp;
-    double started = 0;
-    double succeeded = 0;
-    for (SeriesStats each : series) {
-      if (each.key().isIteration() && !each.key().warmUp()) {
-        started += each.count() / measured;
-        succeeded +=
-            each.key().outcome() == IterationOutcome.SUCCEEDED ? each.count() / measured : 0;
-      }
-    }
+    double started = iterations == 0 ? 0 : iterations / measured;
     return RatesDataBuilder.builder()
         .seconds(measured)
         .workloadSeconds(Map.of("shoppers", measured))
         .planned(OptionalDouble.of(started))
         .started(OptionalDouble.of(started))
-        .throughput(OptionalDouble.of(succeeded))
-        .requests(OptionalDouble.of(succeeded))
         .build();
   }
 
   private ThresholdResult threshold() {
     return ThresholdResultData.builder(
-            Threshold.parse("p95(browse) < 80 ms"),
+            Threshold.parse("p95(scenario browse) < 80 ms"),
             Origin.PLAN,
             breaksThreshold ? ThresholdResult.State.FAILED : ThresholdResult.State.PASSED)
         .observed(OptionalDouble.of(breaksThreshold ? 81 : 45))

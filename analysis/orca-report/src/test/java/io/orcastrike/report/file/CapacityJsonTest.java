@@ -30,7 +30,7 @@ class CapacityJsonTest {
   @Test
   void writesSearchResult() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/2");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/3");
     assertThat(json.get("outcome").asText()).isEqualTo("OUT_OF_REACH");
     assertThat(json.at("/capacity/low").asDouble()).isEqualTo(100);
     assertThat(json.at("/capacity/high").isNull()).isTrue();

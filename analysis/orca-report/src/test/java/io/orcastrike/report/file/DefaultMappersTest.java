@@ -35,13 +35,23 @@ class DefaultMappersTest {
 
   @Test
   void writesLatenciesAsMicroseconds() throws IOException {
-    JsonNode series = json(Reports.full()).get("series");
+    JsonNode parts = json(Reports.full()).at("/measured/children/0/children");
 
-    assertThat(series.at("/0/response/count").asLong()).isEqualTo(3);
-    assertThat(series.at("/0/response/p50").asDouble()).isCloseTo(7_000, within(10.0));
-    assertThat(series.at("/0/response/max").asDouble()).isCloseTo(9_000, within(10.0));
-    assertThat(series.at("/1/response/p95").isNull()).as("a step's response time").isTrue();
-    assertThat(series.at("/1/service/p95").asDouble()).isCloseTo(3_000, within(10.0));
+    assertThat(parts.at("/0/count").asLong()).isEqualTo(3);
+    assertThat(parts.at("/0/times/p50").asDouble()).isCloseTo(7_000, within(10.0));
+    assertThat(parts.at("/0/times/max").asDouble()).isCloseTo(9_000, within(10.0));
+    assertThat(parts.at("/1/errorRate").asDouble()).isEqualTo(1);
+    assertThat(parts.at("/1/times/p95").isNull()).as("without successes").isTrue();
+    assertThat(parts.at("/1/failureTimes/p95").asDouble()).isCloseTo(3_000, within(10.0));
+  }
+
+  @Test
+  void writesCustomValuesInTheAuthorsUnit() throws IOException {
+    JsonNode price = json(Reports.withPrices(0.42, 3)).at("/distributions/price");
+
+    assertThat(price.get("min").asDouble()).isEqualTo(0.42);
+    assertThat(price.get("p95").asDouble()).isEqualTo(3);
+    assertThat(price.has("scaled")).isFalse();
   }
 
   @Test
@@ -71,7 +81,7 @@ class DefaultMappersTest {
 
       assertThat(json.findValues("empty")).isEmpty();
       assertThat(json.findValues("present")).isEmpty();
-      assertThat(json.findValues("service")).allMatch(times -> times.has("p99"));
+      assertThat(json.findValues("times")).allMatch(times -> times.has("p99"));
     }
   }
 }

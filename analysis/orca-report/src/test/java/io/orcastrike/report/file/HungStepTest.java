@@ -1,7 +1,6 @@
 package io.orcastrike.report.file;
 
 import static io.orcastrike.api.LoadProfile.iterations;
-import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Iteration;
@@ -12,15 +11,14 @@ import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.StatsData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,8 +66,8 @@ class HungStepTest {
 
     assertThat(all.stream().map(DroneInterval::totals).reduce(Totals.ZERO, Totals::plus))
         .isEqualTo(report.totals());
-    assertThat(counts(all.stream().flatMap(interval -> interval.series().stream())))
-        .isEqualTo(counts(report.series().stream()));
+    assertThat(counts(all.stream().map(DroneInterval::measured)))
+        .isEqualTo(counts(Stream.of(report.measured())));
     assertThat(report.drones())
         .hasSize(2)
         .allSatisfy(
@@ -116,7 +114,11 @@ class HungStepTest {
     return SINK.intervals.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  private static Map<SeriesKey, Long> counts(Stream<SeriesStats> series) {
-    return series.collect(toMap(SeriesStats::key, SeriesStats::count, Long::sum));
+  /** Returns how many requests and iterations had each outcome. */
+  private static List<Long> counts(Stream<Stats> runs) {
+    Stats sum = StatsData.run(runs.flatMap(run -> run.children().stream()).toList());
+    return Stream.of(sum, sum.step("pay"), sum.iterations())
+        .flatMap(each -> Stream.of(each.succeeded(), each.failed(), each.interrupted()))
+        .toList();
   }
 }

@@ -1,70 +1,135 @@
 package io.orcastrike.report.file;
 
+import static io.orcastrike.report.internal.table.Nodes.iterations;
+import static io.orcastrike.report.internal.table.Nodes.node;
+import static io.orcastrike.report.internal.table.Nodes.openGroup;
+import static io.orcastrike.report.internal.table.Nodes.request;
+import static io.orcastrike.report.internal.table.Nodes.run;
+import static io.orcastrike.report.internal.table.Nodes.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
-import java.util.ArrayList;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LatencySummaryTest {
   @Test
-  void keepsTheScenarioOfEveryStepInAShortenedTable() {
-    List<SeriesStats> all = new ArrayList<>(List.of(series("browse", "", 900)));
-    for (int i = 0; i < 20; i++) {
-      all.add(series("browse", "page-" + i, 100 + i));
-    }
-    all.add(series("pay", "", 1));
-    all.add(series("pay", "card", 500));
+  void showsTheRequestsOfAScenarioAndItsIterationsInRowsOfTheirOwn() {
+    Stats run =
+        run(
+            scenario(
+                "buy",
+                iterations(40),
+                node(Kind.UNNAMED, "", 1),
+                node(Kind.GROUP, "log in", 3, request("form", 1), request("send", 1))),
+            scenario("ping", iterations(1), node(Kind.UNNAMED, "", 1)));
 
-    assertThat(summary(all))
-        .containsPattern("page-19 .*\\R  pay +response.*\\R    card ")
-        .contains("and 2 more in result.json");
+    assertThat(summary(run).lines().map(line -> line.replaceAll("(\\S) {2,}(\\d+) .*", "$1 $2")))
+        .containsSequence(
+            "  all requests 40",
+            "  buy 30",
+            "    log in 10",
+            "      form 10",
+            "      send 10",
+            "    (unnamed requests) 10",
+            "    (iterations) 10",
+            "  ping 10",
+            "    (iterations) 10");
   }
 
   @Test
-  void showsTheScenarioOfAStepIfNoIterationEnded() {
-    List<SeriesStats> all = List.of(series("browse", "", 9), series("listen", "open", 5));
+  void keepsTheScenarioOfEveryStepInAShortenedTable() {
+    Stats[] pages =
+        IntStream.range(0, 20).mapToObj(i -> request("page-" + i, 100 + i)).toArray(Stats[]::new);
+    Stats run =
+        run(
+            scenario("browse", pages),
+            scenario("pay", iterations(1), node(Kind.GROUP, "card", 500, request("pin", 1))));
 
-    assertThat(summary(all))
-        .containsPattern("\\R  listen +response +0 +- +- .*\\R    open +service");
+    assertThat(summary(run))
+        .containsPattern("page-19 .*\\R  pay .*\\R    card ")
+        .contains("and 4 more in result.json");
+  }
+
+  @Test
+  void showsNoFiguresForAGroupThatNeverEnded() {
+    assertThat(summary(run(scenario("watch", openGroup("play", request("segment", 5))))))
+        .containsPattern("\\R    play +0 +- +- .*\\R      segment +10 ");
   }
 
   @Test
   void keepsTheMethodOfAGrpcCallInTheTimeLine() {
-    List<SeriesStats> all =
-        List.of(
-            series("a", "grpc.health.v1.Health/Check", 9),
-            series("b", "grpc.health.v1.Health/Check", 5),
-            phase("b", "grpc.health.v1.Health/Watch", "first message", 5));
+    Stats run =
+        run(
+            scenario("a", request("grpc.health.v1.Health/Check", 9)),
+            scenario(
+                "b",
+                request(
+                    "grpc.health.v1.Health/Check",
+                    5,
+                    node(Kind.PHASE, "grpc.health.v1.Health/Check > first message", 5))));
 
-    assertThat(summary(all))
+    assertThat(summary(run))
         .contains("time    a / grpc...h.v1.Health/Check 64% | b / grpc...h.v1.Health/Check 36%");
   }
 
-  private static SeriesStats series(String scenario, String step, long millis) {
-    SeriesKey key = new SeriesKey("shoppers", scenario, step, IterationOutcome.SUCCEEDED, false);
-    Distribution time = Reports.millis(millis);
-    return new SeriesStatsData(key, step.isEmpty() ? time : Distribution.EMPTY, time, 0);
+  @Test
+  void showsStatusesInTheTerminalOnlyIfThereIsMoreThanOneSuccess() {
+    Stats home = responded("home", Map.of("200", 10L));
+    Stats item = responded("item", Map.of("200", 7L, "404", 3L));
+    RunReport report = report(run(scenario("s", home, item)));
+
+    assertThat(summary(run(scenario("s", home)))).doesNotContain("statuses");
+    assertThat(TextSummary.of(report).text())
+        .contains("s / item  200 (7), 404 (3)", "bodies sent 600 bytes  received 5 kB")
+        .doesNotContain("200 (10)");
+    assertThat(ReportPage.of(report).html()).contains("200 (10)", "200 (7), 404 (3)", "2.5 kB");
   }
 
-  private static SeriesStats phase(String scenario, String request, String phase, long millis) {
-    SeriesKey key =
-        series(scenario, request, millis)
-            .key()
-            .withStep(SeriesKey.Kind.PHASE, request, SeriesKey.nameOfPhase(request, phase));
-    return new SeriesStatsData(key, Distribution.EMPTY, Reports.millis(millis), 0);
+  @Test
+  void saysWhatTheWarmUpAndTheEndOfTheLoadDoToTheCounts() {
+    Stats late = StatsData.toBuilder(request("pay", 5)).afterLoad(3).build();
+    RunReport report =
+        RunReportData.toBuilder(report(run(scenario("s", late))))
+            .warmUp(run(scenario("s", iterations(2), request("a", 1), request("b", 1))))
+            .build();
+
+    assertThat(outputs(report))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("Left out: 20 requests and 10 iterations of the warm-up")
+                    .contains("3 requests and 0 iterations that ended after the load"));
+    assertThat(summary(run(scenario("s", request("pay", 5)))))
+        .doesNotContain("warm-up", "after the load");
   }
 
-  private static String summary(List<SeriesStats> all) {
-    return TextSummary.of(RunReportData.toBuilder(Reports.full()).series(all).build())
-        .truncate(true)
-        .text();
+  private static List<String> outputs(RunReport report) {
+    return List.of(
+        TextSummary.of(report).text(), SummaryMarkdown.text(report), ReportPage.of(report).html());
+  }
+
+  private static Stats responded(String name, Map<String, Long> statuses) {
+    return StatsData.toBuilder(request(name, 5))
+        .statuses(statuses)
+        .sentBytes(300)
+        .receivedBytes(2_500)
+        .build();
+  }
+
+  private static RunReport report(Stats run) {
+    return RunReportData.toBuilder(Reports.full()).measured(run).warmUp(StatsData.NONE).build();
+  }
+
+  private static String summary(Stats run) {
+    return TextSummary.of(report(run)).truncate(true).text();
   }
 }

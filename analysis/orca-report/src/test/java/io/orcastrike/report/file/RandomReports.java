@@ -18,15 +18,14 @@ import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
@@ -35,9 +34,9 @@ import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
@@ -95,10 +94,11 @@ final class RandomReports {
                 .workloadUsers(map(this::amount))
                 .planned(OptionalDouble.of(amount()))
                 .started(OptionalDouble.of(amount()))
-                .throughput(OptionalDouble.of(amount()))
-                .requests(OptionalDouble.of(amount()))
+                .workloadArrivals(map(this::amount))
+                .workloadScenarios(map(() -> map(this::amount)))
                 .build())
-        .series(list(full ? max : random.nextInt(max + 1), this::series))
+        .measured(tree(full ? max : few()))
+        .warmUp(tree(few()))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
         .slowest(list(full ? max : few(), this::slow))
@@ -114,11 +114,10 @@ final class RandomReports {
                         list(() -> new Reason(true, text(), whole())))))
         .checks(list(() -> new CheckResult(text(), text(), whole(), whole())))
         .counters(map(random::nextLong))
-        .distributions(map(this::distribution))
+        .distributions(map(() -> new CustomValuesData(random.nextBoolean(), distribution())))
         .drones(drones)
         .losses(list(() -> new DroneLoss(text(), whole(), text())))
         .timeline(list(full ? 3 * max : random.nextInt(max + 1), this::interval))
-        .timeSeries(list(full ? max : random.nextInt(max + 1), this::overTime))
         .steering(
             list(() -> new SteeringEvent(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
@@ -162,8 +161,7 @@ final class RandomReports {
         .user(whole())
         .drone(random.nextInt(1_000))
         .beganMicros(micros())
-        .responseMicros(micros())
-        .serviceMicros(micros())
+        .tookMicros(micros())
         .outcome(IterationOutcome.values()[random.nextInt(3)])
         .trace(text())
         .steps(
@@ -220,14 +218,30 @@ final class RandomReports {
         .build();
   }
 
-  private SeriesStats series() {
-    SeriesKey key = key();
-    return new SeriesStatsData(
-        key, response(key), distribution(), random.nextLong(1L << 52), whole());
+  private Stats tree(int steps) {
+    List<Stats> parts = list(steps, () -> node(2));
+    return parts.isEmpty()
+        ? StatsData.NONE
+        : StatsData.run(List.of(StatsData.scenario(text(), parts)));
   }
 
-  private Distribution response(SeriesKey key) {
-    return key.hasResponseTimes() ? distribution() : Distribution.EMPTY;
+  private Stats node(int depth) {
+    return StatsData.builder(Stats.Kind.values()[random.nextInt(2, 7)], text())
+        .succeeded(whole() >> 20)
+        .failed(whole() >> 20)
+        .timeouts(whole() >> 20)
+        .interrupted(whole() >> 20)
+        .afterLoad(whole() >> 20)
+        .throughput(random.nextBoolean() ? OptionalDouble.of(amount()) : OptionalDouble.empty())
+        .times(distribution())
+        .failureTimes(distribution())
+        .paused(Duration.ofNanos(micros()))
+        .statuses(map(this::micros))
+        .sentBytes(micros())
+        .receivedBytes(micros())
+        .points(list(() -> new Stats.Point(few(), max + few(), micros(), micros(), distribution())))
+        .children(list(random.nextInt(depth + 1), () -> node(depth - 1)))
+        .build();
   }
 
   private ThresholdResult threshold() {
@@ -291,47 +305,21 @@ final class RandomReports {
         .build();
   }
 
-  private SeriesKey key() {
-    SeriesKey iterations =
-        new SeriesKey(text(), text(), "", any(IterationOutcome.values()), random.nextBoolean());
-    SeriesKey.Kind kind = any(SeriesKey.Kind.values());
-    String step = text() + "step";
-    return switch (kind) {
-      case ITERATION, ALL_REQUESTS -> iterations.withStep(kind, "", "");
-      case REQUEST, GROUP -> iterations.withStep(kind, text(), step);
-      case PHASE -> iterations.withStep(kind, step, SeriesKey.nameOfPhase(step, text()));
-      case WAITING -> iterations.withStep(kind, "", SeriesKey.WAITING);
-    };
-  }
-
-  private TimeSeries overTime() {
-    SeriesKey key = key();
-    return new TimeSeries(
-        key,
-        list(
-            () ->
-                new TimeSeries.Point(
-                    random.nextInt(Integer.MAX_VALUE),
-                    random.nextInt(Integer.MAX_VALUE),
-                    response(key),
-                    distribution())));
-  }
-
   private Interval interval() {
     int from = random.nextInt(1_000_000);
     return IntervalDataBuilder.builder()
         .fromSecond(from)
         .toSecond(from + random.nextInt(100))
-        .target(whole())
+        .due(whole())
         .started(whole())
         .succeeded(whole())
         .failed(whole())
         .dropped(whole())
         .users(whole())
-        .response(distribution())
-        .requests(distribution())
+        .iterationTimes(distribution())
+        .requestTimes(distribution())
         .failedRequests(whole())
-        .service(distribution())
+        .succeededRequests(whole())
         .build();
   }
 

@@ -7,30 +7,32 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.DoubleStream;
 
 /** A report with everything in it, hostile texts too. */
 final class Reports {
@@ -59,20 +61,15 @@ final class Reports {
     return RunReportData.toBuilder(SampleReports.failed())
         .reasons(
             List.of(
-                Notice.of(Kind.THRESHOLD, "p95(pay) < 5 ms was 9 ms"),
+                Notice.of(Kind.THRESHOLD, "p95(scenario pay) < 5 ms was 9 ms"),
                 Notice.of(Kind.RUN, HOSTILE)))
         .totals(totals)
         .workloads(Map.of("shoppers", totals))
-        .series(
-            List.of(
-                new SeriesStatsData(
-                    key("", IterationOutcome.SUCCEEDED), millis(5, 7, 9), millis(4, 4, 5), 1500),
-                new SeriesStatsData(
-                    key("card", IterationOutcome.FAILED), Distribution.EMPTY, millis(3), 0)))
+        .measured(measured())
         .thresholds(
             List.of(
                 threshold(
-                    Threshold.parse("p95(pay) < 5 ms"),
+                    Threshold.parse("p95(scenario pay) < 5 ms"),
                     State.FAILED,
                     OptionalDouble.of(9),
                     OptionalLong.of(3)),
@@ -105,6 +102,15 @@ final class Reports {
         .build();
   }
 
+  /** A run that has recorded values under the name "price". */
+  static RunReport withPrices(double... prices) {
+    DistributionBuilder scaled = new DistributionBuilder();
+    DoubleStream.of(prices).forEach(price -> scaled.record(CustomValuesData.scale(price)));
+    return RunReportData.toBuilder(full())
+        .distributions(Map.of("price", new CustomValuesData(false, scaled.build())))
+        .build();
+  }
+
   /** A run whose drone was lost at once, and whose ledger could not be read. */
   static RunReport unmeasured() {
     DroneResult lost =
@@ -129,8 +135,17 @@ final class Reports {
         .build();
   }
 
-  private static SeriesKey key(String step, IterationOutcome outcome) {
-    return new SeriesKey("shoppers", "pay", step, outcome, false);
+  /** Three iterations of "pay" have succeeded, and its only request has failed. */
+  private static Stats measured() {
+    Stats iterations =
+        StatsData.builder(Stats.Kind.ITERATIONS, "")
+            .succeeded(3)
+            .times(millis(5, 7, 9))
+            .paused(Duration.ofNanos(1_500_000))
+            .build();
+    Stats card =
+        StatsData.builder(Stats.Kind.REQUEST, "card").failed(1).failureTimes(millis(3)).build();
+    return StatsData.run(List.of(StatsData.scenario("pay", List.of(iterations, card))));
   }
 
   private static ThresholdResult threshold(

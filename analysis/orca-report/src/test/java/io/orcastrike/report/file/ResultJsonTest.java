@@ -10,12 +10,15 @@ import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.StatsData;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +69,7 @@ class ResultJsonTest {
   @Test
   void keepsDistributionsPacked() throws IOException {
     assertThat(read(ResultJson.text(Reports.full())).timeline())
-        .extracting(Interval::requests)
+        .extracting(Interval::requestTimes)
         .anyMatch(times -> times.count() > 64)
         .allSatisfy(times -> assertThat(times.packed()).isSameAs(times));
   }
@@ -131,8 +134,7 @@ class ResultJsonTest {
   void doesNotPassIfAPartCannotBeJudged() throws IOException {
     assertThat(
             List.of(
-                withUnknown("/series/0/key", "kind"),
-                withUnknown("/series/0/key", "outcome"),
+                withUnknown("/measured/children/0/children/0", "kind"),
                 withUnknown("/thresholds/0", "state"),
                 withUnknown("/thresholds/0", "comparison"),
                 withUnknown("/drones/0", "state")))
@@ -148,20 +150,57 @@ class ResultJsonTest {
   }
 
   @Test
-  void leavesOutSeriesOfUnknownKind() throws IOException {
-    ObjectNode later = document();
-    ((ObjectNode) later.at("/series/0/key")).put("kind", "SESSION");
+  void countsNodeOfUnknownKindAsNeitherRequestNorIteration() throws IOException {
+    RunReport report = withUnknown("/measured/children/0/children/1", "kind");
 
-    RunReport report = read(later.toString());
+    assertThat(report.measured().requests()).isEmpty();
+    assertThat(report.measured().iterations()).isEqualTo(Reports.full().measured().iterations());
+    assertThat(report.warnings().getFirst().text()).endsWith(": LATER");
+  }
 
-    assertThat(report.series()).isEqualTo(Reports.full().series().stream().skip(1).toList());
-    assertThat(report.warnings().getFirst().text()).endsWith(": SESSION");
+  @Test
+  void indexesScenariosAndStepsByName() throws IOException {
+    Stats pay = request("pay", 10, 10, 10);
+    Stats checkout = StatsData.builder(Stats.Kind.GROUP, "checkout").children(List.of(pay)).build();
+    Stats run =
+        StatsData.run(
+            List.of(
+                StatsData.scenario("buy", List.of(request("cart", 1), checkout)),
+                StatsData.scenario("renew", List.of(request("pay", 500)))));
+    RunReport report = RunReportData.toBuilder(Reports.full()).measured(run).build();
+
+    JsonNode json = ReportMapper.JSON.readTree(ResultJson.text(report)).get("measured");
+
+    assertThat(json.get("count").asLong()).isEqualTo(5);
+    assertThat(json.at("/steps/pay/count").asLong()).isEqualTo(4);
+    assertThat(json.at("/steps/pay/timesMs/p95").asDouble()).isBetween(500.0, 500.5);
+    assertThat(json.at("/scenarios/buy/timesMs/min").asDouble()).isEqualTo(1);
+    assertThat(json.at("/scenarios/buy/steps/pay/timesMs/p95").asDouble()).isBetween(10.0, 10.01);
+    assertThat(json.get("steps").findValues("histogram")).isEmpty();
+    assertThat(json.get("scenarios").findValues("histogram")).isEmpty();
+  }
+
+  private static Stats request(String name, long... millis) {
+    return StatsData.builder(Stats.Kind.REQUEST, name)
+        .succeeded(millis.length)
+        .times(Reports.millis(millis))
+        .build();
+  }
+
+  @Test
+  void writesCustomValuesInTheAuthorsUnit() throws IOException {
+    String text = ResultJson.text(Reports.withPrices(0.42, 3));
+    JsonNode price = ReportMapper.JSON.readTree(text).at("/distributions/price");
+
+    assertThat(price.get("min").asDouble()).isEqualTo(0.42);
+    assertThat(price.get("max").asDouble()).isEqualTo(3);
+    assertThat(price.get("sum").asDouble()).isEqualTo(3.42);
   }
 
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/3");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/4");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -170,11 +209,12 @@ class ResultJsonTest {
 
   @Test
   void writesTimesInMilliseconds() throws IOException {
-    JsonNode series = document().at("/series/0");
-    assertThat(series.at("/responseMs/p50").asDouble()).isBetween(7.0, 7.01);
-    assertThat(series.at("/responseMs/max").asDouble()).isBetween(9.0, 9.01);
-    assertThat(series.at("/serviceMs/max").asDouble()).isBetween(5.0, 5.01);
-    assertThat(series.get("pausedMicros").asLong()).isEqualTo(1_500);
+    JsonNode parts = document().at("/measured/children/0/children");
+    assertThat(parts.at("/0/timesMs/p50").asDouble()).isBetween(7.0, 7.01);
+    assertThat(parts.at("/0/timesMs/max").asDouble()).isBetween(9.0, 9.01);
+    assertThat(parts.at("/0/pausedSeconds").asDouble()).isEqualTo(0.0015);
+    assertThat(parts.at("/1/failureTimesMs/max").asDouble()).isBetween(3.0, 3.01);
+    assertThat(parts.at("/1/errorRate").asDouble()).isEqualTo(1);
     assertThat(document().get("elapsedSeconds").isNumber()).isTrue();
   }
 
@@ -182,13 +222,15 @@ class ResultJsonTest {
   void writesMissingNumbersAsNull() throws IOException {
     JsonNode json = ReportMapper.JSON.readTree(ResultJson.text(Reports.unmeasured()));
 
-    assertThat(json.at("/series/1/responseMs/count").asText()).isEqualTo("0");
+    assertThat(json.at("/measured/timesMs/count").asText()).isEqualTo("0");
     assertThat(List.of("mean", "min", "p50", "p90", "p95", "p99", "p999", "max"))
-        .allMatch(figure -> json.at("/series/1/responseMs/" + figure).isNull())
-        .allMatch(figure -> json.at("/series/1/serviceMs/" + figure).asDouble() > 0);
+        .allMatch(figure -> json.at("/measured/timesMs/" + figure).isNull())
+        .allMatch(figure -> json.at("/measured/failureTimesMs/" + figure).asDouble() > 0);
     assertThat(
             List.of(
-                "/rates/throughput",
+                "/measured/throughput",
+                "/warmUp/errorRate",
+                "/rates/started",
                 "/ledgers/0/found",
                 "/ledgers/0/lost",
                 "/drones/0/lagMs/p99",
@@ -202,18 +244,18 @@ class ResultJsonTest {
     RunReport missing = Reports.unmeasured();
     RunReport report =
         RunReportData.toBuilder(missing)
-            .rates(RatesDataBuilder.builder().seconds(10).throughput(OptionalDouble.of(0)).build())
+            .rates(RatesDataBuilder.builder().seconds(10).started(OptionalDouble.of(0)).build())
             .ledgers(
                 List.of(
                     LedgerResultData.toBuilder(missing.ledgers().get(0))
                         .lost(Optional.of(AffectedWrites.NONE))
                         .build()))
-            .distributions(Map.of("queue", Reports.millis(0)))
+            .distributions(Map.of("queue", new CustomValuesData(false, Reports.millis(0))))
             .build();
 
     JsonNode json = ReportMapper.JSON.readTree(ResultJson.text(report));
 
-    assertThat(List.of("/rates/throughput", "/ledgers/0/lost/count", "/distributions/queue/max"))
+    assertThat(List.of("/rates/started", "/ledgers/0/lost/count", "/distributions/queue/max"))
         .allMatch(path -> json.at(path).isNumber() && json.at(path).asDouble() == 0);
   }
 
@@ -251,17 +293,23 @@ class ResultJsonTest {
     assertRefused(json -> json.remove("complete"), "complete");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).remove("failed"), "totals.failed");
     assertRefused(json -> ((ObjectNode) json.at("/info")).remove("runId"), "info.runId");
-    assertRefused(json -> json.withArray("series").addNull(), "series.[]");
+    assertRefused(json -> json.withArray("errors").addNull(), "errors.[]");
     assertRefused(json -> json.put("verdict", "not a constant"), "verdict");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).put("planned", "x"), "totals.planned");
     assertRefused(json -> ((ObjectNode) json.at("/info")).putNull("plan"), "info.plan");
     assertRefused(
-        json -> ((ObjectNode) json.at("/series/0/serviceMs")).put("histogram", "AAAA"),
-        "series.[].serviceMs");
-    ObjectNode later = document().put("schema", "orca.result/4");
-    assertThatThrownBy(() -> read(later.toString()))
+        json -> ((ObjectNode) json.at("/measured/timesMs")).put("histogram", "AAAA"),
+        "measured.timesMs");
+  }
+
+  @Test
+  void refusesResultOfAnotherSchemaAsNotComparable() throws IOException {
+    ObjectNode earlier = document().put("schema", "orca.result/3");
+
+    assertThatThrownBy(() -> read(earlier.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/3\", found \"orca.result/4\"");
+            "unsupported schema (expected \"orca.result/4\", found \"orca.result/3\"")
+        .hasMessageContaining("not comparable");
   }
 
   @Test

@@ -11,9 +11,12 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialData;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ResultRecords;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,10 +82,10 @@ final class SchemaOfRecords {
   }
 
   private ObjectNode type(Class<?> type) throws IOException {
-    return type(ReportMapper.JSON.constructType(type), false);
+    return type(ReportMapper.JSON.constructType(type), type);
   }
 
-  private ObjectNode type(JavaType type, boolean ofPoint) throws IOException {
+  private ObjectNode type(JavaType type, Class<?> owner) throws IOException {
     ObjectNode node = ReportMapper.JSON.createObjectNode();
     Class<?> raw = type.getRawClass();
     if (raw == int.class || raw == long.class || raw == Long.class) {
@@ -97,7 +100,7 @@ final class SchemaOfRecords {
       types.add("string").add("null");
       return node;
     } else if (raw == Optional.class) {
-      return orNull(type(type.getContentType(), false));
+      return orNull(type(type.getContentType(), owner));
     } else if (raw == boolean.class) {
       return node.put("type", "boolean");
     } else if (raw == String.class) {
@@ -109,13 +112,17 @@ final class SchemaOfRecords {
       Arrays.stream(raw.getEnumConstants()).forEach(word -> words.add(((Enum<?>) word).name()));
       return node;
     } else if (type.isMapLikeType()) {
-      node.put("type", "object").set("additionalProperties", type(type.getContentType(), false));
+      node.put("type", "object").set("additionalProperties", type(type.getContentType(), owner));
       return node;
     } else if (type.isCollectionLikeType()) {
-      node.put("type", "array").set("items", type(type.getContentType(), false));
+      node.put("type", "array").set("items", type(type.getContentType(), owner));
       return node;
     } else if (raw == Distribution.class) {
-      return node.put("$ref", "#/$defs/" + distribution(ofPoint));
+      return node.put("$ref", "#/$defs/" + distribution(owner));
+    } else if (raw == CustomValues.class) {
+      return node.put("$ref", "#/$defs/" + customValues());
+    } else if (raw == Stats.class && owner == RunReportData.class) {
+      return node.put("$ref", "#/$defs/" + indexedStats());
     }
     String name = raw.getSimpleName();
     if (!definitions.has(name)) {
@@ -125,22 +132,57 @@ final class SchemaOfRecords {
     return node.put("$ref", "#/$defs/" + name);
   }
 
-  private String distribution(boolean ofPoint) {
-    String name = ofPoint ? "Histogram" : "Distribution";
+  private String distribution(Class<?> owner) {
+    boolean hasFigures = owner != Stats.Point.class;
+    boolean hasHistogram = owner.getNestHost() != StatsIndex.class;
+    String name = !hasFigures ? "Histogram" : hasHistogram ? "Distribution" : "Times";
     ObjectNode node = definitions.putObject(name).put("type", "object");
     ObjectNode properties = node.putObject("properties");
-    if (!ofPoint) {
-      properties.putObject("count").put("type", "integer");
-      for (String figure : FIGURES) {
-        properties.putObject(figure).putArray("type").add("number").add("null");
-      }
+    if (hasFigures) {
+      addFigures(properties);
     }
+    if (hasHistogram) {
+      addHistogram(properties, "microseconds");
+    }
+    require(node, properties);
+    return name;
+  }
+
+  private String customValues() {
+    ObjectNode node = definitions.putObject("CustomValues").put("type", "object");
+    ObjectNode properties = node.putObject("properties");
+    properties
+        .putObject("isShare")
+        .put("type", "boolean")
+        .put("description", "whether the values are 0 and 1, so that the share is their mean");
+    properties.putObject("sum").put("type", "number");
+    addFigures(properties);
+    addHistogram(properties, "multiplied by " + (long) CustomValuesData.SCALE);
+    require(node, properties);
+    return "CustomValues";
+  }
+
+  private static void addFigures(ObjectNode properties) {
+    properties.putObject("count").put("type", "integer");
+    for (String figure : FIGURES) {
+      properties.putObject(figure).putArray("type").add("number").add("null");
+    }
+  }
+
+  private static void addHistogram(ObjectNode properties, String unit) {
     properties
         .putObject("histogram")
         .put("type", "string")
-        .put("description", "all values, in HdrHistogram's compressed V2 format: microseconds");
+        .put("description", "all values, in HdrHistogram's compressed V2 format: " + unit);
+  }
+
+  private String indexedStats() throws IOException {
+    ObjectNode node = object(Stats.class);
+    ObjectNode properties = (ObjectNode) node.get("properties");
+    properties.setAll((ObjectNode) object(StatsIndex.class).get("properties"));
     require(node, properties);
-    return name;
+    definitions.set("IndexedStats", node);
+    return "IndexedStats";
   }
 
   private ObjectNode object(Class<?> declared) throws IOException {
@@ -152,9 +194,9 @@ final class SchemaOfRecords {
             .getSerializationConfig()
             .introspect(ReportMapper.JSON.constructType(record))
             .findProperties()) {
-      ObjectNode type = type(property.getPrimaryType(), record == TimeSeries.Point.class);
+      ObjectNode type = type(property.getPrimaryType(), record);
       String means = meaning(declared, property.getInternalName());
-      if (property.getRawPrimaryType() == Distribution.class && record != TimeSeries.Point.class) {
+      if (property.getRawPrimaryType() == Distribution.class && record != Stats.Point.class) {
         means = means.replace("microseconds", "milliseconds"); // the unit of the file's figures
       }
       properties.set(property.getName(), means.isEmpty() ? type : type.put("description", means));
@@ -182,8 +224,8 @@ final class SchemaOfRecords {
     }
     String file = "src/main/java/" + top.getName().replace('.', '/') + ".java";
     Path source = Path.of(file);
-    String text =
-        Files.readString(Files.exists(source) ? source : Checkout.file("orca-core/" + file));
+    String module = top.getPackageName().equals("io.orcastrike.api") ? "orca-api/" : "orca-core/";
+    String text = Files.readString(Files.exists(source) ? source : Checkout.file(module + file));
     String javadoc = text.replaceAll("\\s+\\* +", " ");
     String meaning =
         type.isRecord() ? parameter(javadoc, type, component) : accessor(javadoc, type, component);

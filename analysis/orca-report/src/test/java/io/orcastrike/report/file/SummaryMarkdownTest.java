@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.table.Nodes;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.internal.RunReportData;
@@ -47,18 +49,18 @@ class SummaryMarkdownTest {
 """
 ## ❌ Orca: shop: FAILED
 
-**1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.12 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
+**1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.12 ms) · 1 request, 100% failed · 3 iterations, 0% failed, 1 dropped · 20.0 s · 3 drones
 """)
         .containsSubsequence(
-            "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9 ms | 00:03 |",
+            "| ❌ **FAILED** | p95(scenario pay) &lt; 5 ms | 9 ms | 00:03 |",
             "Where the time went: pay, outside of steps 86% · pay / card 14%",
             "| errors |",
             "- nothing to worry about",
             "Sinks",
             "<details>",
             "| 10 | 8 | 6 | 2 | 0 | 1 | 1 | 0 |",
-            "| scenario | step | time | count | ok/s | errors | mean ms |",
-            "| scenario | step | outcome | count |",
+            "| scenario | step | count | ok/s | errors | mean ms |",
+            "| scenario | step | failed |",
             "</details>",
             "Run `20260101-000000-7f3a` of `shop`");
   }
@@ -67,7 +69,7 @@ class SummaryMarkdownTest {
   void foldsPassedDefaultsIntoOneRow() {
     ThresholdResult passed =
         ThresholdResultData.builder(
-                Threshold.parse("errorRate(pay) < 5%"),
+                Threshold.parse("errorRate(scenario pay) < 5%"),
                 Origin.DEFAULT,
                 ThresholdResult.State.PASSED)
             .observed(OptionalDouble.of(0))
@@ -84,9 +86,11 @@ class SummaryMarkdownTest {
 
   @Test
   void listsSlowestStepsWithErrorRates() {
-    assertThat(SummaryMarkdown.text(Reports.full()))
+    Stats run = Nodes.run(Nodes.scenario("ping", Nodes.node(Stats.Kind.UNNAMED, "", 1)));
+
+    assertThat(SummaryMarkdown.text(RunReportData.toBuilder(Reports.full()).measured(run).build()))
         .contains("| slowest scenarios | count |")
-        .contains("| pay | 3 | 0% | 7.00 | 7.00 | 9.01 | 9.01 | 9.01 |");
+        .contains("| ping | 10 | 0% | 1.00 | 1.00 | 1.00 | 1.00 | 1.00 |");
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.BucketScale;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -101,27 +101,18 @@ class ChartsInBrowserTest {
 
   @Test
   void recomputesFiguresOnZoom() {
-    String exact = browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(10)");
+    String exact = browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(9)");
     type("from", 10);
     type("to", 33);
     assertThat(browser.text("#covered")).startsWith("Showing 00:10 to 00:33, in blocks of 1 s");
-    TimeSeries browse = REPORT.timeSeries().get(0);
-    assertThat(browse.key().isIteration()).isTrue();
-    Distribution response = Distribution.EMPTY;
-    Distribution service = Distribution.EMPTY;
-    for (TimeSeries.Point block : browse.points()) {
-      if (block.fromSecond() >= 10 && block.toSecond() <= 33) {
-        response = response.plus(block.response());
-        service = service.plus(block.service());
-      }
-    }
-    assertRow(2, response);
-    assertRow(3, service);
-    assertThat(browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(4)"))
-        .isEqualTo(Formats.count(response.count() + 23)); // one failed in each second
+    Stats browse = REPORT.measured().scenario("browse");
+    assertRow(2, timesFrom10To33(browse));
+    assertRow(6, timesFrom10To33(browse.iterations()));
+    assertThat(browser.text("#steps-table tbody tr:nth-child(6) td:nth-child(3)"))
+        .isEqualTo(Formats.count(23 * 60 + 23)); // one failed in each second
+
     browser.click("#whole");
-    assertThat(browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(10)"))
-        .isEqualTo(exact);
+    assertThat(browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(9)")).isEqualTo(exact);
   }
 
   @Test
@@ -131,7 +122,13 @@ class ChartsInBrowserTest {
 
     // two scenarios of three steps, each 60 times a second
     assertThat(browser.text("#steps-table tbody tr:nth-child(1)"))
-        .startsWith("all requestsresponse3,600360");
+        .startsWith("all requests3,600360");
+  }
+
+  private static Distribution timesFrom10To33(Stats node) {
+    return node.points().subList(10, 33).stream()
+        .map(Stats.Point::times)
+        .reduce(Distribution.EMPTY, Distribution::plus);
   }
 
   private void type(String field, int second) {
@@ -150,7 +147,7 @@ class ChartsInBrowserTest {
       long middle = lower + (BucketScale.FINE.upper(index) - lower) / 2;
       assertThat(
               browser.text(
-                  "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 8 + i)))
+                  "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 7 + i)))
           .as("p" + percents[i])
           .isEqualTo(Formats.millis(middle));
     }
@@ -168,13 +165,13 @@ class ChartsInBrowserTest {
 
   @Test
   void drawsCurveOfSelectedSeries() {
-    assertThat(browser.text("#chart-curve .u-legend")).contains("response");
+    String picture = "return document.querySelector('#chart-curve canvas').toDataURL()";
+    Object ofAll = browser.run(picture);
     browser.run(
         "const of = document.getElementById('filter'); of.value = '3';"
             + "of.dispatchEvent(new Event('change'))");
-    assertThat(browser.text("#chart-curve .u-legend"))
-        .contains("service")
-        .doesNotContain("response");
+    assertThat(browser.text("#chart-curve .only")).isEqualTo("browse › browse 1");
+    assertThat(browser.run(picture)).isNotEqualTo(ofAll);
   }
 
   @Test

@@ -29,18 +29,18 @@ class ComparisonPageInBrowserTest {
     ReportPage.of(REPORT).writeTo(page);
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
-    assertThat(browser.text("#chart-curve .u-legend")).doesNotContain("other run");
+    assertThat(browser.text("#chart-curve .u-legend")).doesNotContain("earlier run");
     assertThat(browser.complaints()).isEmpty();
   }
 
   @Test
   void showsEmbeddedBaselineOnLoad() throws Exception {
     Path page = folder.resolve("compared.html");
-    Comparison comparison = Comparisons.faster(REPORT.series().get(0).key());
+    Comparison comparison = Comparisons.faster(REPORT.measured().children().getFirst().name());
     ReportPage.of(REPORT).against(SLOWER, comparison).writeTo(page);
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
-    assertThat(browser.text("#chart-curve .u-legend")).contains("other run response");
+    assertThat(browser.text("#chart-curve .u-legend")).contains("earlier run");
     assertThat(
             browser
                 .run(

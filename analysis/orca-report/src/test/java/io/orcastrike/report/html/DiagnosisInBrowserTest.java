@@ -5,7 +5,7 @@ import static org.assertj.core.data.Percentage.withPercentage;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
@@ -67,13 +67,15 @@ class DiagnosisInBrowserTest {
     point("latency", 31.5 / 60);
     browser.await("document.querySelector('#chart-latency .u-value').textContent === '00:31'");
 
-    TimeSeries.Point step = REPORT.timeSeries().get(2).points().get(31);
+    Stats.Point step = REPORT.measured().step("browse 0").points().get(31);
     double shown =
-        Double.parseDouble(browser.text("#chart-latency .u-series:nth-child(2) .u-value"));
-    assertThat(shown).isCloseTo(step.service().max().orElseThrow() / 1e3, withPercentage(2));
+        Double.parseDouble(
+            Formats.ungrouped(browser.text("#chart-latency .u-series:nth-child(2) .u-value")));
+    assertThat(shown).isCloseTo(step.times().max().orElseThrow() / 1e3, withPercentage(2));
     assertThat(browser.text("#chart-requests .u-series:nth-child(2) .u-value"))
-        .isEqualTo(Formats.threeDigits((double) step.count()));
+        .isEqualTo(Formats.threeDigits((double) step.succeeded()));
     assertThat(browser.text("#chart-latency .only")).isEqualTo("browse › browse 0");
+    assertThat(browser.text("#chart-lane-latency h3")).isEqualTo("p95 of browse › browse 0");
     assertThat(browser.complaints()).isEmpty();
   }
 

@@ -34,7 +34,7 @@ class HostileNamesInBrowserTest {
       Object cells =
           browser.run(
               "return [...document.querySelectorAll('#steps-table td:nth-child(1),"
-                  + " #errors-table td:nth-child(3)')].map((one) => one.textContent)");
+                  + " #errors-table td:nth-child(2)')].map((one) => one.textContent)");
       assertThat((List<?>) cells)
           .as(name)
           .anyMatch(cell -> plain(cell.toString()).equals(plain(shown)));
@@ -62,7 +62,7 @@ class HostileNamesInBrowserTest {
   void rendersNamesOfTheBaselineAsPlainText() throws Exception {
     Path page = folder.resolve("compared.html");
     ReportPage.of(REPORT)
-        .against(REPORT, Comparisons.faster(REPORT.series().get(0).key()))
+        .against(REPORT, Comparisons.faster(REPORT.measured().children().getFirst().name()))
         .writeTo(page);
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");

@@ -55,7 +55,7 @@ class LivePageInBrowserTest {
     browser.await("document.querySelectorAll('figure canvas').length === 8");
     tell(9);
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 00:09");
-    assertThat(browser.text("#steps-table tbody tr")).startsWith("all requestsresponse");
+    assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests");
     page.ended(REPORT);
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     page.close();
@@ -150,7 +150,7 @@ class LivePageInBrowserTest {
         .rateFactor(1)
         .totals(REPORT.totals())
         .rates(REPORT.rates())
-        .series(REPORT.series())
+        .measured(REPORT.measured())
         .recent(REPORT.timeline().subList(Math.max(0, second - 60), second))
         .oldestRunning(Duration.ofMillis(7))
         .thresholds(REPORT.thresholds())

@@ -105,7 +105,7 @@ class LiveStateTest {
         .isEqualTo(intervals.stream().mapToLong(Interval::started).sum());
     Interval second = intervals.subList(8, 16).stream().reduce(Interval::join).orElseThrow();
     assertThat(moments.get(1).percentiles().p99())
-        .isEqualTo(second.response().percentile(99).orElseThrow());
+        .isEqualTo(second.requestTimes().percentile(99).orElseThrow());
   }
 
   @Test

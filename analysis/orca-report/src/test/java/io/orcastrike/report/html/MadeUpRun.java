@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
@@ -10,22 +11,20 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
@@ -55,10 +54,7 @@ public final class MadeUpRun {
   private final double slowness;
   private final int grain;
   private final int cell;
-  private final DistributionBuilder[] response;
-  private final DistributionBuilder[] service;
-  private final List<SeriesStats> series = new ArrayList<>();
-  private final List<TimeSeries> timeSeries = new ArrayList<>();
+  private final DistributionBuilder[] cells;
 
   private MadeUpRun(
       int seconds, List<String> names, int stepsEach, int valuesEach, double slowness) {
@@ -69,9 +65,7 @@ public final class MadeUpRun {
     this.slowness = slowness;
     this.grain = IntStream.of(GRAINS).filter(any -> any * 120 >= seconds).findFirst().orElse(3600);
     this.cell = (seconds + 599) / 600;
-    int cells = (seconds + cell - 1) / cell;
-    this.response = builders(cells);
-    this.service = builders(cells);
+    this.cells = builders((seconds + cell - 1) / cell);
   }
 
   /** Returns a run of two scenarios with three steps each. */
@@ -97,17 +91,10 @@ public final class MadeUpRun {
   }
 
   private RunReport report() {
-    for (int i = 0; i < names.size(); i++) {
-      addSeries(names.get(i), "", i, IterationOutcome.SUCCEEDED, valuesEach);
-      addSeries(names.get(i), "", i, IterationOutcome.FAILED, 1);
-      for (int step = 0; step < stepsEach; step++) {
-        String name = stepsEach == 1 ? names.get(i) : names.get(i) + " " + step;
-        addSeries(names.get(i), name, i + step, IterationOutcome.SUCCEEDED, valuesEach);
-      }
-    }
-    names.forEach(this::addAllRequests);
-    long succeeded = count(IterationOutcome.SUCCEEDED);
-    long failed = count(IterationOutcome.FAILED);
+    Stats run = StatsData.run(IntStream.range(0, names.size()).mapToObj(this::scenario).toList());
+    long succeeded = run.iterations().succeeded();
+    long failed = run.iterations().failed();
+    Distribution lag = run.children().getFirst().step(stepName(0, stepsEach - 1)).times();
     Totals totals =
         TotalsBuilder.builder()
             .planned(succeeded + failed + 7)
@@ -121,89 +108,67 @@ public final class MadeUpRun {
     return RunReportData.toBuilder(sample)
         .info(RunInfoData.toBuilder(sample.info()).planned(Duration.ofSeconds(seconds)).build())
         .reasons(
-            List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99(" + any + ") < 100 ms failed")))
+            List.of(
+                Notice.of(
+                    Notice.Kind.THRESHOLD, "threshold p99(scenario " + any + ") < 100 ms failed")))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
         .totals(totals)
         .workloads(Map.of("load", totals))
-        .series(series)
+        .measured(run)
         .thresholds(thresholds(any))
         .errors(names.stream().limit(100).map(this::error).toList())
         .slowest(names.stream().limit(200).map(this::slow).toList())
-        .drones(sample.drones().stream().map(this::late).toList())
+        .drones(sample.drones().stream().map(drone -> late(drone, lag)).toList())
         .timeline(timeline())
-        .timeSeries(timeSeries)
         .build();
   }
 
-  /** Adds the sum of a scenario's steps. */
-  private void addAllRequests(String scenario) {
-    List<TimeSeries> steps =
-        timeSeries.stream()
-            .filter(each -> each.key().isRequestOrGroup() && each.key().scenario().equals(scenario))
-            .toList();
-    List<TimeSeries.Point> points = new ArrayList<>();
-    DistributionBuilder whole = new DistributionBuilder();
-    for (int i = 0; i < steps.getFirst().points().size(); i++) {
-      DistributionBuilder sum = new DistributionBuilder();
-      for (TimeSeries step : steps) {
-        sum.add(step.points().get(i).service());
-      }
-      TimeSeries.Point point = steps.getFirst().points().get(i);
-      points.add(
-          new TimeSeries.Point(point.fromSecond(), point.toSecond(), sum.build(), sum.build()));
-      whole.add(sum);
+  private Stats scenario(int number) {
+    List<Stats> parts = new ArrayList<>(List.of(node(Stats.Kind.ITERATIONS, "", number, true)));
+    for (int step = 0; step < stepsEach; step++) {
+      parts.add(node(Stats.Kind.REQUEST, stepName(number, step), number + step, step == 0));
     }
-    SeriesKey key = steps.getFirst().key().withStep(SeriesKey.Kind.ALL_REQUESTS, "", "");
-    series.add(new SeriesStatsData(key, whole.build(), whole.build(), 0));
-    timeSeries.add(new TimeSeries(key, points));
+    return StatsData.scenario(names.get(number), parts);
   }
 
-  private DroneResult late(DroneResult drone) {
-    return DroneResultData.toBuilder(drone).lag(series.get(0).service()).build();
+  private String stepName(int scenario, int step) {
+    return stepsEach == 1 ? names.get(scenario) : names.get(scenario) + " " + step;
   }
 
-  private long count(IterationOutcome outcome) {
-    return series.stream()
-        .filter(one -> one.key().isIteration() && one.key().outcome() == outcome)
-        .mapToLong(SeriesStats::count)
-        .sum();
+  private static DroneResult late(DroneResult drone, Distribution lag) {
+    return DroneResultData.toBuilder(drone).lag(lag).build();
   }
 
-  private void addSeries(
-      String scenario, String step, int number, IterationOutcome outcome, int each) {
-    SplittableRandom random = new SplittableRandom(31L * number + outcome.ordinal());
-    boolean isIteration = step.isEmpty();
-    DistributionBuilder allResponse = new DistributionBuilder();
-    DistributionBuilder allService = new DistributionBuilder();
-    List<TimeSeries.Point> blocks = new ArrayList<>();
-    int cells = response.length;
+  /** Returns a node. Of iterations, one fails in each point. */
+  private Stats node(Stats.Kind kind, String name, int number, boolean waits) {
+    SplittableRandom random = new SplittableRandom(31L * number);
+    boolean isIteration = kind == Stats.Kind.ITERATIONS;
+    DistributionBuilder all = new DistributionBuilder();
+    List<Stats.Point> points = new ArrayList<>();
     for (int from = 0; from < seconds; from += grain) {
       int to = Math.min(from + grain, seconds);
-      DistributionBuilder blockResponse = new DistributionBuilder();
-      DistributionBuilder blockService = new DistributionBuilder();
-      int values = Math.max(1, Math.min(each * (to - from), 6 * each));
+      DistributionBuilder times = new DistributionBuilder();
+      int values = Math.max(1, Math.min(valuesEach * (to - from), 6 * valuesEach));
       for (int i = 0; i < values; i++) {
         double at = from + (double) i * (to - from) / values;
         double micros = (isIteration ? 3 : 1) * (4_000 + 1_500 * (number % 7)) * slowness;
-        long served = (long) (micros * Math.exp(0.35 * random.nextGaussian()));
-        long waited = waited(at);
-        blockService.record(served);
+        long took =
+            (long) (micros * Math.exp(0.35 * random.nextGaussian())) + (waits ? waited(at) : 0);
+        times.record(took);
         if (isIteration) {
-          blockResponse.record(served + waited);
-        }
-        if (isIteration && outcome == IterationOutcome.SUCCEEDED) {
-          int place = Math.min(cells - 1, (int) at / cell);
-          response[place].record(served + waited);
-          service[place].record(served);
+          cells[Math.min(cells.length - 1, (int) at / cell)].record(took);
         }
       }
-      blocks.add(new TimeSeries.Point(from, to, blockResponse.build(), blockService.build()));
-      allResponse.add(blockResponse);
-      allService.add(blockService);
+      points.add(new Stats.Point(from, to, values, isIteration ? 1 : 0, times.build()));
+      all.add(times);
     }
-    SeriesKey key = new SeriesKey("load", scenario, step, outcome, false);
-    series.add(new SeriesStatsData(key, allResponse.build(), allService.build(), 0));
-    timeSeries.add(new TimeSeries(key, blocks));
+    return StatsData.builder(kind, name)
+        .succeeded(all.count())
+        .failed(isIteration ? points.size() : 0)
+        .throughput(OptionalDouble.of((double) all.count() / seconds))
+        .times(all.build())
+        .points(points)
+        .build();
   }
 
   /** Around the middle of the run the target stands still for a twentieth of it. */
@@ -215,22 +180,22 @@ public final class MadeUpRun {
 
   private List<Interval> timeline() {
     List<Interval> intervals = new ArrayList<>();
-    for (int i = 0; i < response.length; i++) {
-      long ended = response[i].count();
+    for (int i = 0; i < cells.length; i++) {
+      long ended = cells[i].count();
       intervals.add(
           IntervalDataBuilder.builder()
               .fromSecond(i * cell)
               .toSecond(Math.min((i + 1) * cell, seconds))
-              .target(ended + 2)
+              .due(ended + 2)
               .started(ended + 1)
               .succeeded(ended)
               .failed(i % 9 == 0 ? names.size() : 0)
               .dropped(i % 50 == 0 ? 1 : 0)
               .users(i % 20)
-              .response(response[i].build())
-              .requests(response[i].build())
+              .iterationTimes(cells[i].build())
+              .succeededRequests(ended)
+              .requestTimes(cells[i].build())
               .failedRequests(i % 9 == 0 ? names.size() : 0)
-              .service(service[i].build())
               .build());
     }
     return intervals;
@@ -239,7 +204,7 @@ public final class MadeUpRun {
   private static List<ThresholdResult> thresholds(String any) {
     return List.of(
         ThresholdResultData.builder(
-                Metric.p99(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
+                Metric.p99().scenario(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
             .observed(OptionalDouble.of(1_870))
             .firstBreach(OptionalLong.of(30))
             .explanation(any)
@@ -248,7 +213,7 @@ public final class MadeUpRun {
             .observed(OptionalDouble.of(0.011))
             .build(),
         ThresholdResultData.builder(
-                Threshold.parse("p95(export) < 1 s"), Origin.PLAN, State.NO_DATA)
+                Threshold.parse("p95(step export) < 1 s"), Origin.PLAN, State.NO_DATA)
             .explanation("no measurements for this threshold's metric")
             .build());
   }
@@ -275,8 +240,7 @@ public final class MadeUpRun {
         .user(7)
         .drone(1)
         .beganMicros(seconds * 500_000L)
-        .responseMicros(1_870_000 - names.indexOf(name))
-        .serviceMicros(20_000)
+        .tookMicros(1_870_000 - names.indexOf(name))
         .outcome(IterationOutcome.FAILED)
         .trace(text)
         .steps(Collections.nCopies(SlowIteration.MAX_STEPS, step))

@@ -2,14 +2,13 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,17 +46,16 @@ final class ProbedRun {
             second -> second >= 30 && second < 33 ? 38 : 0));
     Finding finding = FindingData.builder(FINDING, target.getLast().metric(), 0.9).build();
     names.forEach(name -> target.add(series(name, Kind.RATE, name, 60, second -> second)));
-    List<SeriesStats> series = new ArrayList<>(run.series());
-    SeriesStats step = series.get(2);
-    SeriesKey phase =
-        step.key()
-            .withStep(
-                SeriesKey.Kind.PHASE,
-                step.key().step(),
-                SeriesKey.nameOfPhase(step.key().step(), "connect"));
-    series.add(new SeriesStatsData(phase, step.response(), step.service(), 0));
+    Stats browse = run.measured().scenario("browse");
+    Stats step = browse.step("browse 0");
+    Stats phase =
+        StatsData.toBuilder(step).kind(Stats.Kind.PHASE).name("browse 0 > connect").build();
+    List<Stats> parts = new ArrayList<>(browse.children());
+    parts.set(parts.indexOf(step), StatsData.toBuilder(step).children(List.of(phase)).build());
     return RunReportData.toBuilder(run)
-        .series(series)
+        .measured(
+            StatsData.run(
+                List.of(StatsData.scenario("browse", parts), run.measured().scenario("checkout"))))
         .thresholds(
             List.of(
                 ThresholdResultData.toBuilder(run.thresholds().getFirst())

@@ -9,10 +9,11 @@ import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
@@ -20,7 +21,7 @@ import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -68,14 +69,14 @@ class ReportPageTest {
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
         .contains("FAILED", "1 threshold failed:")
-        .contains("threshold p99(browse) < 100 ms failed");
+        .contains("threshold p99(scenario browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
         .contains("Load generated with some lag")
         .contains("At worst, Orca's 2 drones had lag p99");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")
-        .contains("of it waiting to start");
+        .contains("ms per iteration", "of it browse 0");
   }
 
   @Test
@@ -95,25 +96,32 @@ class ReportPageTest {
   void showsTotalsOfRequestsAndBytes() throws Exception {
     RunReport report =
         RunReportData.toBuilder(REPORT)
-            .counters(Map.of("http requests", 1_260L, "http bytes received", 12_345_678L))
+            .counters(Map.of("http requests", 1_260L))
+            .measured(
+                StatsData.toBuilder(REPORT.measured())
+                    .sentBytes(512)
+                    .receivedBytes(12_345_678)
+                    .build())
             .build();
 
     assertThat(first(body(report), "totals").getTextContent())
         .contains(
-            "requests, ", "iterations, ", "1,260 HTTP requests", "12.3 MB of response bodies");
-    assertThat(body(report).getDocumentElement().getTextContent())
-        .doesNotContain("http requests", "http bytes received");
+            "requests, ",
+            "iterations, ",
+            "1,260 HTTP requests",
+            "512 bytes sent",
+            "12.3 MB received");
+    assertThat(body(report).getDocumentElement().getTextContent()).doesNotContain("http requests");
   }
 
   @Test
   void saysThatTotalsLeaveOutTheWarmUpIfThereWasOne() throws Exception {
-    SeriesStats any = REPORT.series().getFirst();
-    for (boolean warmUp : new boolean[] {true, false}) {
-      SeriesStats series =
-          new SeriesStatsData(
-              any.key().with(any.key().outcome(), warmUp), any.response(), any.service(), 0);
-      RunReport report = RunReportData.toBuilder(REPORT).series(List.of(series)).build();
 
+    for (boolean warmUp : new boolean[] {true, false}) {
+      RunReport report =
+          RunReportData.toBuilder(REPORT)
+              .warmUp(warmUp ? REPORT.measured() : StatsData.NONE)
+              .build();
       assertThat(first(body(report), "totals").getTextContent().endsWith("without the warm-up"))
           .isEqualTo(warmUp);
     }
@@ -139,17 +147,17 @@ class ReportPageTest {
   void showsExactFiguresInTable() throws Exception {
     Element row = (Element) first(body(REPORT), "steps-table").getElementsByTagName("tr").item(2);
     NodeList cells = row.getElementsByTagName("td");
-    var response = REPORT.series().get(0).response();
+    Distribution times = REPORT.measured().scenario("browse").times();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
-    assertThat(cells.item(2).getTextContent()).isEqualTo("response");
+
+    assertThat(cells.item(5).getTextContent())
+        .isEqualTo(Formats.millis(times.mean().orElseThrow()));
     assertThat(cells.item(6).getTextContent())
-        .isEqualTo(Formats.millis(response.mean().orElseThrow()));
-    assertThat(cells.item(7).getTextContent())
-        .isEqualTo(Formats.millis(response.percentile(50).orElseThrow()));
-    assertThat(cells.item(10).getTextContent())
-        .isEqualTo(Formats.millis(response.percentile(99).orElseThrow()));
-    assertThat(cells.item(12).getTextContent())
-        .isEqualTo(Formats.millis(response.max().orElseThrow()));
+        .isEqualTo(Formats.millis(times.percentile(50).orElseThrow()));
+    assertThat(cells.item(9).getTextContent())
+        .isEqualTo(Formats.millis(times.percentile(99).orElseThrow()));
+    assertThat(cells.item(11).getTextContent())
+        .isEqualTo(Formats.millis(times.max().orElseThrow()));
   }
 
   @Test
@@ -222,18 +230,20 @@ class ReportPageTest {
     RunReportDataBuilder steered =
         RunReportData.toBuilder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
+            .measured(REPORT.measured())
             .steering(List.of(new SteeringEvent(5, "rate 1.2", "terminal", true, "")))
             .rates(
                 RatesDataBuilder.builder()
                     .seconds(20)
                     .planned(OptionalDouble.of(120))
                     .started(OptionalDouble.of(110))
-                    .throughput(OptionalDouble.of(100))
                     .build());
 
-    assertThat(LoadSection.rates(steered.build()))
-        .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");
-    assertThat(LoadSection.rates(steered.rates(RatesData.NONE).build())).isEmpty();
+    assertThat(RunTables.rates(steered.build(), ", "))
+        .contains(
+            "planned 120/s, started 110/s, succeeded 120/s (iterations, over 20.0 s of measured"
+                + " load)");
+    assertThat(RunTables.rates(steered.rates(RatesData.NONE).build(), ", ")).isEmpty();
   }
 
   @Test
@@ -285,16 +295,18 @@ class ReportPageTest {
 
   @Test
   void showsResultWithoutTimeSeriesAsOneBlock() throws Exception {
-    assertThat(SampleReports.neverBegan().timeSeries()).isEmpty();
+    assertThat(SampleReports.neverBegan().measured().points()).isEmpty();
     JsonNode grid = data(SampleReports.neverBegan()).path("grid");
     assertThat(grid.path("from")).isEmpty();
     RunReport old = withoutCourses(REPORT);
     assertThat(data(old).path("grid").toString()).isEqualTo("{\"from\":[0],\"to\":[61]}");
-    assertThat(data(old).path("series")).hasSameSizeAs(REPORT.series());
+    assertThat(data(old).path("series")).hasSameSizeAs(data(old).path("rows"));
   }
 
   private static RunReport withoutCourses(RunReport report) {
-    return RunReportData.toBuilder(report).timeSeries(List.of()).build();
+    return RunReportData.toBuilder(report)
+        .measured(StatsData.toBuilder(report.measured()).points(List.of()).build())
+        .build();
   }
 
   private static Document body(RunReport report) throws Exception {

@@ -1,17 +1,15 @@
 package io.orcastrike.report.internal.capacity;
 
-import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.core.internal.load.Grace;
+import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * What a search has learned about the iterations of a test.
@@ -21,7 +19,7 @@ import java.util.stream.Collectors;
  * @param length how long the load takes to build up, in whole seconds; zero if that is negligible
  *     or not known yet
  * @param requests how many an iteration makes on average; at least 1
- * @param isCutOff whether users were interrupted, so that the length is only a lower bound
+ * @param isCutOff whether iterations were interrupted, so that the length is only a lower bound
  */
 public record Journey(Duration length, double requests, boolean isCutOff) {
   /** What is assumed until a run shows otherwise. */
@@ -41,23 +39,13 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
   }
 
   /**
-   * Measures how long users think in an iteration of their longest scenario, which an overloaded
-   * target does not distort. Paced users take at least their pacing.
+   * Measures how long users think in an iteration of their longest scenario. A slow target does not
+   * distort that, but iterations that fail early shorten it. Paced users take at least their
+   * pacing.
    */
-  public static Journey ofUsers(RunReport report, Set<String> workloads, Duration pacing) {
-    Predicate<SeriesKey> iterations =
-        key -> key.isIteration() && workloads.contains(key.workload());
-    Optional<SeriesStats> longest =
-        report.series().stream()
-            .filter(series -> iterations.test(series.key()) && series.count() > 0)
-            .filter(series -> series.key().outcome() != IterationOutcome.FAILED)
-            .collect(
-                Collectors.toMap(
-                    series -> series.key().with(series.key().outcome(), false),
-                    series -> series,
-                    SeriesStats::plus))
-            .values()
-            .stream()
+  public static Journey ofUsers(RunReport report, Set<String> scenarios, Duration pacing) {
+    Optional<Stats> longest =
+        iterations(report, scenarios).stream()
             .max(Comparator.comparingDouble(Journey::pausedSeconds));
     double seconds =
         Math.max(longest.map(Journey::pausedSeconds).orElse(0.0), pacing.toMillis() / 1e3);
@@ -66,13 +54,23 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
         : new Journey(
             Duration.ofSeconds(Math.round(seconds)),
             1,
-            longest
-                .filter(each -> each.key().outcome() == IterationOutcome.INTERRUPTED)
-                .isPresent());
+            longest.filter(each -> each.interrupted() > each.succeeded()).isPresent());
   }
 
-  private static double pausedSeconds(SeriesStats iterations) {
-    return iterations.pausedMicros() / 1e6 / iterations.count();
+  /** Returns the iterations of each scenario that had any, including the warm-up. */
+  private static List<Stats> iterations(RunReport report, Set<String> scenarios) {
+    return scenarios.stream()
+        .map(name -> whole(report, name).iterations())
+        .filter(each -> each.count() > 0)
+        .toList();
+  }
+
+  private static Stats whole(RunReport report, String scenario) {
+    return StatsData.run(List.of(report.warmUp(), report.measured())).scenario(scenario);
+  }
+
+  private static double pausedSeconds(Stats iterations) {
+    return iterations.paused().toMillis() / 1e3 / iterations.count();
   }
 
   private static boolean isNegligible(double seconds, RunReport report) {
@@ -83,63 +81,37 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
    * Measures the journeys of a run that let its visitors finish. The load takes as long to build up
    * as it takes to die away, whatever the distribution of their lengths.
    *
-   * @param arrivals the names of the workloads whose rate is searched
+   * @param scenarios those whose rate is searched
    */
-  public static Journey of(RunReport report, Set<String> arrivals) {
-    Predicate<SeriesKey> searched = key -> arrivals.contains(key.workload());
-    double seconds =
-        report.series().stream()
-            .map(SeriesStats::key)
-            .filter(searched.and(SeriesKey::isIteration))
-            .map(key -> key.with(IterationOutcome.SUCCEEDED, false))
-            .distinct()
-            .mapToDouble(
-                scenario ->
-                    seconds(
-                        report,
-                        key -> key.with(IterationOutcome.SUCCEEDED, false).equals(scenario)))
-            .max()
-            .orElse(0);
-    double requests = count(report, searched.and(key -> key.kind() == SeriesKey.Kind.ALL_REQUESTS));
-    long iterations = count(report, searched.and(SeriesKey::isIteration));
+  public static Journey of(RunReport report, Set<String> scenarios) {
+    List<Stats> iterations = iterations(report, scenarios);
+    double seconds = iterations.stream().mapToDouble(each -> seconds(report, each)).max().orElse(0);
+    double requests = scenarios.stream().mapToLong(name -> whole(report, name).count()).sum();
+    // Connections that are held are cut off as well, but as soon as the load ends.
+    long end = report.timeline().stream().mapToLong(Interval::toSecond).max().orElse(0);
+    boolean isCutOff =
+        Duration.ofSeconds(end).minus(report.info().planned()).toNanos() > Grace.JOURNEY / 2
+            && iterations.stream().anyMatch(each -> each.interrupted() > STRAGGLERS * each.count());
     return new Journey(
         Duration.ofSeconds((long) Math.ceil(seconds)),
-        Math.max(1, requests / Math.max(1, iterations)));
+        Math.max(1, requests / Math.max(1, iterations.stream().mapToLong(Stats::count).sum())),
+        isCutOff);
   }
 
-  private static double seconds(RunReport report, Predicate<SeriesKey> scenario) {
-    long count = count(report, scenario);
-    List<TimeSeries.Point> latestFirst =
-        report.timeSeries().stream()
-            .filter(series -> scenario.test(series.key()))
-            .flatMap(series -> series.points().stream())
-            .sorted(Comparator.comparingInt(TimeSeries.Point::fromSecond).reversed())
-            .toList();
+  private static double seconds(RunReport report, Stats iterations) {
     double end = report.info().planned().toMillis() / 1e3;
+    double micros = iterations.times().sum() + iterations.failureTimes().sum();
+    double mean = micros / 1e6 / iterations.count() + pausedSeconds(iterations);
     long later = 0;
-    for (TimeSeries.Point point : latestFirst) {
-      later += point.count();
-      if (later > STRAGGLERS * count) {
+    for (Stats.Point point : iterations.points().reversed()) {
+      later += point.succeeded() + point.failed();
+      if (later > STRAGGLERS * iterations.count()) {
         // The last visitor of a rare scenario may have arrived long before the end.
         return isNegligible(point.fromSecond() - end, report)
             ? 0
-            : Math.max(point.toSecond() - end, totalSeconds(report, scenario) / count);
+            : Math.max(point.toSecond() - end, mean);
       }
     }
     return 0;
-  }
-
-  private static double totalSeconds(RunReport report, Predicate<SeriesKey> selected) {
-    return report.series().stream()
-        .filter(series -> selected.test(series.key()))
-        .mapToDouble(series -> (series.service().sum() + series.pausedMicros()) / 1e6)
-        .sum();
-  }
-
-  private static long count(RunReport report, Predicate<SeriesKey> selected) {
-    return report.series().stream()
-        .filter(series -> selected.test(series.key()))
-        .mapToLong(SeriesStats::count)
-        .sum();
   }
 }

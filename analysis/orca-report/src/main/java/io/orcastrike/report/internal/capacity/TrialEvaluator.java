@@ -1,11 +1,10 @@
 package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.api.ArrivalRate;
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
+import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.SteadyLoad;
@@ -14,34 +13,33 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Evaluates a run at a steady load as a trial.
  *
+ * <p>A default threshold that is only a warning does not fail a trial. The author has set a limit
+ * on that subject, and the slowdown from the ramp to a steady load says nothing against that load.
+ *
  * <p>Immutable.
  *
  * @param plan the plan whose load is searched
- * @param thresholds the thresholds to meet
  * @param journey what was known of the iterations when the run began
  */
-public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey journey) {
+public record TrialEvaluator(Plan plan, Journey journey) {
   /**
    * A trial fails if a larger share of its arrivals is dropped at the plan's own in-flight limit.
    * This is the same share that a drone itself may drop.
@@ -50,12 +48,7 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
 
   /** The thresholds that long journeys can fail only because a run ended too early. */
   private static final Set<Threshold.Kind> NEED_TIME =
-      Set.of(Threshold.Kind.THROUGHPUT, Threshold.Kind.COUNTER, Threshold.Kind.INTERRUPTED);
-
-  /** Copies the thresholds. */
-  public TrialEvaluator {
-    thresholds = List.copyOf(thresholds);
-  }
+      Set.of(Threshold.Kind.THROUGHPUT, Threshold.Kind.COUNT, Threshold.Kind.COUNTER);
 
   /** Returns the unit in which the load of a plan is searched. */
   public static LoadUnit unit(Plan plan) {
@@ -66,9 +59,6 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
 
   /** Returns the trial at a load, or empty if the run did not take place as planned. */
   public Optional<Trial> of(double load, RunReport report) {
-    if (hasCoped(report) && failures(report).anyMatch(Threshold.Kind.INTERRUPTED::equals)) {
-      return Optional.empty(); // the journeys outlast the grace period, so their length is unknown
-    }
     double atLimit = shareAtLimit(report);
     boolean isFull = atLimit > MAX_AT_LIMIT;
     String full = Formats.percent(atLimit) + " of arrivals hit the in-flight limit";
@@ -80,7 +70,7 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
                 load,
                 report,
                 shortfall.isPresent() ? Outcome.FAILED : Outcome.PASSED,
-                shortfall.orElse("")));
+                shortfall.or(() -> warnings(report).map(Notice::text).findFirst()).orElse("")));
       }
       case FAILED ->
           Optional.of(trial(load, report, Outcome.FAILED, isFull ? full : reason(report)));
@@ -96,6 +86,34 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
           UNKNOWN ->
           Optional.empty();
     };
+  }
+
+  /** Returns the default thresholds that a run broke with only a warning. */
+  public static Stream<Notice> warnings(RunReport report) {
+    return report.warnings().stream().filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
+  }
+
+  /**
+   * Returns the run as not completed if its arrivals outlasted the wait for them. Their length is
+   * then unknown, so no trial could let their load build up.
+   */
+  public Optional<RunReport> outlasted(RunReport report) {
+    if (unit(plan) == LoadUnit.USERS
+        || journey.length().isPositive()
+        || !journeyOf(report).isCutOff()) {
+      return Optional.empty();
+    }
+    Notice reason =
+        new Notice(
+            Notice.Kind.TEST,
+            "",
+            "journeys were cut off, so their length is unknown",
+            "set grace(...) to the length of the longest journey");
+    return Optional.of(
+        RunReportData.toBuilder(report)
+            .verdict(Verdict.NOT_COMPLETED)
+            .reasons(List.of(reason))
+            .build());
   }
 
   /** Users who fall behind their pace have not passed at that load. */
@@ -115,9 +133,9 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
               .map(each -> ((Users) each.profile()).pacing())
               .max(Comparator.naturalOrder())
               .orElseThrow();
-      return Journey.ofUsers(report, searched(), pacing);
+      return Journey.ofUsers(report, scenarios(), pacing);
     }
-    Journey seen = Journey.of(report, searched());
+    Journey seen = Journey.of(report, scenarios());
     return hasCoped(report) ? seen : new Journey(Duration.ZERO, seen.requests());
   }
 
@@ -148,18 +166,16 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
   }
 
   private Trial trial(double load, RunReport report, Outcome outcome, String reason) {
-    Distribution successes = shownTimes(report);
+    Distribution successes = report.measured().times();
     return TrialDataBuilder.builder()
         .load(load)
         .unit(unit(plan))
-        .achieved(unit(plan) == LoadUnit.USERS ? requests(report) : achieved(load, report))
+        .achieved(
+            unit(plan) == LoadUnit.USERS ? report.measured().throughput() : achieved(load, report))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))
-        .errorRate(
-            Stream.of(SeriesKey.Kind.ITERATION, SeriesKey.Kind.ALL_REQUESTS)
-                .flatMapToDouble(kind -> errorRate(report, kind).stream())
-                .max())
+        .errorRate(report.measured().errorRate())
         .outcome(outcome)
         .reason(reason)
         .diagnosis(diagnosis(report))
@@ -167,21 +183,19 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
         .build();
   }
 
-  /** Returns the successful requests per second. An iteration without steps is one request. */
-  private static OptionalDouble requests(RunReport report) {
-    return count(report, SeriesKey.Kind.ALL_REQUESTS, key -> true) > 0
-        ? report.rates().requests()
-        : report.rates().throughput();
-  }
-
+  /** Returns the iterations per second that started, and that the target handled in time. */
   private OptionalDouble achieved(double rate, RunReport report) {
-    // A trial of journeys judges those that ended, which says nothing about how many arrived.
-    double arrived =
-        journey.length().isPositive()
-            ? rate
-            : count(report, SeriesKey.Kind.ITERATION, isSearched()) / report.rates().seconds();
+    // An overload stretches journeys, so that hardly any end although the target is busy.
+    boolean byRequests = journey.length().isPositive() && journey.requests() > 1;
+    double ended =
+        scenarios().stream()
+            .map(report.measured()::scenario)
+            .map(requests -> byRequests ? requests : requests.iterations())
+            .mapToLong(each -> each.count() - each.afterLoad())
+            .sum();
+    double served = ended / (byRequests ? journey.requests() : 1) / report.rates().seconds();
     return report.rates().started().stream()
-        .map(started -> Math.min(Math.min(arrived, started), served(report)))
+        .map(started -> Math.min(Math.min(rate, started), served))
         .findAny();
   }
 
@@ -189,9 +203,11 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
     return SteadyLoad.varied(plan).stream().map(Workload::name).collect(Collectors.toSet());
   }
 
-  private Predicate<SeriesKey> isSearched() {
-    Set<String> names = searched();
-    return key -> names.contains(key.workload());
+  private Set<String> scenarios() {
+    return SteadyLoad.varied(plan).stream()
+        .flatMap(workload -> workload.scenarios().stream())
+        .map(WeightedScenario::name)
+        .collect(Collectors.toSet());
   }
 
   private static List<String> diagnosis(RunReport report) {
@@ -202,65 +218,6 @@ public record TrialEvaluator(Plan plan, List<Threshold> thresholds, Journey jour
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
         .map(Notice::toString)
         .toList();
-  }
-
-  /** Returns the iterations per second that the target handled during the load. */
-  private double served(RunReport report) {
-    double seconds = report.rates().seconds();
-    if (journey.length().isPositive() && journey.requests() > 1) {
-      // An overload stretches journeys, so that hardly any end although the target is busy.
-      long requests =
-          judged(report, SeriesKey.Kind.ALL_REQUESTS, isSearched())
-              .mapToLong(SeriesStats::duringLoad)
-              .sum();
-      return requests / journey.requests() / seconds;
-    }
-    // A target that fell behind finished some iterations only after the load.
-    return report.rates().throughput().orElse(0)
-        + count(report, SeriesKey.Kind.ITERATION, TrialEvaluator::hasFailed) / seconds;
-  }
-
-  /** Returns the times of iterations if a threshold limits them, and otherwise of requests. */
-  private Distribution shownTimes(RunReport report) {
-    Distribution iterations = successes(report, SeriesKey.Kind.ITERATION);
-    Distribution requests = successes(report, SeriesKey.Kind.ALL_REQUESTS);
-    boolean limitsIterations =
-        thresholds.stream()
-            .anyMatch(
-                threshold ->
-                    threshold.metric() instanceof Metric.Latency latency
-                        && latency.of().scope() == Selector.Scope.ITERATIONS);
-    return requests.isEmpty() || (limitsIterations && !iterations.isEmpty())
-        ? iterations
-        : requests;
-  }
-
-  private static Distribution successes(RunReport report, SeriesKey.Kind kind) {
-    return judged(report, kind, key -> key.outcome() == IterationOutcome.SUCCEEDED)
-        .map(SeriesStats::judged)
-        .reduce(Distribution.EMPTY, Distribution::plus);
-  }
-
-  private static OptionalDouble errorRate(RunReport report, SeriesKey.Kind kind) {
-    long ended = count(report, kind, key -> key.outcome() != IterationOutcome.INTERRUPTED);
-    return ended == 0
-        ? OptionalDouble.empty()
-        : OptionalDouble.of((double) count(report, kind, TrialEvaluator::hasFailed) / ended);
-  }
-
-  private static boolean hasFailed(SeriesKey key) {
-    return key.outcome() == IterationOutcome.FAILED;
-  }
-
-  private static long count(RunReport report, SeriesKey.Kind kind, Predicate<SeriesKey> which) {
-    return judged(report, kind, which).mapToLong(SeriesStats::count).sum();
-  }
-
-  private static Stream<SeriesStats> judged(
-      RunReport report, SeriesKey.Kind kind, Predicate<SeriesKey> which) {
-    return report.series().stream()
-        .filter(series -> series.key().kind() == kind && !series.key().warmUp())
-        .filter(series -> which.test(series.key()));
   }
 
   /** Leaves out Orca's default limit, which says nothing about the target. */

@@ -41,10 +41,10 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   }
 
   private DoubleStream minRate(Threshold threshold, Plan plan) {
+    Selector of = threshold.metric().selector();
     if (threshold.over().isPresent()
-        || !(threshold.metric()
-            instanceof
-            Metric.Latency(Statistic.Percentile(double percent), Selector of, boolean failures))
+        || !(threshold.metric() instanceof Metric.Latency latency)
+        || !(latency.statistic().orElseThrow() instanceof Statistic.Percentile(double percent))
         || percent >= 100) {
       return DoubleStream.empty();
     }
@@ -56,7 +56,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   }
 
   private double samplesPerIteration(Selector of) {
-    return of.scope() == Selector.Scope.ALL_REQUESTS ? journey.requests() : 1;
+    return of.scope() == Selector.Scope.REQUESTS ? journey.requests() : 1;
   }
 
   /** Returns the share of the selected scenarios among the arrivals of a plan. */
@@ -79,7 +79,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   /**
    * Returns the fraction by which a rate can exceed the target's sustainable rate and still pass
    * the trial. It is infinite without latency thresholds. With an excess of x, the target is x t
-   * behind after time t, so percentile q of the response time is at least about x q hold.
+   * behind after time t, so percentile q of the times is at least about x q hold.
    */
   public double overshoot() {
     return thresholds.stream()
@@ -95,12 +95,12 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
    * so the requests of a journey share the delay, and a whole journey has its mean over its length.
    */
   private double delay(Metric.Latency latency) {
-    double time = quantile(latency.statistic()) * (hold.toNanos() / 1e9);
+    double time = quantile(latency.statistic().orElseThrow()) * (hold.toNanos() / 1e9);
     double length = journey.length().toNanos() / 1e9;
     if (length == 0) {
       return time;
     }
-    if (latency.of().scope() != Selector.Scope.ITERATIONS) {
+    if (latency.selector().scope() != Selector.Scope.ITERATIONS) {
       return time / journey.requests();
     }
     return time < length ? time * time / (2 * length) : time - length / 2;

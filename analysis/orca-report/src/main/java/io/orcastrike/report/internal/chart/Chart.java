@@ -14,7 +14,7 @@ public enum Chart {
   USERS(
       "Active users",
       "Users who were working, pausing or still leaving. Each arrival in progress is a user."),
-  HEAT("Latency heatmap, ms", "Response time of successful requests."),
+  HEAT("Latency heatmap, ms", "Times of successful requests."),
   CURVE("Percentile curve, ms", "Successes only."),
   THROUGHPUT(
       "Throughput vs. latency",

@@ -11,7 +11,7 @@ import io.orcastrike.result.Interval;
  * @param heat its requests' times for the heatmap
  */
 public record ChartPoint(Interval interval, Percentiles percentiles, Buckets heat) {
-  /** Percentiles of the response time. */
+  /** Percentiles of the times of requests. */
   public record Percentiles(long p50, long p95, long p99, long max) {
     static Percentiles of(Distribution times) {
       return new Percentiles(at(times, 50), at(times, 95), at(times, 99), at(times, 100));
@@ -21,8 +21,8 @@ public record ChartPoint(Interval interval, Percentiles percentiles, Buckets hea
   public static ChartPoint of(Interval interval) {
     return new ChartPoint(
         interval,
-        Percentiles.of(interval.requests()),
-        Buckets.of(interval.requests(), BucketScale.COARSE));
+        Percentiles.of(interval.requestTimes()),
+        Buckets.of(interval.requestTimes(), BucketScale.COARSE));
   }
 
   private static long at(Distribution times, double percent) {

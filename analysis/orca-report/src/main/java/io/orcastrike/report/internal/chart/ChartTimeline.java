@@ -147,7 +147,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   /** Returns a percentile of each interval's requests in milliseconds; NaN where nothing ended. */
   double[] millis(double percent) {
-    return each(interval -> Formats.toMillis(interval.requests().percentile(percent)));
+    return each(interval -> Formats.toMillis(interval.requestTimes().percentile(percent)));
   }
 
   double[] each(ToDoubleFunction<Interval> figure) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A heat map of response times over the run.
+ * A heat map of the times of requests over the run.
  *
  * @param columns time spans of the run, each with its buckets
  * @param lowest the lower edge of the lowest bucket, above 0

@@ -1,13 +1,9 @@
 package io.orcastrike.report.internal.chart;
 
-import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.TimeSeries;
+import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.result.Stats;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -17,13 +13,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A run's time series, packed so that the page can compute percentiles for any part of the run.
- * Neighbouring points are merged if the page would grow too large.
+ * The points of a run's rows, packed so that the page can compute percentiles for any part of the
+ * run. Neighbouring points are merged if the page would grow too large.
  *
  * @param grid the time spans that have data
- * @param series what was measured in them
+ * @param series for each row, its points in Base64. Each has its distance in the grid from the
+ *     previous one, its successes, its failures, and the buckets of its times
  */
-public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
+public record PackedTimeSeries(List<Piece> grid, List<String> series) {
   /** The size budget for a page's time series: a base, an amount per series, and a cap. */
   private static final int CHARACTERS = 80_000;
 
@@ -33,49 +30,42 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
   /** A time span in seconds of the run, end exclusive. */
   public record Piece(int fromSecond, int toSecond) {}
 
-  /**
-   * A packed series. Each non-empty point starts with its grid distance from the previous one.
-   * Successes then have the buckets of response time (if the series has it) and service time. Other
-   * outcomes have only a count.
-   */
-  public record Packed(int row, IterationOutcome outcome, String blocks) {}
-
-  private record Block(int place, long count, Buckets response, Buckets service) {
+  private record Block(int place, long succeeded, long failed, Buckets times) {
     Block join(Block other) {
       return new Block(
-          place, count + other.count, response.plus(other.response), service.plus(other.service));
+          place, succeeded + other.succeeded, failed + other.failed, times.plus(other.times));
     }
   }
 
-  private record Unpacked(
-      int row, boolean hasResponseTimes, IterationOutcome outcome, List<Block> blocks) {}
-
-  public static PackedTimeSeries of(RunReport report, List<StepSummary> rows) {
-    if (report.timeSeries().isEmpty()) {
-      return whole(report.series(), rows, report.elapsed().toNanos() / 1e9);
+  /**
+   * Packs the points of rows, the first of which is the run. If that has none, see {@link #whole}.
+   */
+  public static PackedTimeSeries of(List<StepRow> rows, Duration elapsed) {
+    if (rows.isEmpty() || rows.getFirst().stats().points().isEmpty()) {
+      return whole(rows, elapsed);
     }
-    int wanted = CHARACTERS + CHARACTERS_EACH * report.timeSeries().size();
-    return of(report.timeSeries(), rows, Math.min(MAX_CHARACTERS, wanted));
+    return of(
+        rows.stream().map(row -> row.stats().points()).toList(),
+        Math.min(MAX_CHARACTERS, CHARACTERS + CHARACTERS_EACH * rows.size()));
   }
 
-  /** Returns time series with a single point for the whole run. */
-  public static PackedTimeSeries whole(
-      List<SeriesStats> all, List<StepSummary> rows, double seconds) {
-    int end = (int) Math.max(1, Math.ceil(seconds));
-    List<TimeSeries> timeSeries = new ArrayList<>();
-    for (SeriesStats series : all) {
-      TimeSeries.Point block = new TimeSeries.Point(0, end, series.response(), series.service());
-      timeSeries.add(new TimeSeries(series.key(), List.of(block)));
-    }
-    return of(timeSeries, rows, Integer.MAX_VALUE);
+  /** Returns a single point for each row, which spans the whole run. */
+  public static PackedTimeSeries whole(List<StepRow> rows, Duration elapsed) {
+    int end = (int) Math.max(1, Math.ceil(elapsed.toNanos() / 1e9));
+    return of(
+        rows.stream()
+            .map(StepRow::stats)
+            .map(
+                all -> List.of(new Stats.Point(0, end, all.succeeded(), all.failed(), all.times())))
+            .toList(),
+        Integer.MAX_VALUE);
   }
 
-  static PackedTimeSeries of(
-      List<TimeSeries> timeSeries, List<StepSummary> rows, int maxCharacters) {
+  static PackedTimeSeries of(List<List<Stats.Point>> rows, int maxCharacters) {
     NavigableMap<Integer, Integer> ends = new TreeMap<>();
-    for (TimeSeries overTime : timeSeries) {
-      overTime.points().forEach(b -> ends.merge(b.fromSecond(), b.toSecond(), Math::max));
-    }
+    rows.stream()
+        .flatMap(List::stream)
+        .forEach(point -> ends.merge(point.fromSecond(), point.toSecond(), Math::max));
     List<Piece> grid = new ArrayList<>();
     Map<Integer, Integer> places = new HashMap<>();
     ends.forEach(
@@ -83,76 +73,43 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
           places.put(from, grid.size());
           grid.add(new Piece(from, to));
         });
-    List<Unpacked> all = unpacked(timeSeries, rows, places);
-    int joined = 1;
-    while (true) {
-      List<Packed> packed = new ArrayList<>();
-      long characters = 0;
-      for (Unpacked series : all) {
-        String blocks = pack(series, joined);
-        characters += blocks.length();
-        packed.add(new Packed(series.row(), series.outcome(), blocks));
+    List<List<Block>> all = rows.stream().map(points -> blocks(points, places)).toList();
+    for (int joined = 1; ; joined *= 2) {
+      List<String> packed = new ArrayList<>();
+      for (List<Block> blocks : all) {
+        packed.add(pack(blocks, joined));
       }
-      if (characters <= maxCharacters || joined >= grid.size()) {
+      if (packed.stream().mapToLong(String::length).sum() <= maxCharacters
+          || joined >= grid.size()) {
         return new PackedTimeSeries(join(grid, joined), packed);
       }
-      joined *= 2;
     }
   }
 
-  private static List<Unpacked> unpacked(
-      List<TimeSeries> timeSeries, List<StepSummary> rows, Map<Integer, Integer> places) {
-    Map<StepSummary.Key, Integer> numbers = new HashMap<>();
-    for (int i = 0; i < rows.size(); i++) {
-      numbers.put(rows.get(i).key(), i);
-    }
-    List<Unpacked> all = new ArrayList<>();
-    for (TimeSeries overTime : timeSeries) {
-      Integer row = numbers.get(StepSummary.Key.of(overTime.key()));
-      if (row == null && overTime.key().kind() == SeriesKey.Kind.ALL_REQUESTS) {
-        row = numbers.get(StepSummary.Key.ALL_REQUESTS); // a single scenario has no such row
-      }
-      if (row != null && !overTime.key().warmUp()) {
-        boolean isJudged = overTime.key().outcome() == IterationOutcome.SUCCEEDED;
-        List<Block> blocks = new ArrayList<>();
-        for (TimeSeries.Point block : overTime.points()) {
-          blocks.add(
-              new Block(
-                  places.getOrDefault(block.fromSecond(), 0),
-                  block.count(),
-                  buckets(block.response(), isJudged),
-                  buckets(block.service(), isJudged)));
-        }
-        all.add(
-            new Unpacked(row, overTime.key().hasResponseTimes(), overTime.key().outcome(), blocks));
-      }
-    }
-    return all;
+  private static List<Block> blocks(List<Stats.Point> points, Map<Integer, Integer> places) {
+    return points.stream()
+        .map(
+            point ->
+                new Block(
+                    places.getOrDefault(point.fromSecond(), 0),
+                    point.succeeded(),
+                    point.failed(),
+                    Buckets.of(point.times(), BucketScale.FINE)))
+        .toList();
   }
 
-  private static Buckets buckets(Distribution times, boolean isJudged) {
-    return isJudged ? Buckets.of(times, BucketScale.FINE) : Buckets.NONE;
-  }
-
-  private static String pack(Unpacked series, int joined) {
+  private static String pack(List<Block> series, int joined) {
     NavigableMap<Integer, Block> blocks = new TreeMap<>();
-    for (Block block : series.blocks()) {
-      blocks.merge(block.place() / joined, block, Block::join);
-    }
+    series.forEach(block -> blocks.merge(block.place() / joined, block, Block::join));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int before = 0;
     for (Map.Entry<Integer, Block> entry : blocks.entrySet()) {
       Buckets.writeNumber(bytes, entry.getKey() - before);
       before = entry.getKey();
       Block block = entry.getValue();
-      if (series.outcome() != IterationOutcome.SUCCEEDED) {
-        Buckets.writeNumber(bytes, block.count());
-        continue;
-      }
-      if (series.hasResponseTimes()) {
-        block.response().write(bytes);
-      }
-      block.service().write(bytes);
+      Buckets.writeNumber(bytes, block.succeeded());
+      Buckets.writeNumber(bytes, block.failed());
+      block.times().write(bytes);
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }

@@ -22,7 +22,7 @@ public final class StaticCharts {
   }
 
   public HtmlWriter requests() {
-    double[] all = timeline.perSecond(each -> each.requests().count() + each.failedRequests());
+    double[] all = timeline.perSecond(each -> each.succeededRequests() + each.failedRequests());
     double[] failed = timeline.perSecond(Interval::failedRequests);
     return marked(
         new SvgChart("Requests per second over time: all and failed", time, Axis.upTo(max(all)))
@@ -38,7 +38,7 @@ public final class StaticCharts {
   }
 
   public HtmlWriter load() {
-    double[] target = timeline.perSecond(Interval::target);
+    double[] target = timeline.perSecond(Interval::due);
     double[] started = timeline.perSecond(Interval::started);
     double[] dropped = timeline.perSecond(Interval::dropped);
     SvgChart plot =
@@ -65,17 +65,17 @@ public final class StaticCharts {
                 "Latency of requests over time in milliseconds, logarithmic: p50, p95, p99 and max",
                 time,
                 Axis.latency(min(p50), max(max)))
-            .line("response max", ChartColor.GREY, true, at, max)
-            .line("response p99", ChartColor.RED, false, at, p99)
-            .line("response p95", ChartColor.PURPLE, false, at, p95)
-            .line("response p50", ChartColor.BLUE, false, at, p50));
+            .line("max", ChartColor.GREY, true, at, max)
+            .line("p99", ChartColor.RED, false, at, p99)
+            .line("p95", ChartColor.PURPLE, false, at, p95)
+            .line("p50", ChartColor.BLUE, false, at, p50));
   }
 
   public HtmlWriter heat(HeatMap map) {
     Axis latency = Axis.latency(map.lowest() / 1e3, map.highest() / 1e3);
     SvgChart plot =
         new SvgChart(
-                "Latency heatmap: requests by response time, over time; in milliseconds,"
+                "Latency heatmap: requests by latency, over time; in milliseconds,"
                     + " logarithmic",
                 time,
                 latency)
@@ -103,18 +103,18 @@ public final class StaticCharts {
   }
 
   public HtmlWriter throughput() {
-    double[] rates = timeline.perSecond(interval -> interval.requests().count());
+    double[] rates = timeline.perSecond(Interval::succeededRequests);
     double[] p99 = timeline.millis(99);
     double[] p50 = timeline.millis(50);
     Axis rate = Axis.upTo(max(rates));
     SvgChart plot =
         new SvgChart(
-                "Throughput vs. latency: one dot per interval; response p50 and p99 in"
+                "Throughput vs. latency: one dot per interval; p50 and p99 in"
                     + " milliseconds, logarithmic, by successful requests per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))
-            .legend("response p99 vs. succeeded /s", ChartColor.RED)
-            .legend("response p50", ChartColor.BLUE);
+            .legend("p99 vs. succeeded /s", ChartColor.RED)
+            .legend("p50", ChartColor.BLUE);
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(p99[i])) {
         plot.dot(ChartColor.RED, rates[i], p99[i]).dot(ChartColor.BLUE, rates[i], p50[i]);

@@ -3,10 +3,13 @@ package io.orcastrike.report.internal.history;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -36,6 +39,9 @@ import java.util.stream.Stream;
 public record HistoryFolder(Path path, String suffix) {
   /** For all loads together, since a parameter may change in every run. */
   static final int MAX_RECORDS = 2_000;
+
+  /** The key for the schema of the result, which defines a record's figures. */
+  private static final String SCHEMA = "schema";
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -73,7 +79,8 @@ public record HistoryFolder(Path path, String suffix) {
     long millis = run.startedAt().toEpochMilli();
     String name = String.format(Locale.ROOT, "%013d-%s%s", millis, safe(run.runId()), suffix);
     try {
-      AtomicFile.write(path.resolve(name), JSON.writeValueAsString(run) + "\n");
+      ObjectNode record = JSON.valueToTree(run);
+      AtomicFile.write(path.resolve(name), record.put(SCHEMA, ResultJson.SCHEMA) + "\n");
       List<Path> files = files(".json");
       for (Path old : files.subList(0, Math.max(0, files.size() - MAX_RECORDS))) {
         Files.deleteIfExists(old);
@@ -83,12 +90,14 @@ public record HistoryFolder(Path path, String suffix) {
     }
   }
 
-  /** Returns the records, the oldest first, and reports the files that hold none. */
+  /** Returns the records, the oldest first, and reports the files that hold no comparable one. */
   public List<RunRecord> read(Consumer<Path> unreadable) throws IOException {
     List<RunRecord> runs = new ArrayList<>();
     for (Path file : files(suffix)) {
       try (InputStream in = Files.newInputStream(file)) {
-        Optional.ofNullable(JSON.readValue(in, RunRecord.class))
+        JsonNode record = JSON.readTree(in);
+        boolean isComparable = record.path(SCHEMA).asText().equals(ResultJson.SCHEMA);
+        Optional.ofNullable(isComparable ? JSON.treeToValue(record, RunRecord.class) : null)
             .filter(RunRecord::fitsCharts)
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
       } catch (IOException e) {

@@ -1,17 +1,16 @@
 package io.orcastrike.report.internal.history;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.CostChange;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CostResultData;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
  * @param level what the figure was compared with; empty if it was not compared
  */
 public record Measure(Kind kind, String subject, double value, OptionalDouble level) {
-  /** The limit for series, and for costs, which keeps a record small. */
+  /** The limit for requests and iterations, and for costs, which keeps a record small. */
   private static final int MAX_SUBJECTS = 20;
 
   /** What is measured, in the unit that a {@link Comparison} uses. */
@@ -40,13 +39,8 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
   static List<Measure> of(RunReport report, Optional<Comparison> comparison) {
     List<Change> changes = comparison.map(Comparison::changes).orElse(List.of());
     List<CostChange> costs = comparison.map(Comparison::costs).orElse(List.of());
-    Stream<Measure> ofSeries =
-        report.series().stream()
-            .map(SeriesStats::key)
-            .filter(key -> key.hasResponseTimes() && !key.warmUp())
-            .filter(key -> key.outcome() != IterationOutcome.INTERRUPTED)
-            .map(Measure::succeeded)
-            .distinct()
+    Stream<Measure> ofScenarios =
+        Subjects.overall(report.measured())
             .limit(MAX_SUBJECTS)
             .flatMap(key -> of(key, report, changes));
     Stream<Measure> ofCosts =
@@ -54,29 +48,16 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
             .filter(CostResultData::coversRun)
             .limit(MAX_SUBJECTS)
             .map(cost -> of(cost, costs));
-    return Stream.concat(ofSeries, ofCosts).filter(each -> Double.isFinite(each.value)).toList();
+    return Stream.concat(ofScenarios, ofCosts).filter(each -> Double.isFinite(each.value)).toList();
   }
 
-  private static Stream<Measure> of(SeriesKey key, RunReport report, List<Change> changes) {
-    Distribution times = Distribution.EMPTY;
-    long failed = 0;
-    long duringLoad = 0;
-    for (SeriesStats series : report.series()) {
-      if (series.key().equals(key)) {
-        times = series.judged();
-      } else if (series.key().equals(key.with(IterationOutcome.FAILED, false))) {
-        failed = series.count();
-      }
-      if (series.key().with(series.key().outcome(), false).equals(key)) {
-        duringLoad += series.duringLoad();
-      }
-    }
-    String name = StepSummary.nameOf(key);
-    String subject = report.workloads().size() > 1 ? key.workload() + ": " + name : name;
-    double p50 = Formats.toMillis(times.percentile(50));
-    double p95 = Formats.toMillis(times.percentile(95));
-    double errors = (double) failed / (failed + times.count());
-    double rate = report.rates().perSecond(key.workload(), duringLoad).orElse(Double.NaN);
+  private static Stream<Measure> of(Selector key, RunReport report, List<Change> changes) {
+    Stats figures = StatsData.select(report.measured(), key);
+    String subject = Subjects.name(key);
+    double p50 = Formats.toMillis(figures.times().percentile(50));
+    double p95 = Formats.toMillis(figures.times().percentile(95));
+    double errors = figures.errorRate().orElse(Double.NaN);
+    double rate = figures.throughput().orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
     return Stream.of(
         new Measure(Kind.P50, subject, p50, level(its, Change.Kind.LATENCY, "p50")),
@@ -100,9 +81,5 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
         .filter(each -> each.kind() == kind && (figure.isEmpty() || each.figure().equals(figure)))
         .mapToDouble(Change::before)
         .findFirst();
-  }
-
-  private static SeriesKey succeeded(SeriesKey key) {
-    return key.with(IterationOutcome.SUCCEEDED, false);
   }
 }

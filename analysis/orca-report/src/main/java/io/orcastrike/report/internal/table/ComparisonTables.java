@@ -1,16 +1,15 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.table.Column.Kind;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,17 +19,15 @@ public final class ComparisonTables {
 
   private ComparisonTables() {}
 
-  /** Returns the latencies of each scenario that either run has, and of all its requests. */
-  public static Table<SeriesKey> latencies(RunReport before, RunReport after, int max) {
-    List<SeriesKey> scenarios =
-        Stream.concat(before.series().stream(), after.series().stream())
-            .map(SeriesStats::key)
-            .filter(key -> key.hasResponseTimes() && !key.warmUp())
-            .map(key -> key.with(IterationOutcome.SUCCEEDED, false))
+  /** Returns the times of the requests and iterations of each scenario that either run has. */
+  public static Table<Selector> latencies(RunReport before, RunReport after, int max) {
+    List<Selector> scenarios =
+        Stream.of(before.measured(), after.measured())
+            .flatMap(Subjects::overall)
             .distinct()
             .limit(max)
             .toList();
-    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", StepSummary::nameOf);
+    Table<Selector> table = Table.of(scenarios).text("latency in ms", Subjects::name);
     for (double percent : List.of(50.0, 95.0)) {
       table
           .number(
@@ -45,7 +42,7 @@ public final class ComparisonTables {
   /** Returns how each figure changed. */
   public static Table<Change> changes(List<Change> changes) {
     return Table.of(changes)
-        .name("scenario", change -> change.key().scenario())
+        .name("scenario", change -> change.key().scenario().orElseThrow())
         .name("step", change -> step(change.key()))
         .text("figure", Change::figure)
         .column("before", Kind.NUMBER, change -> figure(change.before(), change.kind()))
@@ -58,8 +55,8 @@ public final class ComparisonTables {
         .text("is", change -> words(change.outcome()));
   }
 
-  private static String step(SeriesKey key) {
-    return StepSummary.Key.of(key).name();
+  private static String step(Selector key) {
+    return key.step().orElse(key.scope() == Scope.ITERATIONS ? "(iterations)" : "");
   }
 
   /** Returns what differs in the setup of the runs. */
@@ -102,9 +99,8 @@ public final class ComparisonTables {
     };
   }
 
-  private static double millis(RunReport run, SeriesKey key, double percent) {
-    return Formats.toMillis(
-        run.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY).percentile(percent));
+  private static double millis(RunReport run, Selector key, double percent) {
+    return Formats.toMillis(StatsData.select(run.measured(), key).times().percentile(percent));
   }
 
   private static Cell figure(double value, Change.Kind kind) {

@@ -5,7 +5,6 @@ import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -16,13 +15,11 @@ public final class ErrorTable {
   /**
    * Returns all that is known of each error.
    *
-   * @param run the series of the run
    * @param command returns the command that repeats the iteration with an id
    */
   public static Table<ErrorGroup> full(
-      List<ErrorGroup> errors, List<SeriesStats> run, UnaryOperator<String> command, int max) {
+      List<ErrorGroup> errors, UnaryOperator<String> command, int max) {
     return counted(errors, "count", max)
-        .share("of calls", group -> group.share(run))
         .name("scenario", group -> group.key().scenario())
         .name("step", group -> group.key().step())
         .text("line", group -> group.key().place())
@@ -36,7 +33,6 @@ public final class ErrorTable {
   public static Table<ErrorGroup> brief(RunReport report, int max) {
     boolean hasExamples = report.errors().stream().anyMatch(group -> !group.examples().isEmpty());
     return counted(report.errors(), "count", max)
-        .share("of calls", group -> group.share(report.series()))
         .text(
             "seen",
             group -> Formats.clock(group.firstSecond()) + "-" + Formats.clock(group.lastSecond()))

@@ -5,10 +5,11 @@ import static java.util.stream.Collectors.joining;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Distribution;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -29,22 +31,33 @@ public final class RunTables {
       Comparator.comparing(DroneResult::state, Comparator.reverseOrder())
           .thenComparingLong(drone -> -drone.lagMicros(99).orElse(0));
 
-  /** A counter or, with values, a distribution. */
-  public record CustomMetric(String name, long count, Optional<Distribution> values) {
-    /** Returns the count of a counter, or the percentiles of a distribution. */
+  /** A counter or, with values, a distribution or a share. */
+  public record CustomMetric(String name, long count, Optional<CustomValues> values) {
+    /** Returns the count of a counter, the percentiles of a distribution, or a percentage. */
     public String summary() {
-      return !hasValues()
+      if (isShare()) {
+        return "%s of %s".formatted(Formats.percent(mean()), Formats.count(count));
+      }
+      return !isDistribution()
           ? Formats.count(count)
           : PERCENTS.stream()
-              .map(percent -> Table.title(percent) + " " + Formats.count(at(percent)))
+              .map(percent -> Table.title(percent) + " " + Formats.number(at(percent)))
               .collect(joining("  "));
     }
 
-    private boolean hasValues() {
-      return values.isPresent() && count > 0;
+    private boolean isShare() {
+      return values.filter(CustomValues::isShare).isPresent();
     }
 
-    private long at(double percent) {
+    private boolean isDistribution() {
+      return values.isPresent() && !isShare() && count > 0;
+    }
+
+    private double mean() {
+      return values.orElseThrow().mean().orElse(Double.NaN);
+    }
+
+    private double at(double percent) {
       return values.orElseThrow().percentile(percent).orElseThrow();
     }
   }
@@ -62,6 +75,31 @@ public final class RunTables {
         .count("dropped", totals -> totals.dropped().total())
         .count("not reached", Totals::notReached)
         .count("undelivered", Totals::undelivered);
+  }
+
+  /** Returns the mean rates of iterations as text; empty without measured load. */
+  public static Optional<String> rates(RunReport report, String separator) {
+    Rates rates = report.rates();
+    if (rates.seconds() == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.join(
+                separator,
+                rate("planned", rates.planned()),
+                rate("started", rates.started()),
+                rate("succeeded", report.measured().iterations().throughput()))
+            + " (iterations, %s)".formatted(period(rates)));
+  }
+
+  private static String period(Rates rates) {
+    return rates.workloadSeconds().values().stream().allMatch(each -> each == rates.seconds())
+        ? "over %s s of measured load".formatted(Formats.threeDigits(rates.seconds()))
+        : "each workload's own rate, added up";
+  }
+
+  private static String rate(String what, OptionalDouble perSecond) {
+    return "%s %s/s".formatted(what, Formats.number(perSecond.orElse(Double.NaN)));
   }
 
   /** Lists why iterations did not finish, such as {@code interrupted 12}. */
@@ -109,10 +147,13 @@ public final class RunTables {
         Table.first(max, rows, "more")
             .name("name", CustomMetric::name)
             .count("count", CustomMetric::count);
+    if (rows.stream().anyMatch(CustomMetric::isShare)) {
+      table.share("share", CustomMetric::mean).blankIf(metric -> !metric.isShare());
+    }
     for (double percent : PERCENTS) {
       table
-          .count(Table.title(percent), metric -> metric.at(percent))
-          .blankIf(metric -> !metric.hasValues());
+          .number(Table.title(percent), metric -> metric.at(percent), Formats::number)
+          .blankIf(metric -> !metric.isDistribution());
     }
     return table;
   }

@@ -26,8 +26,7 @@ public final class SlowIterationTable {
   public static Table<SlowIteration> of(RunReport report, UnaryOperator<String> command, int max) {
     return Table.first(max, report.slowest(), "more")
         .name("scenario", SlowIteration::scenario)
-        .millis("response ms", SlowIteration::responseMicros)
-        .millis("service ms", SlowIteration::serviceMicros)
+        .millis("time ms", SlowIteration::tookMicros)
         .word("outcome", SlowIteration::outcome)
         .clock("started at", slow -> slow.beganMicros() / 1_000_000)
         .column(

@@ -1,23 +1,20 @@
 package io.orcastrike.report.internal.table;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,185 +29,169 @@ public final class StepTable {
   /** An em space, which HTML and Markdown keep. */
   private static final String WIDE_SPACE = "\u2003";
 
-  private static final double SAME_SHARE = 0.1;
-  private static final long SAME_MICROS = 1_000;
-
-  /** Which time a row shows. */
-  public enum Time {
-    RESPONSE,
-    SERVICE,
-    WAITING
-  }
-
-  /**
-   * One time of a scenario or step.
-   *
-   * @param index of the summary among all of its run
-   * @param continues whether it only adds a time to the row above
-   */
-  public record Row(StepSummary summary, int index, Time time, boolean continues) {
-    /** Returns the time that thresholds apply to. */
-    private static Row judged(StepSummary summary, int index) {
-      Time ofStep = summary.isWaiting() ? Time.WAITING : Time.SERVICE;
-      return new Row(summary, index, summary.hasResponseTimes() ? Time.RESPONSE : ofStep, false);
-    }
-
-    private Row service(boolean continues) {
-      return new Row(summary, index, Time.SERVICE, continues);
-    }
-
-    private Distribution micros() {
-      return time == Time.RESPONSE ? summary.response() : summary.service();
-    }
-
-    public boolean failsOften() {
-      return !continues && StatusStyle.isHighErrorRate(summary.errorRate());
-    }
-  }
-
-  /** Adds the workload to the name of a scenario that several workloads have. */
-  private record ScenarioNames(Map<String, Set<String>> workloads) {
-    static ScenarioNames of(List<Row> rows) {
-      return of(rows.stream().map(row -> row.summary.key()));
-    }
-
-    static ScenarioNames of(Stream<StepSummary.Key> keys) {
-      return new ScenarioNames(
-          keys.collect(
-              groupingBy(StepSummary.Key::scenario, mapping(StepSummary.Key::workload, toSet()))));
-    }
-
-    String name(StepSummary.Key key) {
-      boolean isShared = workloads.getOrDefault(key.scenario(), Set.of()).size() > 1;
-      return isShared ? key.scenario() + " (" + key.workload() + ")" : key.scenario();
-    }
-  }
+  /** The statuses of HTTP and gRPC that need no mention if a request had no other. */
+  private static final Pattern PLAIN_SUCCESS = Pattern.compile("101|2\\d\\d|OK");
 
   private StepTable() {}
 
-  /** Returns all requests, then both times of each scenario, followed by its steps. */
-  public static Table<Row> steps(List<StepSummary> all, int max) {
+  /** Returns all requests, then those of each scenario, followed by its steps and iterations. */
+  public static Table<StepRow> steps(List<StepRow> all, int max) {
     return full(
-        rows(all, false), row -> indent(WIDE_SPACE, row.depth() - 1) + row.key().label(), max);
+        all.stream().filter(row -> !row.isCallPhase()).toList(),
+        row -> indent(WIDE_SPACE, row.depth() - 1) + row.label(),
+        max);
   }
 
   /** Returns the phases of the steps. */
-  public static Table<Row> phases(List<StepSummary> all, int max) {
-    return full(rows(all, true), row -> row.key().name(), max);
+  public static Table<StepRow> phases(List<StepRow> all, int max) {
+    return full(all.stream().filter(StepRow::isCallPhase).toList(), StepRow::name, max);
   }
 
-  private static Table<Row> full(List<Row> judged, Function<StepSummary, String> name, int max) {
-    List<Row> rows = new ArrayList<>();
-    for (Row row : judged.stream().limit(max).toList()) {
-      rows.add(row);
-      if (row.summary.isIteration()) {
-        rows.add(row.service(false));
-      }
-    }
-    ScenarioNames scenarios = ScenarioNames.of(judged);
-    Table<Row> table =
-        new Table<>(rows, Table.omitted(judged.size() - max, "more"))
-            .name("scenario", row -> scenarios.name(row.summary.key()))
-            .name("step", row -> name.apply(row.summary))
-            .word("time", Row::time);
+  private static Table<StepRow> full(List<StepRow> rows, Function<StepRow, String> name, int max) {
+    Table<StepRow> table =
+        Table.first(max, rows, "more").name("scenario", StepRow::scenario).name("step", name);
     return withTimes(withCounts(table), PERCENTS, " ms");
   }
 
   /**
    * Returns a narrower form of {@link #steps}, without units. If there are too many rows, it keeps
-   * the slowest and the rows around them. Service time has a row only if it differs from response
-   * time.
+   * the slowest and the rows around them.
    */
-  public static Table<Row> brief(RunReport report, int max) {
-    List<Row> judged = rows(StepSummary.of(report.series(), report.rates()), false);
-    List<Row> shown = slowestInPlace(judged, max);
-    List<Row> rows = new ArrayList<>();
-    for (Row row : shown) {
-      rows.add(row);
-      if (row.summary.isIteration() && !isOnTime(row.summary)) {
-        rows.add(row.service(true));
-      }
-    }
-    ScenarioNames scenarios = ScenarioNames.of(judged);
-    Table<Row> table =
-        new Table<>(rows, Table.omitted(judged.size() - shown.size(), "more"))
-            .name("", row -> indentedName(row.summary, scenarios))
-            .blankIf(Row::continues)
-            .word("", Row::time);
+  public static Table<StepRow> brief(Stats run, int max) {
+    List<StepRow> all = StepRow.of(run).stream().filter(row -> !row.isCallPhase()).toList();
+    List<StepRow> shown = slowestInPlace(all, max);
+    Table<StepRow> table =
+        new Table<>(shown, Table.omitted(all.size() - shown.size(), "more"))
+            .name(
+                "",
+                row ->
+                    row.stats().kind() == Stats.Kind.SCENARIO
+                        ? row.scenario()
+                        : indent("  ", row.depth()) + row.label());
     return withTimes(withCounts(table), PERCENTS, "");
   }
 
   /** Returns the run's requests and the slowest rows, each with its groups and its scenario. */
-  private static List<Row> slowestInPlace(List<Row> all, int max) {
+  private static List<StepRow> slowestInPlace(List<StepRow> all, int max) {
     Set<Integer> slowest =
-        all.stream()
-            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99).orElse(0)))
+        IntStream.range(1, all.size())
+            .boxed()
+            .sorted(
+                Comparator.comparingLong(i -> -all.get(i).stats().times().percentile(99).orElse(0)))
             .limit(max)
-            .map(Row::index)
             .collect(toSet());
-    List<Row> kept = new ArrayList<>();
+    List<StepRow> kept = new ArrayList<>();
     int depthBelow = 0;
-    for (Row row : all.reversed()) {
-      if (slowest.contains(row.index)
-          || row.summary.depth() < depthBelow
-          || row.summary.key().equals(StepSummary.Key.ALL_REQUESTS)) {
+    for (int i = all.size() - 1; i >= 0; i--) {
+      StepRow row = all.get(i);
+      if (i == 0 || slowest.contains(i) || row.depth() < depthBelow) {
         kept.add(row);
-        depthBelow = row.summary.depth();
+        depthBelow = row.depth();
       }
     }
     return kept.reversed();
-  }
-
-  private static String indentedName(StepSummary row, ScenarioNames scenarios) {
-    return row.isIteration()
-        ? scenarios.name(row.key())
-        : indent("  ", row.depth()) + row.key().label();
   }
 
   private static String indent(String space, int levels) {
     return space.repeat(Math.clamp(levels, 0, MAX_INDENT));
   }
 
-  /** Returns all requests and those with the longest p99, or scenarios if there are no steps. */
-  public static Table<Row> slowest(RunReport report, int max) {
-    List<SeriesStats> byName =
-        SeriesStats.byName(
-            report.series().stream()
-                .filter(series -> series.key().kind() != SeriesKey.Kind.GROUP)
-                .toList());
-    List<Row> all = rows(StepSummary.of(byName, report.rates()), false);
-    List<Row> rows =
-        Stream.concat(
-                Stream.of(StepSummary.Key.ALL_REQUESTS),
-                SeriesStats.slowest(byName, max).stream()
-                    .map(series -> StepSummary.Key.of(series.key())))
-            .flatMap(key -> all.stream().filter(row -> row.summary.key().equals(key)).limit(1))
+  /** Returns all requests, and those with the longest p99. */
+  public static Table<StepRow> slowest(Stats run, int max) {
+    List<StepRow> rows =
+        Stream.concat(StepRow.of(run).stream().limit(1), StepRow.slowest(run, max).stream())
             .toList();
-    ScenarioNames scenarios = ScenarioNames.of(all);
-    boolean hasSteps = rows.stream().anyMatch(row -> !row.summary.isIteration());
-    Table<Row> table =
-        Table.of(rows)
-            .name(
-                hasSteps ? "slowest steps" : "slowest scenarios",
-                row -> place(scenarios.name(row.summary.key()), row.summary.key().name()));
+    boolean hasSteps = rows.stream().anyMatch(row -> row.depth() > 0);
+    Table<StepRow> table =
+        Table.of(rows).name(hasSteps ? "slowest steps" : "slowest scenarios", StepTable::place);
     return withTimes(withCounts(table).withoutDetails(), MAIN_PERCENTS, " ms");
   }
 
-  /** Returns the times of the iterations and steps that failed or were interrupted. */
-  public static Table<SeriesStats> unsuccessful(List<SeriesStats> all) {
-    ScenarioNames scenarios =
-        ScenarioNames.of(all.stream().map(series -> StepSummary.Key.of(series.key())));
-    return Table.of(
-            SeriesStats.byName(all).stream()
-                .filter(series -> series.key().isIteration() || series.key().isRequestOrGroup())
-                .filter(series -> series.key().outcome() != IterationOutcome.SUCCEEDED)
-                .filter(series -> !series.key().warmUp())
-                .toList())
-        .name("scenario", series -> scenarios.name(StepSummary.Key.of(series.key())))
-        .name("step", series -> series.key().step())
-        .word("outcome", series -> series.key().outcome())
-        .count("count", SeriesStats::count)
-        .latencies(PERCENTS, " ms", SeriesStats::judged);
+  /** Returns the times of the iterations and steps that failed. */
+  public static Table<StepRow> failures(List<StepRow> all, int max) {
+    List<StepRow> rows =
+        all.stream()
+            .filter(row -> row.depth() > 0 && row.stats().kind() != Stats.Kind.PHASE)
+            .filter(row -> !row.stats().failureTimes().isEmpty())
+            .toList();
+    return Table.first(max, rows, "more")
+        .name("scenario", StepRow::scenario)
+        .name("step", StepRow::name)
+        .count("failed", row -> row.stats().failed())
+        .latencies(PERCENTS, " ms", row -> row.stats().failureTimes());
+  }
+
+  /** Returns the statuses and the sizes of the bodies of each request that has any. */
+  public static Table<StepRow> responses(List<StepRow> all, int max) {
+    return statuses(
+            all,
+            stats -> !stats.statuses().isEmpty() || stats.sentBytes() + stats.receivedBytes() > 0,
+            max)
+        .number("sent", row -> (double) row.stats().sentBytes(), StepTable::bytes)
+        .number("received", row -> (double) row.stats().receivedBytes(), StepTable::bytes);
+  }
+
+  /** Returns the statuses of the requests that had anything but one status of success. */
+  public static Table<StepRow> notableStatuses(List<StepRow> all, int max) {
+    return statuses(
+        all,
+        stats ->
+            stats.statuses().size() > 1
+                || !stats.statuses().keySet().stream().allMatch(PLAIN_SUCCESS.asMatchPredicate()),
+        max);
+  }
+
+  private static Table<StepRow> statuses(List<StepRow> all, Predicate<Stats> isShown, int max) {
+    List<StepRow> rows =
+        all.stream()
+            .filter(row -> row.stats().kind() == Stats.Kind.REQUEST && isShown.test(row.stats()))
+            .toList();
+    return Table.first(max, rows, "more")
+        .name("request", row -> place(row.scenario(), place(row.parent(), row.name())))
+        .text(
+            "status (count)",
+            row ->
+                row.stats().statuses().entrySet().stream()
+                    .map(each -> "%s (%s)".formatted(each.getKey(), Formats.count(each.getValue())))
+                    .collect(joining(", ")));
+  }
+
+  private static String bytes(double count) {
+    return Formats.bytes((long) count);
+  }
+
+  /** Returns sentences that say why the table's counts differ from other counts of the run. */
+  public static List<String> notes(RunReport report) {
+    List<String> notes = new ArrayList<>();
+    counts(report.warmUp(), Stats::count)
+        .map(
+            "Left out: %s of the warm-up. The load and the list of errors include them."::formatted)
+        .ifPresent(notes::add);
+    counts(report.measured(), Stats::afterLoad)
+        .map("Counted, but not in ok/s: %s that ended after the load."::formatted)
+        .ifPresent(notes::add);
+    if (StepRow.of(report.measured()).stream()
+        .anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
+      notes.add(
+          "Unnamed: an iteration or group that failed without a failed request, or had no measured"
+              + " one.");
+    }
+    return notes;
+  }
+
+  private static Optional<String> counts(Stats run, ToLongFunction<Stats> count) {
+    long requests = count.applyAsLong(run);
+    long iterations = count.applyAsLong(run.iterations());
+    return requests + iterations == 0
+        ? Optional.empty()
+        : Optional.of(
+            Formats.plural(requests, "request")
+                + " and "
+                + Formats.plural(iterations, "iteration"));
+  }
+
+  private static String place(StepRow row) {
+    return place(row.scenario(), row.name());
   }
 
   /** Returns the display name of a scenario or step. */
@@ -218,41 +199,21 @@ public final class StepTable {
     return scenario.isEmpty() || step.isEmpty() ? scenario + step : scenario + " / " + step;
   }
 
-  private static Table<Row> withCounts(Table<Row> table) {
+  private static Table<StepRow> withCounts(Table<StepRow> table) {
     return table
-        .count("count", row -> row.summary.count())
-        .blankIf(Row::continues)
-        .number("ok/s", row -> row.summary.perSecond(), Formats::threeDigits)
-        .blankIf(Row::continues)
+        .count("count", row -> row.stats().count())
+        .number("ok/s", row -> row.stats().throughput().orElse(Double.NaN), Formats::threeDigits)
         .detail()
-        .errorRate("errors", row -> row.summary.errorRate())
-        .blankIf(Row::continues);
+        .errorRate("errors", StepRow::errorRate);
   }
 
-  private static Table<Row> withTimes(Table<Row> table, List<Double> percents, String unit) {
+  private static Table<StepRow> withTimes(
+      Table<StepRow> table, List<Double> percents, String unit) {
     return table
         .number(
             "mean" + unit,
-            row -> row.micros().mean().orElse(Double.NaN) / 1e3,
+            row -> row.stats().times().mean().orElse(Double.NaN) / 1e3,
             Formats::threeDigits)
-        .latencies(percents, unit, Row::micros);
-  }
-
-  private static List<Row> rows(List<StepSummary> all, boolean isPhase) {
-    return IntStream.range(0, all.size())
-        .filter(i -> all.get(i).isCallPhase() == isPhase)
-        .mapToObj(i -> Row.judged(all.get(i), i))
-        .toList();
-  }
-
-  private static boolean isOnTime(StepSummary scenario) {
-    return scenario.response().isEmpty()
-        || PERCENTS.stream()
-            .allMatch(
-                percent -> {
-                  long responded = scenario.response().percentile(percent).orElseThrow();
-                  long apart = responded - scenario.service().percentile(percent).orElse(0);
-                  return apart <= SAME_MICROS || apart <= SAME_SHARE * responded;
-                });
+        .latencies(percents, unit, row -> row.stats().times());
   }
 }

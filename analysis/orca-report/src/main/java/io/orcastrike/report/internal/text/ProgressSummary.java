@@ -1,15 +1,12 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +21,7 @@ public record ProgressSummary(Progress progress) {
   /** Returns the target rate per second of the last interval that all drones reported. */
   public double target() {
     List<Interval> recent = progress.recent();
-    return recent.isEmpty() ? 0 : (double) recent.getLast().target() / recent.getLast().seconds();
+    return recent.isEmpty() ? 0 : (double) recent.getLast().due() / recent.getLast().seconds();
   }
 
   /**
@@ -52,7 +49,7 @@ public record ProgressSummary(Progress progress) {
     return recent(max).stream()
         .map(
             each ->
-                (double) (each.requests().count() + each.failedRequests())
+                (double) (each.succeededRequests() + each.failedRequests())
                     / Math.max(1, each.seconds()))
         .toList();
   }
@@ -68,15 +65,8 @@ public record ProgressSummary(Progress progress) {
 
   /** Returns how many measured iterations failed; 0 without steps, where they count as requests. */
   public long failedIterations() {
-    List<SeriesStats> all = progress.series();
-    return all.stream().noneMatch(series -> series.key().isRequestOrGroup())
-        ? 0
-        : all.stream()
-            .filter(
-                series ->
-                    series.key().isIteration() && series.key().outcome() == IterationOutcome.FAILED)
-            .mapToLong(SeriesStats::count)
-            .sum();
+    Stats run = progress.measured();
+    return run.requests().isEmpty() ? 0 : run.iterations().failed();
   }
 
   private List<Interval> recent(int max) {
@@ -85,33 +75,23 @@ public record ProgressSummary(Progress progress) {
   }
 
   /**
-   * The requests so far. In a scenario without steps, each iteration counts as one.
+   * The requests so far.
    *
-   * @param response of those that succeeded
-   * @param service of those that succeeded; empty during the warm-up
+   * @param times of those that succeeded
+   * @param errorRate NaN if none has ended
    */
-  public record Requests(Distribution response, Distribution service, long failed) {
-    /** Returns the share that failed; NaN if none has ended. */
-    public double errorRate() {
-      return (double) failed / (failed + response.count());
-    }
-  }
+  public record Requests(Distribution times, long failed, double errorRate) {}
 
   /** Returns all requests so far; during the warm-up, those of the last minute. */
   public Requests requests() {
-    StepSummary all = StepSummary.requestsOrIterations(progress.series(), progress.rates());
-    if (all.count() > 0) {
-      return new Requests(all.response(), all.service(), all.failed());
+    Stats all = progress.measured();
+    if (all.count() > 0 || progress.recent().isEmpty()) {
+      return new Requests(all.times(), all.failed(), all.errorRate().orElse(Double.NaN));
     }
-    DistributionBuilder response = new DistributionBuilder();
-    progress.recent().forEach(interval -> response.add(interval.requests()));
-    long failed = progress.recent().stream().mapToLong(Interval::failedRequests).sum();
-    return new Requests(response.build(), Distribution.EMPTY, failed);
-  }
-
-  /** Returns a step's or scenario's successes per second; NaN if it has no rate. */
-  public double perSecond(SeriesStats series) {
-    return StepSummary.perSecond(List.of(series), progress.rates());
+    Interval recent = progress.recent().stream().reduce(Interval::join).orElseThrow();
+    long failed = recent.failedRequests();
+    return new Requests(
+        recent.requestTimes(), failed, (double) failed / (failed + recent.succeededRequests()));
   }
 
   /** Says what the run is waiting for after its load; empty unless iterations are running then. */
@@ -133,11 +113,6 @@ public record ProgressSummary(Progress progress) {
   public boolean stopEndsSooner() {
     return inFlight() > 0
         && progress.graceLeft().filter(left -> left.compareTo(WAIT_AFTER_STOP) > 0).isPresent();
-  }
-
-  /** Returns the slowest requests, or scenarios where there are no steps. */
-  public List<SeriesStats> slowest(int max) {
-    return SeriesStats.slowest(progress.series(), max);
   }
 
   public long working() {

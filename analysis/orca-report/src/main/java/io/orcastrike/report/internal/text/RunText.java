@@ -8,8 +8,8 @@ import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
@@ -51,7 +51,10 @@ public record RunText(RunReport report) implements Summary {
             capabilities,
             MAX_STATEMENT,
             row -> TextStyle.PLAIN));
-    page.section("errors", tables.errors());
+    page.section("statuses", tables.statuses());
+    page.section(
+        report.warmUp().failed() > 0 ? "errors (including the warm-up)" : "errors",
+        tables.errors());
     page.section("connections", tables.connections());
     page.section("why connections ended", tables.connectionEnds());
     page.section("checks", tables.checks());
@@ -62,6 +65,9 @@ public record RunText(RunReport report) implements Summary {
   }
 
   private List<String> thresholds(SummaryHead head, TerminalCapabilities capabilities) {
+    if (report.thresholds().isEmpty() && report.verdict() == Verdict.PASSED) {
+      return List.of("  none in the plan, and no default threshold failed");
+    }
     TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
     ThresholdList thresholds = new ThresholdList(report.thresholds());
     List<ThresholdResult> further = thresholds.furtherFailures();
@@ -107,7 +113,7 @@ public record RunText(RunReport report) implements Summary {
     Totals totals = report.totals();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "  planned %s  started %s  finished %s  dropped %s"
+        "  iterations planned %s  started %s  finished %s  dropped %s"
             .formatted(
                 Formats.count(totals.planned()),
                 Formats.count(totals.started()),
@@ -121,26 +127,20 @@ public record RunText(RunReport report) implements Summary {
     if (!rest.isEmpty()) {
       lines.add("  " + String.join("  ", rest));
     }
-    if (report.rates().seconds() > 0) {
-      lines.add(rates(report.rates()));
-    }
+    RunTables.rates(report, "  ").ifPresent(rates -> lines.add("  " + rates));
     Long requests = report.counters().get(Traffic.REQUESTS.counter());
     if (requests != null) {
-      long bytes = report.counters().getOrDefault(Traffic.BYTES_RECEIVED.counter(), 0L);
       lines.add(
-          "  HTTP requests %s  response bodies %s"
-              .formatted(Formats.count(requests), Formats.bytes(bytes)));
+          "  HTTP requests %s, including redirects, retries and page resources"
+              .formatted(Formats.count(requests)));
+    }
+    Stats all = report.measured();
+    if (all.sentBytes() + all.receivedBytes() > 0) {
+      lines.add(
+          "  bodies sent %s  received %s"
+              .formatted(Formats.bytes(all.sentBytes()), Formats.bytes(all.receivedBytes())));
     }
     return lines;
-  }
-
-  private static String rates(Rates rates) {
-    return "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
-        .formatted(
-            Formats.number(rates.planned().orElse(Double.NaN)),
-            Formats.number(rates.started().orElse(Double.NaN)),
-            Formats.number(rates.throughput().orElse(Double.NaN)),
-            Formats.threeDigits(rates.seconds()));
   }
 
   private List<String> warnings(List<String> others, TerminalCapabilities capabilities) {

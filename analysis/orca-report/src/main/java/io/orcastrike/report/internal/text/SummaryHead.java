@@ -1,8 +1,8 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.result.DroneHealth;
@@ -11,6 +11,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
@@ -47,7 +48,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
 
   private List<Notice> shownReasons() {
     List<ThresholdResult> further = new ThresholdList(report.thresholds()).furtherFailures();
-    return report.reasons().stream()
+    return Notices.reasons(report).stream()
         .filter(reason -> further.stream().noneMatch(each -> isAbout(reason, each)))
         .limit(MAX_TEXTS)
         .toList();
@@ -138,22 +139,16 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
 
   /** The main figures of all requests. */
   List<String> requests() {
-    return StepSummary.total(report.series(), report.rates()).stream()
-        .map(SummaryHead::requests)
-        .toList();
-  }
-
-  private static String requests(StepSummary all) {
+    Stats all = report.measured();
+    if (all.count() == 0) {
+      return List.of();
+    }
     StringJoiner figures = new StringJoiner(", ", "  total   ", "");
     figures.add(Formats.plural(all.count(), "request"));
-    figures.add(Formats.percent(all.errorRate()) + " failed");
-    if (!Double.isNaN(all.perSecond())) {
-      figures.add(Formats.number(all.perSecond()) + "/s succeeded");
-    }
-    if (!all.response().isEmpty()) {
-      figures.add("p95 %s ms".formatted(Formats.millis(all.response().percentile(95))));
-    }
-    return figures.toString();
+    figures.add(Formats.percent(all.errorRate().orElseThrow()) + " failed");
+    all.throughput().ifPresent(rate -> figures.add(Formats.number(rate) + "/s succeeded"));
+    all.times().percentile(95).ifPresent(p95 -> figures.add("p95 " + Formats.millis(p95) + " ms"));
+    return List.of(figures.toString());
   }
 
   /** How well the load was generated. */
@@ -198,7 +193,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   List<String> timeShares() {
     TerminalLine line = new TerminalLine(capabilities, MAX_COLUMNS).add("  time    ");
     String separator = "";
-    List<TimeShare> shares = TimeShare.of(report.series());
+    List<TimeShare> shares = TimeShare.of(report.measured(), report.warmUp());
     List<String> scenarios = shares.stream().map(TimeShare::scenario).toList();
     List<String> steps = shares.stream().map(TimeShare::step).toList();
     for (TimeShare share : shares.stream().limit(MAX_SHARES).toList()) {

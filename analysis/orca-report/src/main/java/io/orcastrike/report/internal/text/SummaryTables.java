@@ -1,10 +1,12 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.CheckResult;
@@ -27,11 +29,26 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_NAME = 36;
 
   List<String> latency() {
+    List<String> lines =
+        new ArrayList<>(
+            TextTable.layOut(
+                StepTable.brief(report.measured(), MAX_STEPS),
+                capabilities,
+                MAX_NAME,
+                row ->
+                    StatusStyle.isHighErrorRate(row.errorRate())
+                        ? TextStyle.BAD
+                        : TextStyle.PLAIN));
+    lines.addAll(SummaryHead.texts(StepTable.notes(report), TextStyle.DIM, capabilities));
+    return lines;
+  }
+
+  List<String> statuses() {
     return TextTable.layOut(
-        StepTable.brief(report, MAX_STEPS),
+        StepTable.notableStatuses(StepRow.of(report.measured()), MAX_STEPS),
         capabilities,
-        MAX_NAME,
-        row -> row.failsOften() ? TextStyle.BAD : TextStyle.PLAIN);
+        MAX_COLUMNS / 2,
+        row -> TextStyle.PLAIN);
   }
 
   List<String> errors() {

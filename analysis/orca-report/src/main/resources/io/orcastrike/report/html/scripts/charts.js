@@ -206,24 +206,14 @@ function drawLoad(page) {
   ]);
 }
 
-/** Tells whether the charts show a step, which has only a service time. */
-const isStep = (page) => page.isFiltered() && !hasResponseTimes(page.data.rows[page.row]);
-
-const timeKind = (page) => isStep(page) ? 'service' : 'response';
-
 function drawLatency(page) {
   const time = page.time;
-  const lines = page.isFiltered() && !isStep(page) ? 5 : 4;
   return draw(page, 'latency', overTime(page, latencyScale(), [
-    series(timeKind(page) + ' max', 'grey', threeDigits, { dash: [1, 3] }),
+    series('max', 'grey', threeDigits, { dash: [1, 3] }),
     series('p99', 'red', threeDigits),
     series('p95', 'purple', threeDigits),
     series('p50', 'blue', threeDigits),
-    series('service p99', 'green', threeDigits, { dash: [6, 4] }),
-  ].slice(0, lines)), [
-    middles(time),
-    ...[time.response100, time.response99, time.response95, time.response50, time.service99].slice(0, lines).map(inMillis),
-  ]);
+  ]), [middles(time), ...[time.p100, time.p99, time.p95, time.p50].map(inMillis)]);
 }
 
 function drawErrors(page) {
@@ -243,7 +233,7 @@ function drawThroughput(page) {
   const rates = perSecond(time, time.succeeded);
   const shown = rates.map((_, i) => i)
     .filter((i) => time.to[i] > page.range.from && time.from[i] < page.range.to)
-    .filter((i) => time.response99[i] !== null)
+    .filter((i) => time.p99[i] !== null)
     .sort((a, b) => rates[a] - rates[b]);
   const pick = (values) => shown.map((i) => values[i]);
   const dots = (color) => ({
@@ -254,9 +244,9 @@ function drawThroughput(page) {
     axes: [axis({ size: 26, values: (_, at) => at.map((value) => short(value) + ' /s') }), latencyAxis()],
     series: [
       { label: 'succeeded /s', value: (_, value) => threeDigits(value) },
-      series(timeKind(page) + ' p99', 'red', threeDigits, dots('red')),
+      series('p99', 'red', threeDigits, dots('red')),
       series('p50', 'blue', threeDigits, dots('blue')),
     ],
     cursor: { drag: { x: false, y: false } },
-  }, [pick(rates), inMillis(pick(time.response99)), inMillis(pick(time.response50))]);
+  }, [pick(rates), inMillis(pick(time.p99)), inMillis(pick(time.p50))]);
 }

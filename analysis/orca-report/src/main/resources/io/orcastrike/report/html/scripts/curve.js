@@ -2,40 +2,19 @@
 
 const A_DECADE = 20;
 
-/** Tells whether a row holds requests: those of the run, or the iterations of a scenario without steps. */
-function countsAsRequests(rows, row) {
-  return isRunsRequests(row) || (row.kind === 'ITERATION'
-    && !rows.some((other) => other.scenario === row.scenario && other.kind === 'REQUEST'));
-}
-
-/** Response and service of a row, or of all requests together (null). */
-function chosen(courses, sums, row) {
-  const both = { response: new Times(), service: new Times() };
-  sums.forEach((sum, i) => {
-    if (row === null ? countsAsRequests(courses.rows, courses.rows[i]) : i === row) {
-      both.response.plus(sum.response);
-      both.service.plus(sum.service);
-    }
-  });
-  return both;
-}
-
 /** The row of another run that has the same names. */
 function same(rows, wanted) {
-  const names = ['workload', 'scenario', 'kind', 'parent', 'step'];
+  const names = ['scenario', 'kind', 'parent', 'step'];
   return rows.findIndex((row) => names.every((name) => row[name] === wanted[name]));
 }
 
+/** The first row has all requests of the run. */
 function curveLines(page) {
-  const now = chosen(page.courses, page.sums, page.row);
-  const lines = [];
-  if (now.response.total) lines.push(['response', 'red', now.response]);
-  lines.push(['service', 'green', now.service, [6, 4]]);
+  const timesOf = (sums, row) => sums[row]?.times ?? new Times();
+  const lines = [['this run', 'red', timesOf(page.sums, page.row ?? 0)]];
   if (page.other) {
-    const row = page.row === null ? null : same(page.other.courses.rows, page.courses.rows[page.row]);
-    const before = chosen(page.other.courses, page.other.sums, row);
-    if (before.response.total) lines.push(['other run response', 'purple', before.response]);
-    lines.push(['other run service', 'grey', before.service, [6, 4]]);
+    const row = page.row === null ? 0 : same(page.other.courses.rows, page.courses.rows[page.row]);
+    lines.push(['earlier run', 'grey', timesOf(page.other.sums, row), [6, 4]]);
   }
   return lines;
 }

@@ -18,15 +18,14 @@ function fillFilter(page) {
   const phases = element('optgroup', '', { label: 'phases' });
   select.replaceChildren(element('option', 'whole test', { value: '' }));
   rows.forEach((row, i) => {
-    (row.isPhase ? phases : select).append(element('option', rowName(rows, row), { value: i }));
+    (row.isPhase ? phases : select).append(element('option', rowName(row), { value: i }));
   });
   if (phases.children.length) select.append(phases);
   select.value = page.row === null ? '' : String(page.row);
 }
 
-function rowName(rows, row) {
-  const isShared = rows.some((other) => other.scenario === row.scenario && other.workload !== row.workload);
-  return [isShared ? row.workload : '', row.scenario, row.kind === 'PHASE' ? '' : row.parent, row.step]
+function rowName(row) {
+  return [row.scenario, row.kind === 'PHASE' ? '' : row.parent, row.step]
     .filter((name) => name).join(' › ');
 }
 
@@ -35,7 +34,7 @@ function showFilter(page) {
   document.documentElement.classList.toggle('filtered', page.row !== null);
   document.querySelectorAll('figcaption .only').forEach((one) => one.remove());
   if (page.row === null) return;
-  const name = rowName(page.data.rows, page.data.rows[page.row]);
+  const name = rowName(page.data.rows[page.row]);
   document.querySelectorAll('figure[data-chart] h3').forEach((title) => {
     const applies = title.closest('#chart-curve') || (page.isFiltered() && !title.closest('#chart-users, #chart-load'));
     title.after(element('span', applies ? name : 'whole test', { class: 'only', dir: 'auto' }));
@@ -45,27 +44,20 @@ function showFilter(page) {
 /** A row's counts and times in each block of the grid, and in the gaps between blocks. */
 function spansOf(courses, row) {
   const { from, to } = courses.grid;
-  const span = (from, to) => ({ from, to, succeeded: 0, failed: 0, response: new Times(), service: new Times() });
+  const span = (from, to) => ({ from, to, succeeded: 0, failed: 0, times: new Times() });
   const spans = from.map((_, place) => span(from[place], to[place]));
-  for (const series of courses.seriesOf(row)) {
-    for (const block of blocksOf(series, courses.rows[row])) {
-      const its = spans[block.place];
-      if (series.outcome === 'FAILED') its.failed += block.count;
-      if (series.outcome !== 'SUCCEEDED') continue;
-      its.succeeded += block.count;
-      its.service.addBuckets(block.service);
-      its.response.addBuckets(hasResponseTimes(courses.rows[row]) ? block.response : block.service);
-    }
+  for (const { place, succeeded, failed, buckets } of courses.blocksOf(row)) {
+    Object.assign(spans[place], { succeeded, failed }).times.addBuckets(buckets);
   }
   return spans.flatMap((its, i) => i > 0 && to[i - 1] < its.from ? [span(to[i - 1], its.from), its] : [its]);
 }
 
-/** Spans in the shape of the data's time. A step's response time is its service time. */
+/** Spans in the shape of the data's time. */
 function timeOf(spans) {
-  const time = { service99: spans.map((span) => span.service.percentile(99)) };
+  const time = {};
   for (const name of ['from', 'to', 'succeeded', 'failed']) time[name] = spans.map((span) => span[name]);
   for (const percent of [50, 95, 99, 100]) {
-    time['response' + percent] = spans.map((span) => span.response.percentile(percent));
+    time['p' + percent] = spans.map((span) => span.times.percentile(percent));
   }
   return time;
 }
@@ -74,7 +66,7 @@ function timeOf(spans) {
 function heatOf(spans) {
   const columns = spans.map((span) => {
     const coarse = new Times();
-    span.response.counts.forEach((number, index) => coarse.add(bucketIndex(middle(index), COARSE), number));
+    span.times.counts.forEach((number, index) => coarse.add(bucketIndex(middle(index), COARSE), number));
     return [...coarse.counts];
   });
   const cells = columns.flat();

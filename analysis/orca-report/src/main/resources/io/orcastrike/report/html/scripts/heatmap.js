@@ -24,8 +24,8 @@ function drawHeat(page) {
 function drawShades(page, plot) {
   const key = plot.root.querySelector('.shades') || plot.root.appendChild(element('p', '', { class: 'shades' }));
   key.hidden = page.heat.most < 2;
-  const what = page.isFiltered() && page.data.rows[page.row].kind === 'ITERATION' ? 'iterations'
-    : isStep(page) ? 'calls' : 'requests';
+  const kind = page.isFiltered() ? page.data.rows[page.row].kind : 'RUN';
+  const what = { ITERATIONS: 'iterations', GROUP: 'calls', PHASE: 'calls' }[kind] ?? 'requests';
   key.replaceChildren(what + ' per cell: 1', element('span', ''), count(page.heat.most));
 }
 

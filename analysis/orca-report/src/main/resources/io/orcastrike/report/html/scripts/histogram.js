@@ -72,11 +72,6 @@ class Times {
     this.sorted = null;
   }
 
-  plus(other) {
-    other.counts.forEach((number, index) => this.add(index, number));
-    return this;
-  }
-
   /** In microseconds; null without values. */
   mean() {
     if (this.total === 0) return null;

@@ -9,8 +9,8 @@ function drawLanes(page) {
   if (!box || all.length === 0) return;
   document.getElementById('target').hidden = false;
   arrangeLanes(page, box);
-  const title = page.isFiltered() ? rowName(page.data.rows, page.data.rows[page.row]) : 'all requests';
-  const p95 = inMillis(page.time.response95);
+  const title = page.isFiltered() ? rowName(page.data.rows[page.row]) : 'all requests';
+  const p95 = inMillis(page.time.p95);
   const peak = threeDigits(Math.max(0, ...p95)) + ' ms';
   drawLane(page, { id: 'lane-latency', title: 'p95 of ' + title, unit: ' ms', peak, values: p95 }, middles(page.time));
   const at = all[0].values.map((_, i) => (i + 0.5) * step);

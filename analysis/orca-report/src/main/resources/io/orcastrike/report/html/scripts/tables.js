@@ -1,7 +1,7 @@
 // Tables that can be sorted, and that tell the figures of the part of the run that is shown.
 
 const PERCENTS = [50, 90, 95, 99, 99.9, 100];
-const FIRST_FIGURE = 3;
+const FIRST_FIGURE = 2;
 
 /** By table: the column by which a reader has sorted it, and which way. */
 const sorted = new Map();
@@ -73,18 +73,18 @@ function markErrors(cell) {
 /** The exact figures of the whole run, or those of the part that is shown. */
 function fillSteps(page) {
   const seconds = page.covered.to - page.covered.from;
-  document.querySelectorAll('#steps tbody tr').forEach((line) => {
+  document.querySelectorAll('#steps tr[data-row]').forEach((line) => {
     const cells = [...line.cells];
     if (page.isTableWhole()) {
       cells.forEach(restore);
       markErrors(cells[FIRST_FIGURE + 2]);
       return;
     }
-    const sum = page.sums[Number(line.dataset.row)];
-    const times = line.dataset.time === 'RESPONSE' ? sum.response : sum.service;
-    const rate = sum.count === 0 ? null : sum.service.total / Math.max(1, seconds);
-    const errors = sum.count === 0 ? null : sum.failed / sum.count;
-    setCell(cells[FIRST_FIGURE], count(sum.count), sum.count);
+    const { succeeded, failed, times } = page.sums[Number(line.dataset.row)];
+    const ended = succeeded + failed;
+    const rate = ended === 0 ? null : succeeded / Math.max(1, seconds);
+    const errors = ended === 0 ? null : failed / ended;
+    setCell(cells[FIRST_FIGURE], count(ended), ended);
     setCell(cells[FIRST_FIGURE + 1], threeDigits(rate), rate);
     setCell(cells[FIRST_FIGURE + 2], percentNumber(errors ?? NaN), errors);
     markErrors(cells[FIRST_FIGURE + 2]);

@@ -121,6 +121,6 @@ class LowestFailureTest {
 
   private static Trial trial(double rate, RunReport report) {
     Plan plan = Script.plan(arrivalRate(perSecond(1)).hold(Duration.ofSeconds(1)), it -> {});
-    return new TrialEvaluator(plan, List.of(), Journey.BRIEF).of(rate, report).orElseThrow();
+    return new TrialEvaluator(plan, Journey.BRIEF).of(rate, report).orElseThrow();
   }
 }

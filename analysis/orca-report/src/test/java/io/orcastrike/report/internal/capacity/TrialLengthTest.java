@@ -30,7 +30,7 @@ class TrialLengthTest {
   @Test
   void requiresEnoughSamplesForPercentile() {
     Threshold p99 = Metric.p99().below(ofSeconds(1));
-    Threshold ofShare = Metric.percentile(99.9, "checkout").below(ofSeconds(1));
+    Threshold ofShare = Metric.percentile(99.9).scenario("checkout").below(ofSeconds(1));
     assertThat(minRate(p99)).isCloseTo(10, within(1e-6));
     assertThat(minRate(ofShare)).isCloseTo(1_000 / 0.15 / 10, within(1e-6));
     assertThat(minRate(p99, ofShare)).isCloseTo(1_000 / 0.15 / 10, within(1e-6));
@@ -41,7 +41,7 @@ class TrialLengthTest {
     assertThat(minRate(Metric.mean().below(ofSeconds(1)))).isZero();
     assertThat(minRate(Metric.percentile(100).below(ofSeconds(1)))).isZero();
     assertThat(minRate(Metric.errorRate().below(0.01))).isZero();
-    assertThat(minRate(Metric.p99("export").below(ofSeconds(1)))).isZero();
+    assertThat(minRate(Metric.p99().scenario("export").below(ofSeconds(1)))).isZero();
   }
 
   @Test
@@ -58,9 +58,9 @@ class TrialLengthTest {
 
   @Test
   void needsFewerVisitorsForPercentileOfTheirRequests() {
-    assertThat(ofJourneys(Metric.p99().allRequests().below(ofSeconds(1))).minRate(PLAN))
-        .isCloseTo(100.0 / 25 / 20, within(1e-6));
     assertThat(ofJourneys(Metric.p99().below(ofSeconds(1))).minRate(PLAN))
+        .isCloseTo(100.0 / 25 / 20, within(1e-6));
+    assertThat(ofJourneys(Metric.p99().iterations().below(ofSeconds(1))).minRate(PLAN))
         .isCloseTo(100.0 / 20, within(1e-6));
   }
 
@@ -69,7 +69,8 @@ class TrialLengthTest {
   void detectsOverloadLaterWhenRequestsShareTheDelay() {
     assertThat(ofJourneys(Metric.max().eachRequest().below(ofMillis(800))).overshoot())
         .isCloseTo(1, within(1e-6));
-    assertThat(ofJourneys(Metric.max().below(ofSeconds(2))).overshoot()).isCloseTo(1, within(1e-6));
+    assertThat(ofJourneys(Metric.max().iterations().below(ofSeconds(2))).overshoot())
+        .isCloseTo(1, within(1e-6));
   }
 
   private static TrialLength ofJourneys(Threshold threshold) {

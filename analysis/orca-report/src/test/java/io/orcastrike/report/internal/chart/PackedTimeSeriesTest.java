@@ -4,31 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.html.MadeUpRun;
 import io.orcastrike.report.internal.chart.PackedTimeSeries.Piece;
-import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PackedTimeSeriesTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
-  private static final List<StepSummary> ROWS = StepSummary.of(REPORT.series(), REPORT.rates());
+  private static final List<StepRow> ROWS = StepRow.of(REPORT.measured());
+  private static final List<List<Stats.Point>> POINTS =
+      ROWS.stream().map(row -> row.stats().points()).toList();
 
   @Test
   void keepsBlocksOfShortRun() {
-    PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT, ROWS);
+    PackedTimeSeries timeSeries = PackedTimeSeries.of(ROWS, REPORT.elapsed());
     assertThat(timeSeries.grid())
         .hasSize(60)
         .startsWith(new Piece(0, 1))
         .endsWith(new Piece(59, 60));
-    assertThat(timeSeries.series()).hasSameSizeAs(REPORT.timeSeries());
+    assertThat(timeSeries.series()).hasSameSizeAs(ROWS);
   }
 
   @Test
   void mergesAdjacentBlocksToFit() {
     int max = 10_000;
-    PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT.timeSeries(), ROWS, max);
-    assertThat(timeSeries.series().stream().mapToInt(series -> series.blocks().length()).sum())
-        .isBetween(max / 4, max);
+    PackedTimeSeries timeSeries = PackedTimeSeries.of(POINTS, max);
+    assertThat(timeSeries.series().stream().mapToInt(String::length).sum()).isBetween(max / 4, max);
     List<Piece> grid = timeSeries.grid();
     assertThat(grid).hasSizeLessThan(60);
     for (int i = 1; i < grid.size(); i++) {
@@ -40,12 +43,9 @@ class PackedTimeSeriesTest {
 
   @Test
   void coversWholeRunAtAnySizeLimit() {
-    PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT.timeSeries(), ROWS, 0);
+    PackedTimeSeries timeSeries = PackedTimeSeries.of(POINTS, 0);
     assertThat(timeSeries.grid()).containsExactly(new Piece(0, 60));
-    assertThat(timeSeries).isEqualTo(PackedTimeSeries.of(REPORT.timeSeries(), ROWS, 1));
-    assertThat(timeSeries.series())
-        .zipSatisfy(
-            PackedTimeSeries.whole(REPORT.series(), ROWS, 60).series(),
-            (joined, whole) -> assertThat(joined.blocks()).isEqualTo(whole.blocks()));
+    assertThat(timeSeries).isEqualTo(PackedTimeSeries.of(POINTS, 1));
+    assertThat(timeSeries).isEqualTo(PackedTimeSeries.whole(ROWS, Duration.ofSeconds(60)));
   }
 }

@@ -1,0 +1,72 @@
+package io.orcastrike.report.file;
+
+import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Stats;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+
+/**
+ * The main figures of a tree by name, for scripts. It is written, but never read.
+ *
+ * @param iterations the whole iterations of all scenarios
+ * @param scenarios the requests of each scenario
+ * @param steps the requests or groups of each name, in all scenarios
+ */
+record StatsIndex(
+    Figures iterations, Map<String, ScenarioFigures> scenarios, Map<String, Figures> steps) {
+  /**
+   * The main figures of a step, or of iterations.
+   *
+   * @param times of the successes
+   */
+  record Figures(
+      long count,
+      long failed,
+      OptionalDouble errorRate,
+      OptionalDouble throughput,
+      Distribution times) {
+    static Figures of(Stats its) {
+      return new Figures(its.count(), its.failed(), its.errorRate(), its.throughput(), its.times());
+    }
+  }
+
+  /**
+   * The main figures of a scenario's requests, and of its parts.
+   *
+   * @param times of the successes
+   */
+  record ScenarioFigures(
+      long count,
+      long failed,
+      OptionalDouble errorRate,
+      OptionalDouble throughput,
+      Distribution times,
+      Figures iterations,
+      Map<String, Figures> steps) {
+    static ScenarioFigures of(Stats its) {
+      return new ScenarioFigures(
+          its.count(),
+          its.failed(),
+          its.errorRate(),
+          its.throughput(),
+          its.times(),
+          Figures.of(its.iterations()),
+          stepsOf(its));
+    }
+  }
+
+  static StatsIndex of(Stats run) {
+    return new StatsIndex(
+        Figures.of(run.iterations()),
+        run.children().stream()
+            .collect(Collectors.toMap(Stats::name, ScenarioFigures::of, (first, same) -> first)),
+        stepsOf(run));
+  }
+
+  private static Map<String, Figures> stepsOf(Stats within) {
+    return Subjects.stepNames(within)
+        .collect(Collectors.toMap(name -> name, name -> Figures.of(within.step(name))));
+  }
+}

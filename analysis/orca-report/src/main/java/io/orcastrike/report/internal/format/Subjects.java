@@ -1,0 +1,50 @@
+package io.orcastrike.report.internal.format;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Selector.Scope;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Selects and names the parts of a run that are followed from one run to the next. */
+public final class Subjects {
+  private Subjects() {}
+
+  public static Selector requests(String scenario) {
+    return new Selector(Optional.of(scenario), Optional.empty());
+  }
+
+  public static Selector iterations(String scenario) {
+    return new Selector(Optional.of(scenario), Scope.ITERATIONS, Optional.empty());
+  }
+
+  public static Selector step(String scenario, String name) {
+    return new Selector(Optional.of(scenario), Optional.of(name));
+  }
+
+  /** Returns the requests of each scenario and, if it has steps, its iterations. */
+  public static Stream<Selector> overall(Stats run) {
+    return run.children().stream()
+        .flatMap(
+            scenario ->
+                stepNames(scenario).findAny().isEmpty()
+                    ? Stream.of(requests(scenario.name()))
+                    : Stream.of(requests(scenario.name()), iterations(scenario.name())));
+  }
+
+  /** Returns the names of the requests and groups, each once, in the order of the journeys. */
+  public static Stream<String> stepNames(Stats within) {
+    return StatsData.nodes(within)
+        .filter(each -> each.kind() == Stats.Kind.REQUEST || each.kind() == Stats.Kind.GROUP)
+        .map(Stats::name)
+        .distinct();
+  }
+
+  /** Returns a name such as {@code buy}, {@code buy / pay} or {@code buy (iterations)}. */
+  public static String name(Selector of) {
+    return of.scenario().orElse("")
+        + of.step().map(step -> " / " + step).orElse("")
+        + (of.scope() == Scope.ITERATIONS ? " (iterations)" : "");
+  }
+}

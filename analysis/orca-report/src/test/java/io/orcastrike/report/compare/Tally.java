@@ -1,0 +1,78 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.internal.StatsData;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/** Collects what ended in a simulated run or in a part of it, and builds its tree. */
+final class Tally {
+  private record Part(Kind kind, String name) {}
+
+  private record Span(int from, int to) {}
+
+  private final Map<Part, Tally> parts = new LinkedHashMap<>();
+  private final Map<Integer, Span> spans = new TreeMap<>();
+  private final Map<Span, DistributionBuilder> successes = new LinkedHashMap<>();
+  final DistributionBuilder failures = new DistributionBuilder();
+  long interrupted;
+  long afterLoad;
+  long succeededInLoad;
+  double pausedSeconds;
+
+  Tally part(Kind kind, String name) {
+    return parts.computeIfAbsent(new Part(kind, name), first -> new Tally());
+  }
+
+  /** Returns the times of the successes in some seconds, to add to. */
+  DistributionBuilder successes(int from, int to) {
+    return successes.computeIfAbsent(
+        spans.computeIfAbsent(from, first -> new Span(from, to)),
+        first -> new DistributionBuilder());
+  }
+
+  /** Returns the tree of a run whose load lasted so long. */
+  Stats build(double seconds) {
+    return StatsData.run(children(seconds));
+  }
+
+  private List<Stats> children(double seconds) {
+    List<Stats> children = new ArrayList<>();
+    parts.forEach((part, tally) -> children.add(tally.node(part, seconds)));
+    return children;
+  }
+
+  private Stats node(Part part, double seconds) {
+    if (part.kind == Kind.SCENARIO) {
+      return StatsData.scenario(part.name, children(seconds));
+    }
+    DistributionBuilder all = new DistributionBuilder();
+    List<Stats.Point> points = new ArrayList<>();
+    for (Span span : spans.values()) {
+      Distribution times = successes.get(span).build();
+      all.add(times);
+      points.add(new Stats.Point(span.from, span.to, times.count(), 0, times));
+    }
+    return StatsData.builder(part.kind, part.name)
+        .succeeded(all.count())
+        .failed(failures.count())
+        .interrupted(interrupted)
+        .afterLoad(afterLoad)
+        .throughput(
+            seconds > 0 ? OptionalDouble.of(succeededInLoad / seconds) : OptionalDouble.empty())
+        .times(all.build())
+        .failureTimes(failures.build())
+        .paused(Duration.ofMillis(Math.round(1e3 * pausedSeconds)))
+        .points(points)
+        .children(children(seconds))
+        .build();
+  }
+}

@@ -1,0 +1,79 @@
+package io.orcastrike.report.internal.capacity;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.report.capacity.Capacity.Outcome;
+import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.StatsData;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TrialEvaluatorTest {
+  private static final TrialEvaluator EVALUATOR =
+      new TrialEvaluator(
+          Plan.named("shop")
+              .load("visitors", arrivalRate(perSecond(10)).hold(ofSeconds(10)))
+              .scenario("buy", it -> {})
+              .build(),
+          Journey.BRIEF);
+
+  @Test
+  void showsTheErrorRateOfRequests() {
+    Stats iterations = StatsData.builder(Kind.ITERATIONS, "").succeeded(92).failed(8).build();
+    Stats page = StatsData.builder(Kind.REQUEST, "page").succeeded(492).failed(8).build();
+
+    assertThat(trial(run(10, iterations, page).build()).errorRate()).hasValue(8.0 / 500);
+  }
+
+  @Test
+  void passesWithTheWarningOfADefault() {
+    Notice warning = Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "errorRate was 8%");
+
+    Trial trial = trial(run(10).warnings(List.of(warning)).build());
+
+    assertThat(trial.outcome()).isEqualTo(Outcome.PASSED);
+    assertThat(trial.reason()).isEqualTo("errorRate was 8%");
+  }
+
+  @Test
+  void endsSearchIfJourneysOutlastTheWaitButNotIfTheyAreHeld() {
+    Stats cutOff = StatsData.builder(Kind.ITERATIONS, "").interrupted(100).build();
+
+    assertThat(EVALUATOR.outlasted(run(610, cutOff).build()).map(RunReport::verdict))
+        .contains(Verdict.NOT_COMPLETED);
+    assertThat(EVALUATOR.outlasted(run(11, cutOff).build())).isEmpty();
+  }
+
+  private static Trial trial(RunReport report) {
+    return EVALUATOR.of(10, report).orElseThrow();
+  }
+
+  /** Returns a run that passed a load of 10 s, and ended in the given second. */
+  private static RunReportDataBuilder run(int end, Stats... parts) {
+    Interval all =
+        IntervalDataBuilder.builder()
+            .toSecond(end)
+            .iterationTimes(Distribution.EMPTY)
+            .requestTimes(Distribution.EMPTY)
+            .build();
+    return RunReportData.builder(
+            RunInfoData.builder("run", "shop").planned(ofSeconds(10)).build(), Verdict.PASSED)
+        .timeline(List.of(all))
+        .measured(StatsData.run(List.of(StatsData.scenario("buy", List.of(parts)))));
+  }
+}
