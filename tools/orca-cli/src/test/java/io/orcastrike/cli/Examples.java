@@ -14,9 +14,9 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -32,9 +32,10 @@ import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.StatsDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
@@ -103,8 +104,7 @@ public final class Examples {
               .number(8_120)
               .user(8_120)
               .beganMicros(41_300_000)
-              .responseMicros(1_900_000)
-              .serviceMicros(1_850_000)
+              .tookMicros(1_900_000)
               .outcome(IterationOutcome.FAILED)
               .trace("")
               .steps(
@@ -122,39 +122,37 @@ public final class Examples {
     return builder.build();
   }
 
-  private static List<SeriesStats> series() {
-    return List.of(
-        series("browse", "", IterationOutcome.SUCCEEDED, 640),
-        allRequests("browse", upTo(61).plus(upTo(22))),
-        series("browse", "search", IterationOutcome.SUCCEEDED, 61),
-        step("browse", SeriesKey.Kind.PHASE, "search", "search > first byte", 59),
-        step("browse", SeriesKey.Kind.GROUP, "", "account", 23),
-        step("browse", SeriesKey.Kind.REQUEST, "account", "login", 22),
-        series("pay", "", IterationOutcome.FAILED, 900),
-        allRequests("pay", upTo(96)),
-        series("pay", "card", IterationOutcome.SUCCEEDED, 96));
+  private static Stats measured() {
+    Stats search =
+        node(Kind.REQUEST, "search", 61, node(Kind.PHASE, "search > first byte", 59).build())
+            .statuses(Map.of("200", 990L, "404", 10L))
+            .receivedBytes(2_400_000)
+            .build();
+    Stats account =
+        node(Kind.GROUP, "account", 23, node(Kind.REQUEST, "login", 22).build()).build();
+    Stats failed =
+        StatsData.builder(Kind.ITERATIONS, "")
+            .failed(1_000)
+            .failureTimes(upTo(450))
+            .throughput(OptionalDouble.of(0))
+            .build();
+    Stats unnamed =
+        StatsData.builder(Kind.UNNAMED, "").failed(1_000).throughput(OptionalDouble.of(0)).build();
+    Stats card =
+        node(Kind.REQUEST, "card", 96).statuses(Map.of("201", 1_000L)).sentBytes(180_000).build();
+    return StatsData.run(
+        List.of(
+            StatsData.scenario(
+                "browse", List.of(node(Kind.ITERATIONS, "", 640).build(), search, account)),
+            StatsData.scenario("pay", List.of(failed, card, unnamed))));
   }
 
-  private static SeriesStats series(
-      String scenario, String step, IterationOutcome outcome, long millis) {
-    SeriesKey key = new SeriesKey("shoppers", scenario, step, outcome, false);
-    Distribution response = step.isEmpty() ? upTo(millis) : Distribution.EMPTY;
-    return new SeriesStatsData(key, response, upTo(step.isEmpty() ? millis / 2 : millis), 0);
-  }
-
-  private static SeriesStats step(
-      String scenario, SeriesKey.Kind kind, String parent, String step, long millis) {
-    return new SeriesStatsData(
-        key(scenario, kind, parent, step), Distribution.EMPTY, upTo(millis), 0);
-  }
-
-  private static SeriesStats allRequests(String scenario, Distribution times) {
-    return new SeriesStatsData(key(scenario, SeriesKey.Kind.ALL_REQUESTS, "", ""), times, times, 0);
-  }
-
-  private static SeriesKey key(String scenario, SeriesKey.Kind kind, String parent, String step) {
-    return new SeriesKey(
-        "shoppers", scenario, kind, parent, step, IterationOutcome.SUCCEEDED, false);
+  private static StatsDataBuilder node(Kind kind, String name, long millis, Stats... parts) {
+    return StatsData.builder(kind, name)
+        .succeeded(1_000)
+        .throughput(OptionalDouble.of(1_000 / 72.0))
+        .times(upTo(millis))
+        .children(List.of(parts));
   }
 
   private static final Totals TOTALS =
@@ -173,8 +171,6 @@ public final class Examples {
           .workloadSeconds(Map.of("shoppers", 72.0))
           .planned(OptionalDouble.of(144_300 / 72.0))
           .started(OptionalDouble.of(2_000))
-          .throughput(OptionalDouble.of(1_996))
-          .requests(OptionalDouble.of(1_996))
           .build();
 
   public static Progress progress() {
@@ -185,13 +181,13 @@ public final class Examples {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .target(2_000)
+              .due(2_000)
               .started(rate)
               .succeeded(rate)
               .users(412)
-              .response(upTo(5))
-              .requests(upTo(5))
-              .service(upTo(4))
+              .iterationTimes(upTo(5))
+              .requestTimes(upTo(5))
+              .succeededRequests(1_000)
               .build());
     }
     return ProgressDataBuilder.builder()
@@ -201,7 +197,7 @@ public final class Examples {
         .rateFactor(1)
         .totals(TOTALS)
         .rates(RATES)
-        .series(series())
+        .measured(measured())
         .recent(recent)
         .oldestRunning(Duration.ofSeconds(1))
         .thresholds(THRESHOLDS)
@@ -256,7 +252,7 @@ public final class Examples {
         .totals(TOTALS)
         .workloads(Map.of("shoppers", TOTALS))
         .rates(RATES)
-        .series(series())
+        .measured(measured())
         .thresholds(THRESHOLDS)
         .errors(ERRORS)
         .slowest(SLOWEST)

@@ -223,7 +223,13 @@ final class DebugRunPrinter {
       case IterationEvent.Count count ->
           table.row(TextStyle.PLAIN, "count " + count.name(), Formats.count(count.amount()), "");
       case IterationEvent.Value value ->
-          table.row(TextStyle.PLAIN, "value " + value.name(), Formats.count(value.value()), "");
+          table.row(
+              TextStyle.PLAIN,
+              "value " + value.name(),
+              value.isShare()
+                  ? String.valueOf(value.value() != 0)
+                  : Formats.number(value.value(), 6),
+              "");
       case IterationEvent.Connection connection ->
           table.row(
               connection.state() == IterationEvent.Connection.State.LOST

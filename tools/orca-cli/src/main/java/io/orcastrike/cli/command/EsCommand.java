@@ -77,7 +77,7 @@ public final class EsCommand {
               .line(
                   "warning: this server does not support the \"histogram\" field type. It stores"
                       + " the same documents, but cannot compute percentiles from their histograms;"
-                      + " fields such as orca.judged.p95_ms are still available.");
+                      + " fields such as orca.time.p95_ms are still available.");
         }
         return 0;
       } catch (IllegalArgumentException e) {

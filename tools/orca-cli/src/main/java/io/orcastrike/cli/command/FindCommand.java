@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
     header = "Finds the highest rate or number of users that passes the thresholds.",
     customSynopsis = {
       "",
-      "  orca find shop.jar --threshold \"p95(checkout) < 800 ms\"",
+      "  orca find shop.jar --threshold \"p95(step pay) < 800 ms\"",
       "  orca find shop.jar --from 50 --to 5000      the plan's own thresholds, from 50 to 5000",
       "  orca find com.acme:shop-test:1.2 --on redis://redis:6379 --quorum 3",
       "",

@@ -20,9 +20,10 @@ public final class SearchOptions {
       paramLabel = "RULE",
       converter = ThresholdConverter.class,
       description =
-          "A threshold to meet, e.g. \"p95(checkout) < 800 ms\" or \"errorRate < 1%%\";"
-              + " for a ledger, lost, duplicated or unexpected, e.g. \"lost(orders) <= 0\";"
-              + " may be repeated; the plan's thresholds by default.")
+          "A threshold to meet, e.g. \"p95 < 800 ms\" or \"errorRate < 1%%\" for all requests,"
+              + " \"p95(scenario buy, step pay) < 800 ms\", \"p95(each request) < 1 s\" or"
+              + " \"p95(iterations) < 2 s\"; for a ledger, lost, duplicated or unexpected, e.g."
+              + " \"lost(orders) <= 0\"; may be repeated; the plan's thresholds by default.")
   private List<Threshold> thresholds = new ArrayList<>();
 
   @Option(

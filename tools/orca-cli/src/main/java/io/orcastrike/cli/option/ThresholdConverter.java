@@ -4,7 +4,7 @@ import io.orcastrike.api.Threshold;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a threshold in its printed form: {@code p95(checkout) < 800 ms}. */
+/** Parses a threshold in its printed form: {@code p95(step pay) < 800 ms}. */
 final class ThresholdConverter implements ITypeConverter<Threshold> {
   @Override
   public Threshold convert(String text) {

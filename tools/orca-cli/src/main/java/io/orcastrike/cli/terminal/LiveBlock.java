@@ -2,6 +2,7 @@ package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.Bar;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
@@ -14,7 +15,6 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** The block that shows a run's progress: at most 14 lines, none wider than the terminal. */
 public final class LiveBlock {
@@ -145,21 +146,16 @@ public final class LiveBlock {
   }
 
   private String latency() {
-    Distribution response = requests.response();
+    Distribution times = requests.times();
     TerminalLine line = new TerminalLine(capabilities, width).label("latency");
-    if (response.isEmpty()) {
+    if (times.isEmpty()) {
       return line.add("no successful requests yet").toString();
     }
-    return line.add("p50 " + millis(response, 50))
-        .add("   p95 " + millis(response, 95))
-        .add("   p99 " + millis(response, 99))
-        .add("   p99.9 " + millis(response, 99.9))
-        .add("   max %s ms".formatted(Formats.millis(response.max())))
-        .add(
-            requests.service().isEmpty()
-                ? ""
-                : "   (service p99 %s)".formatted(millis(requests.service(), 99)),
-            TextStyle.DIM)
+    return line.add("p50 " + millis(times, 50))
+        .add("   p95 " + millis(times, 95))
+        .add("   p99 " + millis(times, 99))
+        .add("   p99.9 " + millis(times, 99.9))
+        .add("   max %s ms".formatted(Formats.millis(times.max())))
         .toString();
   }
 
@@ -245,27 +241,23 @@ public final class LiveBlock {
     return TerminalText.harmless(result.expression()) + observed + since;
   }
 
-  private static String name(SeriesStats series) {
-    return series.key().isIteration() ? series.key().scenario() : series.key().step();
-  }
-
   private String slowest() {
-    List<SeriesStats> slowest = now.slowest(MAX_SLOWEST);
+    List<StepRow> slowest = StepRow.slowest(progress.measured(), MAX_SLOWEST);
     if (slowest.isEmpty()) {
       return "";
     }
 
     TerminalLine line = new TerminalLine(capabilities, width).label("slowest");
     String separator = "";
-    List<String> names = slowest.stream().map(LiveBlock::name).toList();
-    for (SeriesStats series : slowest) {
+    List<String> names = slowest.stream().map(row -> row.stats().name()).toList();
+    for (StepRow row : slowest) {
       String piece =
           "%s%s %s ms%s"
               .formatted(
                   separator,
-                  TerminalText.brief(name(series), names, 24),
-                  millis(series.judged(), 99),
-                  rate(now.perSecond(series)));
+                  TerminalText.brief(row.stats().name(), names, 24),
+                  millis(row.stats().times(), 99),
+                  rate(row.stats().throughput()));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
       }
@@ -275,8 +267,10 @@ public final class LiveBlock {
     return line.toString();
   }
 
-  private static String rate(double perSecond) {
-    return Double.isNaN(perSecond) ? "" : " %s/s".formatted(Formats.threeDigits(perSecond));
+  private static String rate(OptionalDouble perSecond) {
+    return perSecond.isEmpty()
+        ? ""
+        : " %s/s".formatted(Formats.threeDigits(perSecond.getAsDouble()));
   }
 
   private String drones() {

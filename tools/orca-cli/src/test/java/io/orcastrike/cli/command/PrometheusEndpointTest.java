@@ -51,7 +51,7 @@ class PrometheusEndpointTest {
               .scenario("look", it -> {
                 for (int i = 0; it.number() == 1 && i < 400; i++) {
                   String page = new String(java.net.URI.create(url).toURL().openStream().readAllBytes());
-                  if (page.contains("scenario=\\"look\\",workload=\\"one by one\\"} 1.0")) {
+                  if (page.contains("scenario=\\"look\\"} 1.0")) {
                     return;
                   }
                   it.pause(java.time.Duration.ofMillis(50));
@@ -94,9 +94,8 @@ class PrometheusEndpointTest {
     assertThat(
             value(
                 last.get(),
-                "orca_iterations_response_seconds{plan=\"small\",quantile=\"1\",scenario=\"look\","
-                    + "workload=\"one by one\"}"))
-        .isCloseTo(result.at("/series/0/responseMs/max").asDouble() / 1e3, within(1e-9));
+                "orca_iterations_duration_seconds{plan=\"small\",quantile=\"1\",scenario=\"look\"}"))
+        .isCloseTo(result.at("/measured/iterations/timesMs/max").asDouble() / 1e3, within(1e-9));
     try (ServerSocket free = new ServerSocket(port)) {
       assertThat(free.isBound()).as("the page's server is gone").isTrue();
     }

@@ -60,7 +60,7 @@ class OtlpOptionsTest {
         .singleElement()
         .asString()
         .startsWith("hunter2")
-        .contains("till", "orca.iterations.response.duration");
+        .contains("till", "orca.iterations.duration");
     assertThat(console.err() + console.out())
         .containsOnlyOnce("cannot export metrics")
         .contains("HTTP 403")

@@ -7,6 +7,7 @@ import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ class LiveBlockTest {
     Progress plain = Examples.progress();
     Progress early =
         ProgressData.toBuilder(plain)
-            .series(plain.series().stream().filter(series -> !series.key().isIteration()).toList())
+            .measured(StatsData.run(List.of(StatsData.scenario("s", plain.measured().requests()))))
             .build();
 
     assertThat(LiveBlock.lines(Examples.INFO, early, UNICODE, 80))

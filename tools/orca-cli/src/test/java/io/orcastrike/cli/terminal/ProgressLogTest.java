@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.report.ProgressLog;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.IntervalData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s target=2000/s started=1998/s requests=1000/s err=0% failed_iterations=1000"
+            "t=72s target=2000/s started=1998/s requests=1000/s err=25% failed_iterations=1000"
                 + " p50=20.8ms p95=81.7ms p99=93.2ms"
                 + " thresholds=1/3 drones=2/2 valid=yes");
   }
@@ -62,7 +62,8 @@ class ProgressLogTest {
 
   @Test
   void showsNoErrorRateBeforeARequestHasEnded() {
-    assertThat(line(ProgressData.toBuilder(at(10)).series(List.of()).recent(List.of()).build()))
+    assertThat(
+            line(ProgressData.toBuilder(at(10)).measured(StatsData.NONE).recent(List.of()).build()))
         .contains(" err=- p50=- ");
   }
 
@@ -71,10 +72,7 @@ class ProgressLogTest {
     Progress users = ProgressData.toBuilder(at(10)).hasOnlyUsers(true).build();
     List<Interval> recent = new ArrayList<>(users.recent());
     recent.set(
-        9,
-        IntervalDataBuilder.builder((IntervalData) recent.get(9))
-            .requests(Distribution.EMPTY)
-            .build());
+        9, IntervalDataBuilder.builder((IntervalData) recent.get(9)).succeededRequests(0).build());
 
     assertThat(line(ProgressData.toBuilder(users).recent(recent).build()))
         .contains(" requests=900/s ");

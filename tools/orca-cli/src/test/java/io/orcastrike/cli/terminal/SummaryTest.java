@@ -6,18 +6,23 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +43,12 @@ class SummaryTest {
             "212 ms  6% over the limit  first failed at 00:41",
             "load",
             "planned 144,300  started 144,000  finished 143,588  dropped 300",
-            "planned 2,004/s  started 2,000/s  throughput 1,996/s, over 72.0 s of measured load",
+            "planned 2,004/s  started 2,000/s  succeeded 13.9/s (iterations, over 72.0 s of"
+                + " measured load)",
             "latency in ms",
             "browse",
             "errors",
-            "201       20%  00:03-01:10  pay / card",
+            "201  00:03-01:10  pay / card",
             "checks",
             "custom metrics",
             "orders  1,234",
@@ -70,13 +76,24 @@ class SummaryTest {
   }
 
   @Test
-  void showsResponseAndServiceTimeOfScenariosAndSteps() {
+  void showsTheTimesOfScenariosStepsAndIterations() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
-            " browse response 1,000 13.9 0% 320 320 577 608 634 639 641",
-            " service 160 160 288 304 317 320 320",
-            " search service 1,000 13.9 0% 30.5 30.5 54.9 58.0 60.4 61.0 61.0")
-        .contains(" pay response 1,000 0 100% - - - - - - -");
+            " browse 2,000 27.8 0% 20.8 16.2 48.8 54.9 59.8 60.9 61.0",
+            " search 1,000 13.9 0% 30.5 30.5 54.9 58.0 60.4 61.0 61.0",
+            " (iterations) 1,000 13.9 0% 320 320 577 608 634 639 641",
+            " (iterations) 1,000 0 100% - - - - - - -");
+  }
+
+  @Test
+  void showsFractionsAndSharesOfCustomMetrics() {
+    RunReport report =
+        RunReportData.toBuilder(Examples.report())
+            .distributions(
+                Map.of("price", values(false, 0.125), "cached", values(true, 1, 0, 0, 0)))
+            .build();
+
+    assertThat(text(report, UNICODE)).contains("cached  25% of 4", "price   p50 0.125  p95 0.125");
   }
 
   @Test
@@ -91,14 +108,16 @@ class SummaryTest {
             .thresholds(
                 List.of(
                     threshold("p99 < 250 ms", Origin.PLAN, State.PASSED),
-                    threshold("errorRate(pay) < 5%", Origin.DEFAULT, State.PASSED),
-                    threshold("errorRate(browse) < 5%", Origin.DEFAULT, State.FAILED),
+                    threshold("errorRate(scenario pay) < 5%", Origin.DEFAULT, State.PASSED),
+                    threshold("errorRate(scenario browse) < 5%", Origin.DEFAULT, State.FAILED),
                     threshold("slowdown < 2", Origin.DEFAULT, State.PASSED)))
             .build();
     assertThat(text(report, UNICODE))
         .containsSubsequence(
-            "✓  p99 < 250 ms", "✗  errorRate(browse) < 5%", "✓  2 default thresholds passed")
-        .doesNotContain("errorRate(pay)", "slowdown");
+            "✓  p99 < 250 ms",
+            "✗  errorRate(scenario browse) < 5%",
+            "✓  2 default thresholds passed")
+        .doesNotContain("errorRate(scenario pay)", "slowdown");
   }
 
   @Test
@@ -147,6 +166,12 @@ class SummaryTest {
   @Test
   void staysShortForLargeRun() {
     assertThat(text(SampleReports.big(), UNICODE).lines()).hasSizeLessThan(130);
+  }
+
+  private static CustomValues values(boolean isShare, double... values) {
+    DistributionBuilder scaled = new DistributionBuilder();
+    Arrays.stream(values).forEach(value -> scaled.record(CustomValuesData.scale(value)));
+    return new CustomValuesData(isShare, scaled.build());
   }
 
   private static ThresholdResult threshold(String rule, Origin origin, State state) {
