@@ -33,7 +33,7 @@ public final class SoakPlan implements LoadTest {
     return Plan.named("soak")
         .load("shoppers", arrivalRate(perSecond(DRONES * RATE)).hold(length))
         .scenario("shop", it -> {})
-        .threshold(p95("shop").below(Duration.ofSeconds(1)).over(Duration.ofHours(1)))
+        .threshold(p95().scenario("shop").below(Duration.ofSeconds(1)).over(Duration.ofHours(1)))
         .threshold(errorRate().below(0.01))
         .threshold(targetMean("cpu").below(0.8))
         .threshold(targetMax("gauge_0").below(101))

@@ -296,15 +296,18 @@ class ArchitectureTest {
         "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
-        "report api.internal api.client result spi core.internal.text",
+        "report api.Selector api.internal api.client result spi core.internal.text",
         "com.sun.net.httpserver",
         "com.fasterxml.jackson.core");
   }
 
   @Test
   void librariesAreUsedInFewClasses() {
-    // Distribution has an annotation only, for the mappers of applications.
-    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|JsonRows|Distribution");
+    // The results among them have annotations only, for the mappers of applications.
+    onlyUserOf(
+        "com.fasterxml..",
+        Module.CORE.classes(),
+        "Codec|JsonRows|Distribution|StatsData|CustomValuesData");
     onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(
@@ -312,6 +315,18 @@ class ArchitectureTest {
         Module.HTTP.classes(),
         "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
     onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
+  }
+
+  /** All others read the tree, so that each figure has one definition. */
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CORE", "TESTKIT"})
+  void onlyCoreAndTestkitUseSeries(Module module) {
+    noClasses()
+        .should()
+        .dependOnClassesThat(named("SeriesKey|SeriesStats|StatsTree"))
+        .check(module.classes());
   }
 
   /** A new public type is a promise unless it is marked, so a change to this list needs review. */
@@ -335,8 +350,9 @@ class ArchitectureTest {
               assertThat(
                       unstable(
                           Stream.concat(
-                              type.getSuperclass().stream(), type.getInterfaces().stream())))
-                  .as("supertypes of %s", type.getName())
+                                  type.getSuperclass().stream(), type.getInterfaces().stream())
+                              .filter(parent -> isVisible(parent.toErasure()))))
+                  .as("visible supertypes of %s", type.getName())
                   .isEmpty();
               assertThat(type.getMembers())
                   .filteredOn(
@@ -385,7 +401,7 @@ class ArchitectureTest {
         .containsOnly(
             """
             CheckResult Delivery Distribution Bucket DroneLoss Example ErrorKey LockedFile Notice \
-            SeriesKey TimeSeries Point Totals Dropped\
+            Point Totals Dropped\
             """
                 .split(" "));
   }

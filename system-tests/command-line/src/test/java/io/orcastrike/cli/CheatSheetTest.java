@@ -27,6 +27,7 @@ class CheatSheetTest {
   private static final Set<String> LEFT_OUT =
       Set.of(
           "close",
+          "compare",
           "forClient",
           "found",
           "jsonCodec",
@@ -35,6 +36,8 @@ class CheatSheetTest {
           "passes",
           "redirectBody",
           "responseText",
+          "selector",
+          "statistic",
           "subject",
           "toString");
 

@@ -82,11 +82,11 @@ class FindTest {
   @Test
   void failsLatencyThresholdWhenTargetFallsBehind() throws Exception {
     write(SLOTS, "");
-    find("--threshold", "p95(call) < 200 ms", "--from", "400", "--trials", "1", "--json");
+    find("--threshold", "p95 < 200 ms", "--from", "400", "--trials", "1", "--json");
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
     assertThat(trial.path("outcome").asText()).isEqualTo("FAILED");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
-    assertThat(trial.path("reason").asText()).startsWith("threshold failed: p95(call) was ");
+    assertThat(trial.path("reason").asText()).startsWith("threshold failed: p95 was ");
   }
 
   @Test
@@ -156,11 +156,11 @@ class FindTest {
         "a time limit for scenario \"call\" must have a unit, was \"p95(call) < 1\"",
         "--threshold",
         "p95(call) < 1");
-    refused("unknown scenario", "--threshold", "p95(gone) < 1 ms");
+    refused("unknown scenario", "--threshold", "p95(scenario gone) < 1 ms");
     refused(
         "20/s yields too few samples for the percentiles in 1s; at least 100/s is required",
         "--threshold",
-        "p99 < 1 s",
+        "p99(iterations) < 1 s",
         "--from",
         "20");
     refused(

@@ -99,7 +99,7 @@ class RunTest {
         new ObjectMapper().readerFor(JsonNode.class).readValues(console.out())) {
       List<JsonNode> all = documents.readAll();
       assertThat(all).hasSize(1);
-      assertThat(all.get(0).get("schema").asText()).isEqualTo("orca.result/3");
+      assertThat(all.get(0).get("schema").asText()).isEqualTo("orca.result/4");
       assertThat(all.get(0).get("exitCode").asInt()).isZero();
     }
   }
@@ -132,7 +132,7 @@ class RunTest {
             .replaceFirst("\\.threshold\\(.*\\)", ""));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
     assertThat(console.out())
-        .contains("threshold failed: errorRate(greet) was 100% (default limit 5%)");
+        .contains("threshold failed: errorRate(scenario greet) was 100% (default limit 5%)");
   }
 
   @Test
@@ -160,9 +160,11 @@ class RunTest {
         .isEqualTo("FAILED");
     assertThat(console.err().lines())
         .filteredOn(line -> line.startsWith("::error"))
-        .singleElement()
-        .asString()
-        .startsWith("::error title=Orca%3A small%3A FAILED::errorRate < 50%25: 100%25");
+        .allMatch(line -> line.startsWith("::error title=Orca%3A small%3A FAILED::"))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("::errorRate < 50%25: 100%25"),
+            line ->
+                assertThat(line).contains("::errorRate(scenario greet, iterations)", "by default"));
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");

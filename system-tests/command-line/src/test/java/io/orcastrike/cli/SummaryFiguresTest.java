@@ -56,8 +56,13 @@ class SummaryFiguresTest {
         ".threshold(Metric.errorRate().step(\"pay\").below(0.8))");
 
     // 60 errors in 20 iterations, which made 80 calls.
-    assertThat(console.out()).startsWith("PASSED").containsPattern("(?m)^ +60 +75% ");
-    assertThat(page().select("#errors-table tbody td").eachText()).startsWith("60", "75");
+    assertThat(console.out())
+        .startsWith("PASSED")
+        .containsPattern("(?m)^ +pay +80 +\\S+ +75% ")
+        .containsPattern("(?m)^ +60 .* buy / pay");
+    assertThat(page().select("#errors-table tbody td").eachText()).startsWith("60");
+    assertThat(page().select("#steps-table tr:contains(pay) td").eachText())
+        .containsSubsequence("80", "75");
   }
 
   @Test
@@ -72,7 +77,8 @@ class SummaryFiguresTest {
         "it.step(\"pay\", () -> {});");
 
     assertThat(console.out())
-        .contains("planned 10/s  started 10/s  throughput 10/s, over 2.00 s of measured load")
+        .contains(
+            "planned 10/s  started 10/s  succeeded 10/s (iterations, over 2.00 s of measured load)")
         .containsPattern("(?m)^ *buy +\\w* +20 +10\\.0 ")
         .containsPattern("(?m)^ *pay +\\w* +20 +10\\.0 ");
     assertThat(page().select("#steps tbody tr"))

@@ -158,11 +158,14 @@ class SwarmElasticsearchTest {
   /** Asserts that sums over whole iterations are those of the result, however they are grouped. */
   private static void assertIsThere(JsonNode result, String namespace) {
     Map<String, Long> series = new TreeMap<>();
-    for (JsonNode one : result.path("series")) {
-      if (one.at("/key/step").asText().isEmpty()) {
-        String outcome = one.at("/key/outcome").asText().toLowerCase(Locale.ROOT);
-        String key = one.at("/key/scenario").asText() + "/" + outcome;
-        series.merge(key, one.at("/serviceMs/count").asLong(), Long::sum);
+    for (JsonNode scenario : result.at("/measured/children")) {
+      for (JsonNode part : scenario.path("children")) {
+        for (String outcome : List.of("succeeded", "failed", "interrupted")) {
+          long count = part.path(outcome).asLong();
+          if (part.path("kind").asText().equals("ITERATIONS") && count > 0) {
+            series.put(scenario.path("name").asText() + "/" + outcome, count);
+          }
+        }
       }
     }
     assertThat(sums(namespace, "orca.scenario", "orca.outcome")).isNotEmpty().isEqualTo(series);
@@ -184,8 +187,7 @@ class SwarmElasticsearchTest {
       inner = "{\"by\":{\"terms\":{\"field\":\"%s\"},\"aggs\":%s}}".formatted(by[i], inner);
     }
     String all =
-        "{\"whole\":{\"filter\":{\"bool\":{\"must_not\":{\"exists\":{\"field\":\"orca.step\"}}}},"
-            + "\"aggs\":%s}}";
+        "{\"whole\":{\"filter\":{\"term\":{\"orca.series.kind\":\"iteration\"}},\"aggs\":%s}}";
     JsonNode answer =
         node.api().aggregate("metrics-orca.series-" + namespace, all.formatted(inner));
     Map<String, Long> sums = new TreeMap<>();

@@ -115,14 +115,16 @@ class VerdictTest {
   }
 
   @Test
-  void doesNotFailUsersWhoLoopForEver() throws Exception {
+  void failsUsersWhoLoopForEver() throws Exception {
     int exit =
         run(
-            "users(2).hold(ofSeconds(2)).grace(ZERO)",
+            "users(3).hold(ofSeconds(2)).grace(ZERO)",
             "while (true) { it.step(\"call\", () -> {}); it.pause(ofMillis(100)); }",
             ".threshold(errorRate().below(0.01))");
 
-    assertThat(exit).isZero();
-    assertThat(console.out()).startsWith("PASSED").contains("interrupted 2");
+    assertThat(exit).isEqualTo(99);
+    assertThat(console.out())
+        .startsWith("FAILED")
+        .contains("interrupted 3", "while (it.isActive())");
   }
 }

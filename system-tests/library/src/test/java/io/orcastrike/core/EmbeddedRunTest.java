@@ -13,6 +13,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.StatsData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class EmbeddedRunTest {
       long succeeded,
       long failed,
       Map<String, Long> counters,
-      Set<String> series,
+      List<String> steps,
       Map<String, String> parameters,
       long seed) {
     static Outcome of(RunReport report) {
@@ -149,7 +149,11 @@ class EmbeddedRunTest {
           report.totals().succeeded(),
           report.totals().failed(),
           report.counters(),
-          report.series().stream().map(s -> s.key().toString()).collect(Collectors.toSet()),
+          report.measured().children().stream()
+              .flatMap(StatsData::nodes)
+              .map(each -> each.kind() + " " + each.name())
+              .sorted()
+              .toList(),
           report.info().parameters(),
           report.info().seed());
     }

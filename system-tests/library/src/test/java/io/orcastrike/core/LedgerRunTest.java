@@ -56,7 +56,7 @@ class LedgerRunTest {
               Script.step(it);
               body.run(it);
             })
-        .threshold(errorRate().atMost(1));
+        .threshold(errorRate().scenario("buy").atMost(1));
   }
 
   private static RunReport run(Plan.Builder plan) throws Exception {

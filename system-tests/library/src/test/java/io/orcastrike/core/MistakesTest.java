@@ -191,7 +191,7 @@ class MistakesTest {
                   it.count("errors", 1);
                 })
             .scenario("buy", it -> it.recordRequest("pay", Duration.ZERO))
-            .threshold(p95("browse").step("pay").below(LONG))
+            .threshold(p95().scenario("browse").step("pay").below(LONG))
             .threshold(p95().step("catalogue").below(LONG))
             .threshold(checkRate("catalog").above(0.9))
             .threshold(counter("error").below(1))
@@ -206,8 +206,8 @@ class MistakesTest {
                 + " connect\")",
             "check \"catalog\" was not recorded (checks: \"ok\")",
             "counter \"error\" was not recorded (counters: \"errors\")",
-            "distribution \"buy\" was not recorded (distributions: none); for the scenario's time,"
-                + " give the limit in ms or s");
+            "distribution \"buy\" was not recorded (distributions: none); for a scenario's time,"
+                + " write \"scenario\" before its name, and give the limit in ms or s");
 
     assertThat(run.start().await().thresholds())
         .map(ThresholdResult::explanation)

@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.LoadTest;
@@ -15,9 +16,13 @@ import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,7 +53,10 @@ class RequestLogTest {
     List<String> lines =
         Files.readAllLines(
             folder.resolve("requests-" + report.info().runId() + "-" + drone + ".csv"));
-    assertThat(lines.getFirst()).startsWith("timeStamp,elapsed,label,responseCode,");
+    assertThat(lines.getFirst())
+        .startsWith("timeStamp,elapsed,label,responseCode,")
+        .as("JMeter accepts other columns only in quotes")
+        .endsWith(",Connect,\"scenario\",\"iteration\",\"group\",\"warmUp\"");
     return lines.subList(1, lines.size());
   }
 
@@ -69,8 +77,63 @@ class RequestLogTest {
         .allMatch(rows -> rows.size() == 2)
         .flatMap(rows -> rows)
         .map(
-            row -> row.toString().replaceFirst("^\\d{13},(.*),,,drone-.-buyers 1-.,,true,.*", "$1"))
-        .containsExactlyInAnyOrder("12,item 0", "12,item 1", "12,item 2", "12,item 3");
+            row ->
+                row.toString()
+                    .replaceFirst("^\\d{13},(.*),,,drone-.-buyers 1-.,,true,.*,buy,", "$1,"))
+        .containsExactlyInAnyOrder(
+            "12,item 0,buyers:0,group,false",
+            "12,item 1,buyers:1,group,false",
+            "12,item 2,buyers:2,group,false",
+            "12,item 3,buyers:3,group,false");
+  }
+
+  @Test
+  void logsRequestsWithoutNamesAndKindsOfFailure() throws Exception {
+    List<Scenario> bodies =
+        List.of(
+            it -> {},
+            it -> {
+              it.step("look", () -> {});
+              it.require("found", false);
+            },
+            it ->
+                it.step(
+                    "wait",
+                    () -> {
+                      throw new SocketTimeoutException();
+                    }),
+            it ->
+                it.step(
+                    "open",
+                    () -> {
+                      throw new SocketException("Too many open files");
+                    }));
+
+    RunReport report =
+        run(4, it -> bodies.get((int) it.number()).run(it)).requestLog(folder).start().await();
+
+    assertThat(rows(report, 1))
+        .map(row -> row.split(",", -1))
+        .map(row -> String.join(",", row[2], row[4], row[7]))
+        .containsExactlyInAnyOrder(
+            "(iteration),,true",
+            "look,,true",
+            "(not timed),,false",
+            "wait,timeout,false",
+            "open,interrupted,false");
+  }
+
+  @Test
+  void rowEndsWithItsRequestEvenIfThatIsOlderThanItsIteration() throws Exception {
+    RunReport report =
+        run(1, it -> it.recordRequest("job", Duration.ofHours(1)))
+            .requestLog(folder)
+            .start()
+            .await();
+
+    String[] row = rows(report, 1).getFirst().split(",", -1);
+    assertThat(Instant.ofEpochMilli(Long.parseLong(row[0]) + Long.parseLong(row[1])))
+        .isCloseTo(report.info().startedAt(), within(1, ChronoUnit.MINUTES));
   }
 
   @Test
@@ -95,18 +158,14 @@ class RequestLogTest {
   void masksAndQuotesFields() throws Exception {
     RequestDetails details =
         new RequestDetails(
-            "http://shop/?key=open-sesame",
-            "503",
-            3,
-            7,
-            Duration.ofMillis(2),
-            Duration.ofMillis(5));
+            "http://shop/?key=open-sesame", Duration.ofMillis(2), Duration.ofMillis(5));
     Scenario body =
         it ->
             it.step(
                 "say \"open-sesame\"",
                 () -> {
                   it.forClient().describe(() -> details);
+                  it.forClient().responded("503", 3, 7);
                   throw new IOException("no,\nopen-sesame");
                 });
 
@@ -116,7 +175,7 @@ class RequestLogTest {
         .singleElement()
         .asString()
         .contains(",\"say \"\"***\"\"\",503,,", ",false,\"IOException: no, ***\",7,3,")
-        .endsWith(",http://shop/?key=***,5,0,2");
+        .endsWith(",http://shop/?key=***,5,0,2,buy,buyers:0,,false");
   }
 
   @ParameterizedTest
@@ -139,8 +198,14 @@ class RequestLogTest {
           a-b=c       | a-b=c
           """)
   void escapesFormulasInWhatAClientReports(String text, String written) throws Exception {
-    RequestDetails details = new RequestDetails(text, text);
-    Scenario body = it -> it.step("look", () -> it.forClient().describe(() -> details));
+    Scenario body =
+        it ->
+            it.step(
+                "look",
+                () -> {
+                  it.forClient().describe(() -> new RequestDetails(text));
+                  it.forClient().responded(text, 0, 0);
+                });
 
     RunReport report = run(1, body).requestLog(folder).start().await();
 
@@ -148,7 +213,7 @@ class RequestLogTest {
         .singleElement()
         .asString()
         .contains(",look," + written + ",,")
-        .endsWith("," + written + ",0,0,0");
+        .endsWith("," + written + ",0,0,0,buy,buyers:0,,false");
   }
 
   @Test

@@ -19,8 +19,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -76,10 +75,7 @@ class BadInputTest {
     assertThat(report).hasError("no response in the time allowed after the load");
     assertThat(report).failed().isEqualTo(50);
     assertThat(report.elapsed()).isBetween(Duration.ofMillis(1_500), Duration.ofSeconds(4));
-    Distribution cut =
-        report.series().stream()
-            .map(SeriesStats::response)
-            .reduce(Distribution.EMPTY, Distribution::plus);
+    Distribution cut = report.measured().failureTimes();
     assertThat(cut.min().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_000_000);
     assertThat(cut.max().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
   }
@@ -122,12 +118,11 @@ class BadInputTest {
 
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
-    List<SeriesStats> steps =
-        report.series().stream().filter(series -> series.key().isRequestOrGroup()).toList();
+    List<Stats> steps = report.measured().requests();
     assertThat(report).passed().isBalanced().hasNoErrors().hasWarning("step names");
     assertThat(steps).hasSizeLessThanOrEqualTo(201);
-    assertThat(steps.stream().mapToLong(SeriesStats::count).sum()).isEqualTo(1_000_000);
-    assertThat(report).step(SeriesKey.OTHER).count().isGreaterThan(900_000);
+    assertThat(steps.stream().mapToLong(Stats::count).sum()).isEqualTo(1_000_000);
+    assertThat(report).step(Stats.OTHER).count().isGreaterThan(900_000);
   }
 
   @Test

@@ -11,15 +11,12 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A journey with groups that outlasts its load, against the counts of two servers. */
 @Timeout(60)
 class JourneyTest {
-  private static final int VISITORS = 20;
+  private static final long VISITORS = 20;
 
   private final StubServer shop = StubServer.start(StubScript.after(Duration.ZERO));
   private final StubServer bank = StubServer.start(JourneyTest::refuseEveryFourth);
@@ -60,26 +57,23 @@ class JourneyTest {
     assertThat(shop.requests()).isEqualTo(3 * VISITORS);
     assertThat(bank.requests()).isEqualTo(VISITORS);
     long served = shop.requests() + bank.requests();
-    for (Kind kind : new Kind[] {Kind.REQUEST, Kind.ALL_REQUESTS}) {
-      assertThat(count(report, key -> key.kind() == kind)).isEqualTo(served);
-      assertThat(count(report, key -> key.kind() == kind && isFailed(key)))
-          .isEqualTo(bank.requests() / 4);
-    }
-    assertThat(count(report, key -> key.kind() == Kind.GROUP)).isEqualTo(2 * VISITORS);
-    assertThat(report.series().stream().map(SeriesStats::key).filter(SeriesKey::isRequestOrGroup))
-        .filteredOn(key -> !isFailed(key))
-        .extracting(SeriesKey::kind, SeriesKey::parent, SeriesKey::step)
+    Stats measured = report.measured();
+    assertThat(measured.count()).isEqualTo(served);
+    assertThat(measured.failed()).isEqualTo(bank.requests() / 4);
+    assertThat(measured.scenario("buy").children())
+        .extracting(Stats::kind, Stats::name, Stats::count, Stats::failed)
         .containsExactly(
-            tuple(Kind.GROUP, "", "browse"),
-            tuple(Kind.REQUEST, "browse", "home"),
-            tuple(Kind.REQUEST, "browse", "Shop > Item"),
-            tuple(Kind.GROUP, "", "check out"),
-            tuple(Kind.REQUEST, "check out", "cart"),
-            tuple(Kind.REQUEST, "check out", "pay"));
-    assertThat(report.series())
-        .filteredOn(series -> series.key().parent().equals("check out"))
+            tuple(Kind.ITERATIONS, "", VISITORS, 0L),
+            tuple(Kind.GROUP, "browse", VISITORS, 0L),
+            tuple(Kind.GROUP, "check out", VISITORS, VISITORS / 4));
+    assertThat(measured.step("browse").children())
+        .extracting(Stats::kind, Stats::name)
+        .containsExactly(tuple(Kind.REQUEST, "home"), tuple(Kind.REQUEST, "Shop > Item"));
+    assertThat(measured.step("check out").children())
         .as("steps that are reached only after the load")
-        .allMatch(series -> series.duringLoad() == 0);
+        .extracting(Stats::kind, Stats::name, Stats::afterLoad)
+        .containsExactly(
+            tuple(Kind.REQUEST, "cart", VISITORS), tuple(Kind.REQUEST, "pay", VISITORS));
     assertThat(report.totals().succeeded()).isEqualTo(VISITORS);
     assertThat(report).isBalanced().hasVerdict(Verdict.FAILED).hasReason("errorRate");
   }
@@ -107,16 +101,5 @@ class JourneyTest {
   private static StubScript.Reply refuseEveryFourth(long number, Duration elapsed) {
     return new StubScript.Reply(
         Duration.ZERO, number % 4 == 0 ? StubScript.Kind.FAILURE : StubScript.Kind.SUCCESS);
-  }
-
-  private static boolean isFailed(SeriesKey key) {
-    return key.outcome() == IterationOutcome.FAILED;
-  }
-
-  private static long count(RunReport report, Predicate<SeriesKey> which) {
-    return report.series().stream()
-        .filter(series -> which.test(series.key()))
-        .mapToLong(SeriesStats::count)
-        .sum();
   }
 }

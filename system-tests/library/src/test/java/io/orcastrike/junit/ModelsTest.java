@@ -15,9 +15,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,15 +132,10 @@ class ModelsTest {
 
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(report).started().isEqualTo(300);
-    assertThat(report).iterations().count().isEqualTo(200);
-    assertThat(report).iterations().max().isBetween(Duration.ofMillis(10), Duration.ofMillis(11));
-    var shown = new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, true);
-    assertThat(report.find(shown))
-        .hasValueSatisfying(
-            series -> {
-              assertThat(series.count()).isEqualTo(100);
-              assertThat(series.response().countFrom(500_000)).isEqualTo(100);
-            });
+    assertThat(report).step("get").count().isEqualTo(200);
+    assertThat(report).step("get").max().isBetween(Duration.ofMillis(10), Duration.ofMillis(11));
+    assertThat(report.warmUp().count()).isEqualTo(100);
+    assertThat(report.warmUp().times().countFrom(500_000)).isEqualTo(100);
   }
 
   @Test

@@ -9,9 +9,7 @@ import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -75,14 +73,12 @@ class StallTest {
       assertThat(report).dropped().isZero();
       assertThat(report).planned().isEqualTo(RATE * SECONDS).isEqualTo(log.size());
       assertArrivalsGoOn(log);
-      Distribution response = response(report);
-      assertThat(response.percentile(95).orElseThrow() / 1e6).as("p95, s").isBetween(0.98, 1.25);
-      assertThat(response.percentile(99).orElseThrow() / 1e6)
+      Distribution times = report.measured().times();
+      assertThat(times.percentile(95).orElseThrow() / 1e6).as("p95, s").isBetween(0.98, 1.25);
+      assertThat(times.percentile(99).orElseThrow() / 1e6)
           .as("p99, s")
           .isCloseTo(1.8, withinPercentage(2));
-      assertThat(response.max().orElseThrow() / 1e6)
-          .as("max, s")
-          .isCloseTo(2.0, withinPercentage(2));
+      assertThat(times.max().orElseThrow() / 1e6).as("max, s").isCloseTo(2.0, withinPercentage(2));
       assertThat(report).iterations().p50().isLessThan(Duration.ofMillis(5));
     }
   }
@@ -110,24 +106,17 @@ class StallTest {
     return List.copyOf(counts.values());
   }
 
-  private static Distribution response(RunReport report) {
-    return report
-        .find(new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, false))
-        .orElseThrow()
-        .response();
-  }
-
   private static void publish(RunReport report, List<StubServer.Request> log) {
-    Distribution response = response(report);
+    Distribution times = report.measured().times();
     Figures.state(
-        "response, ms",
+        "times, ms",
         String.format(
             Locale.ROOT,
             "p50 %.2f, p95 %.1f, p99 %.1f, max %.1f",
-            response.percentile(50).orElseThrow() / 1e3,
-            response.percentile(95).orElseThrow() / 1e3,
-            response.percentile(99).orElseThrow() / 1e3,
-            response.max().orElseThrow() / 1e3));
+            times.percentile(50).orElseThrow() / 1e3,
+            times.percentile(95).orElseThrow() / 1e3,
+            times.percentile(99).orElseThrow() / 1e3,
+            times.max().orElseThrow() / 1e3));
     Figures.state("arrivals by second at the server", arrivalsBySecond(log).toString());
     report
         .drones()

@@ -93,7 +93,7 @@ class TrustTest {
         Plan.named("burning")
             .load("load", Truth.rate(150 * processors, Duration.ofSeconds(2)))
             .scenario("burn", it -> burn(Duration.ofMillis(10)))
-            .threshold(p95("burn").below(Duration.ofMillis(250)))
+            .threshold(p95().below(Duration.ofMillis(250)))
             .build();
 
     RunReport report = LoadTestRunner.run(Truth.run(plan));
@@ -104,7 +104,7 @@ class TrustTest {
         .isBalanced();
     assertThat(report.thresholds().getFirst())
         .extracting(ThresholdResult::expression, ThresholdResult::state)
-        .containsExactly("p95(burn) < 250 ms", ThresholdResult.State.UNDECIDED);
+        .containsExactly("p95 < 250 ms", ThresholdResult.State.UNDECIDED);
   }
 
   @Test
@@ -113,7 +113,7 @@ class TrustTest {
         Plan.named("late")
             .load("load", Truth.rate(200, Duration.ofSeconds(2)))
             .scenario("nothing", it -> {})
-            .threshold(p95("nothing").below(Duration.ofMillis(100)))
+            .threshold(p95().below(Duration.ofMillis(100)))
             .build();
     Lockstep lockstep = new Lockstep();
     Orca.Builder late = lockstep.builder(plan).clock(new LateClock(lockstep.clock()));
@@ -122,7 +122,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("threshold undecided: p95(nothing)")
+        .hasReason("threshold undecided: p95")
         .hasReason("generator lag could explain it");
     assertThat(report).isBalanced().started().isEqualTo(400);
     assertThat(report.thresholds().getFirst())

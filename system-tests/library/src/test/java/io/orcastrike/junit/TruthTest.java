@@ -10,9 +10,7 @@ import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +64,7 @@ class TruthTest {
   }
 
   private void call(Iteration it, StubClient client) throws Exception {
+    it.step("start", () -> {}); // an arrival's first request would also include a late start
     long begin = clock.nanos();
     it.step("get", client::call);
     aroundSteps.add(clock.nanos() - begin);
@@ -73,11 +72,7 @@ class TruthTest {
 
   private void compare(RunReport report, long[] server, long[] client) {
     long[] around = aroundSteps.stream().mapToLong(Long::longValue).sorted().toArray();
-    Distribution orca =
-        report
-            .find(new SeriesKey("load", "call", "get", IterationOutcome.SUCCEEDED, false))
-            .orElseThrow()
-            .judged();
+    Distribution orca = report.measured().step("get").times();
     for (int percent = 1; percent <= 100; percent++) {
       double inside = Truth.micros(client, percent);
       double outside = Truth.micros(around, percent);

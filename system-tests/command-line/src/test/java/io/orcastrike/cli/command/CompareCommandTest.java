@@ -43,7 +43,7 @@ class CompareCommandTest {
             "browse is slower: p",
             "browse / step 0 is slower: p",
             "too few runs",
-            "latency in ms  p50 before  after  p95 before  after",
+            "latency in ms        p50 before  after  p95 before  after",
             "smallest detectable changes: errors ",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb")
@@ -61,7 +61,7 @@ class CompareCommandTest {
     assertThat(console.run("compare", "a", "fast")).isZero();
     assertThat(console.out())
         .startsWith("BETTER  shop")
-        .contains("series  -       browse / step 1");
+        .contains("scenario or step  -       browse / step 1");
   }
 
   @Test
@@ -96,17 +96,17 @@ class CompareCommandTest {
   void printsExactlyOneJsonDocument() throws Exception {
     assertThat(console.run("compare", "a", "slow", "--json")).isEqualTo(99);
     JsonNode json = new ObjectMapper().readTree(console.out());
-    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/1");
+    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/2");
     assertThat(json.at("/outcome").asText()).isEqualTo("WORSE");
     assertThat(json.at("/exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/before/runId").asText()).startsWith("000-");
     assertThat(json.at("/reasons/0").asText()).startsWith("browse is slower: p");
     assertThat(json.at("/smallest").asText()).contains("p95 ");
-    assertThat(json.at("/changes")).hasSize(10);
-    assertThat(json.at("/changes/3/figure").asText()).isEqualTo("p50");
-    assertThat(json.at("/changes/3/kind").asText()).isEqualTo("LATENCY");
-    assertThat(json.at("/changes/3/outcome").asText()).isEqualTo("WORSE");
-    assertThat(json.at("/changes/3/smallest").asDouble()).isBetween(0.1, 0.2);
+    assertThat(json.at("/changes")).hasSize(15);
+    assertThat(json.at("/changes/2/figure").asText()).isEqualTo("p50");
+    assertThat(json.at("/changes/2/kind").asText()).isEqualTo("LATENCY");
+    assertThat(json.at("/changes/2/outcome").asText()).isEqualTo("WORSE");
+    assertThat(json.at("/changes/2/smallest").asDouble()).isBetween(0.1, 0.2);
     assertThat(json.at("/setUp/0/what").asText()).isEqualTo("file Shop.java");
   }
 

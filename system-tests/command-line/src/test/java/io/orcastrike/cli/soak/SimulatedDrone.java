@@ -1,14 +1,12 @@
 package io.orcastrike.cli.soak;
 
-import static io.orcastrike.result.IterationOutcome.FAILED;
-import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
-
 import com.example.SoakPlan;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.ErrorReader;
@@ -84,15 +82,19 @@ final class SimulatedDrone {
           (long) (15e6 * Math.exp(0.7 * random.nextGaussian())) + (total == 0 ? stalled : 0);
       previous = scenario.step(null, step, previous);
       scenario.recordRequest(
-          previous, new ScenarioRecorder.Call(SUCCEEDED, Math.max(0, at - took), at, took), 0);
+          previous, new ScenarioRecorder.Call(null, Math.max(0, at - took), at, took), Reply.NONE);
       total += took;
     }
-    boolean fails = number % FAIL_EVERY == FAIL_EVERY - 1;
-    if (fails) {
-      scenario.error(
-          null, new IOException("order " + number + " was rejected"), "", number, number);
+    Throwable failure =
+        number % FAIL_EVERY == FAIL_EVERY - 1
+            ? new IOException("order " + number + " was rejected")
+            : null;
+    ScenarioRecorder.Call iteration = new ScenarioRecorder.Call(failure, at - total, at, total);
+    if (failure != null) {
+      scenario.error(null, failure, "", number, number);
+      scenario.recordUntimed(iteration, false);
     }
-    scenario.ended(fails ? FAILED : SUCCEEDED, false, at, total, total, 0);
+    scenario.ended(iteration, false, 0);
     if (number % SoakPlan.WRITE_EVERY == 0) {
       WriteRecorder.Log orders = recorder.writes().log("orders");
       orders.end(orders.attempt(recorder.second(at)), true, false);

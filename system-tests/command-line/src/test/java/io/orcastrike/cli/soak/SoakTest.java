@@ -81,7 +81,7 @@ class SoakTest {
   private static void assertShowsStall(RunReport report, int stall) {
     int end = stall + SoakRun.STALL_SECONDS;
     assertThat(report.timeline())
-        .filteredOn(interval -> interval.response().max().orElse(0) >= 5_000_000)
+        .filteredOn(interval -> interval.iterationTimes().max().orElse(0) >= 5_000_000)
         .singleElement()
         .matches(interval -> interval.fromSecond() <= end && end < interval.toSecond());
     assertThat(report.findings().getFirst().text()).contains("paused for garbage collection");

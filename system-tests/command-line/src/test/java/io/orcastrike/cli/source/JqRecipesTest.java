@@ -13,18 +13,16 @@ import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesKey.Kind;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
-import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +63,10 @@ class JqRecipesTest {
   void passesOnlyIfStepsWereMeasuredAndFast() throws Exception {
     jq(2, passed(step(millis(120))), 0);
     jq(2, passed(step(millis(120)), step(millis(600))), 1);
-    jq(2, passed(step(millis(120)), step(Kind.PHASE, "pay", "pay > connect", millis(600))), 0);
-    jq(2, passed(step(millis(120)), step(Kind.GROUP, "", "buy", millis(600))), 0);
+    jq(2, passed(step(millis(120)), step(Kind.PHASE, "pay > connect", millis(600))), 0);
+    jq(2, passed(step(millis(120)), step(Kind.GROUP, "buy", millis(600))), 0);
+    Stats group = StatsData.builder(Kind.GROUP, "buy").children(List.of(step(millis(600)))).build();
+    jq(2, passed(step(millis(120)), group), 1);
     jq(2, passed(step(Distribution.EMPTY)), 1);
     jq(2, passed(), 1);
     jq(2, SampleReports.neverBegan(), 1);
@@ -151,18 +151,18 @@ class JqRecipesTest {
     return RunReportData.toBuilder(SampleReports.passed());
   }
 
-  private static RunReport passed(SeriesStats... series) {
-    return report().series(List.of(series)).build();
+  private static RunReport passed(Stats... steps) {
+    return report()
+        .measured(StatsData.run(List.of(StatsData.scenario("buy", List.of(steps)))))
+        .build();
   }
 
-  private static SeriesStats step(Distribution times) {
-    return step(Kind.REQUEST, "", "pay", times);
+  private static Stats step(Distribution times) {
+    return step(Kind.REQUEST, "pay", times);
   }
 
-  private static SeriesStats step(Kind kind, String parent, String name, Distribution times) {
-    SeriesKey key =
-        new SeriesKey("buyers", "buy", kind, parent, name, IterationOutcome.SUCCEEDED, false);
-    return new SeriesStatsData(key, Distribution.EMPTY, times, 0);
+  private static Stats step(Kind kind, String name, Distribution times) {
+    return StatsData.builder(kind, name).succeeded(times.count()).times(times).build();
   }
 
   private static Distribution millis(long time) {

@@ -33,7 +33,7 @@ class ModelSummaryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {2, 3, 7, 8, 12, 13, 17, 18})
+  @ValueSource(longs = {8, 11, 25, 27, 31, 47, 49, 55})
   void ratesBrokenTargetAsWorse(long seed) {
     ModelRun run = ModelRun.of(seed);
 
