@@ -19,18 +19,21 @@ public final class KeycloakTest implements LoadTest {
   public Plan plan(Parameters parameters) {
     double rate = parameters.number("rate", 5);
     return Plan.named("keycloak")
-        .load("users", arrivalRate(perSecond(1)).rampTo(perSecond(rate), ofSeconds(10)).hold(ofSeconds(20)))
+        .load(
+            "users",
+            arrivalRate(perSecond(1)).rampTo(perSecond(rate), ofSeconds(10)).hold(ofSeconds(20)))
         .scenario("session", this::session)
         .feed(users)
-        .threshold(p95().allRequests().below(ofMillis(500)))
-        .threshold(p95("session").step("log in").below(ofMillis(500)))
+        .threshold(p95().below(ofMillis(500)))
+        .threshold(p95().scenario("session").step("log in").below(ofMillis(500)))
         .build();
   }
 
   @Override
   public void prepare(DroneContext drone) {
     String server = drone.parameters().text("server", "http://localhost:8180");
-    http = Http.to(server + "/realms/shop/protocol/openid-connect").connectionsPerUser(6).open(drone);
+    http =
+        Http.to(server + "/realms/shop/protocol/openid-connect").connectionsPerUser(6).open(drone);
     password = drone.parameters().secret("password");
   }
 
@@ -38,25 +41,49 @@ public final class KeycloakTest implements LoadTest {
     HttpUser user = http.user(it);
     Page login =
         user.step("login page")
-            .query("client_id", "shop").query("redirect_uri", BACK)
-            .query("response_type", "code").query("scope", "openid")
-            .get("/auth").page();
+            .query("client_id", "shop")
+            .query("redirect_uri", BACK)
+            .query("response_type", "code")
+            .query("scope", "openid")
+            .get("/auth")
+            .page();
     it.pause(ofSeconds(1));
     String code =
-        user.step("log in").redirects(0)
-            .submit(login.form("form").with("username", it.row(users).text("name")).with("password", password))
+        user.step("log in")
+            .redirects(0)
+            .submit(
+                login
+                    .form("form")
+                    .with("username", it.row(users).text("name"))
+                    .with("password", password))
             .parameter("code");
     Response tokens =
         user.step("code")
-            .form("client_id", "shop", "grant_type", "authorization_code", "code", code, "redirect_uri", BACK)
+            .form(
+                "client_id",
+                "shop",
+                "grant_type",
+                "authorization_code",
+                "code",
+                code,
+                "redirect_uri",
+                BACK)
             .post("/token");
     user.step("userinfo").bearer(tokens.json("/access_token", String.class)).get("/userinfo");
     it.pause(ofSeconds(1));
     Response renewed =
         user.step("refresh")
-            .form("client_id", "shop", "grant_type", "refresh_token", "refresh_token", refreshToken(tokens))
+            .form(
+                "client_id",
+                "shop",
+                "grant_type",
+                "refresh_token",
+                "refresh_token",
+                refreshToken(tokens))
             .post("/token");
-    user.step("log out").form("client_id", "shop", "refresh_token", refreshToken(renewed)).post("/logout");
+    user.step("log out")
+        .form("client_id", "shop", "refresh_token", refreshToken(renewed))
+        .post("/logout");
   }
 
   private static String refreshToken(Response tokens) {

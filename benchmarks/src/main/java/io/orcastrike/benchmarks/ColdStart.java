@@ -11,10 +11,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -95,8 +92,7 @@ public final class ColdStart {
 
   private static Distribution orca(LoadTest test) throws Exception {
     RunReport report = Orca.test(() -> test).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start().await();
-    SeriesKey key = new SeriesKey("load", "scenario", "", IterationOutcome.SUCCEEDED, false);
-    return report.find(key).map(SeriesStats::response).orElse(Distribution.EMPTY);
+    return report.measured().iterations().times();
   }
 
   private static Distribution unwarmed(int rate, Iteration.Action call) throws Exception {
@@ -109,7 +105,7 @@ public final class ColdStart {
         snapshot ->
             snapshot.series().stream()
                 .filter(series -> series.key().isIteration())
-                .forEach(series -> times.add(series.response())));
+                .forEach(series -> times.add(series.times())));
     return times.build();
   }
 

@@ -3,7 +3,6 @@ package io.orcastrike.benchmarks;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.IterationOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -35,10 +34,10 @@ final class RecordedSecond {
       for (String step : steps) {
         scenario.recordGroup(
             scenario.step(null, step, null),
-            new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, from + i, from + i, nanos()));
+            new ScenarioRecorder.Call(null, from + i, from + i, nanos()));
       }
       long nanos = nanos();
-      scenario.ended(IterationOutcome.SUCCEEDED, false, from + i, nanos, nanos, 0);
+      scenario.ended(new ScenarioRecorder.Call(null, from + i - nanos, from + i, nanos), false, 0);
     }
   }
 

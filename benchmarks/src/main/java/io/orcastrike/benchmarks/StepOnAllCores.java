@@ -1,9 +1,9 @@
 package io.orcastrike.benchmarks;
 
+import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.IterationOutcome;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +46,8 @@ public final class StepOnAllCores {
       long end = System.nanoTime();
       recorder.recordRequest(
           recorder.step(null, "step", null),
-          new ScenarioRecorder.Call(IterationOutcome.SUCCEEDED, begin, end, end - begin),
-          0);
+          new ScenarioRecorder.Call(null, begin, end, end - begin),
+          Reply.NONE);
     }
   }
 

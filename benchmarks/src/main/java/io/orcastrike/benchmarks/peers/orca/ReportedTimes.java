@@ -14,33 +14,20 @@ public final class ReportedTimes {
     JsonNode result = new ObjectMapper().readTree(Path.of(arguments[0]).toFile());
     boolean hasWarmUp = arguments[1].equals("constant") || arguments[1].startsWith("users-");
     if (hasWarmUp) {
-      print("cold", result, true);
+      print("cold", result.get("warmUp"));
     }
-    print(hasWarmUp ? "warm" : "all", result, false);
+    print(hasWarmUp ? "warm" : "all", result.get("measured"));
   }
 
-  private static void print(String part, JsonNode result, boolean warmUp) {
-    long errors = 0;
-    for (JsonNode series : result.get("series")) {
-      if (series.at("/key/kind").asText().equals("ALL_REQUESTS")
-          && series.at("/key/warmUp").asBoolean() == warmUp) {
-        if (series.at("/key/outcome").asText().equals("SUCCEEDED")) {
-          print(part, series);
-        } else {
-          errors += series.at("/serviceMs/count").asLong();
-        }
+  private static void print(String part, JsonNode requests) {
+    long succeeded = requests.get("succeeded").asLong();
+    if (succeeded > 0) {
+      System.out.println(part + " requests " + succeeded);
+      for (String figure : new String[] {"p50", "p95", "p99", "max"}) {
+        System.out.println(
+            part + " " + figure + " " + requests.get("timesMs").get(figure).asDouble());
       }
     }
-    System.out.println(part + " errors " + errors);
-  }
-
-  private static void print(String part, JsonNode succeeded) {
-    // Looping users have no due times, so no response time.
-    JsonNode times =
-        succeeded.get(succeeded.at("/responseMs/count").asLong() > 0 ? "responseMs" : "serviceMs");
-    System.out.println(part + " requests " + succeeded.at("/serviceMs/count").asLong());
-    for (String figure : new String[] {"p50", "p95", "p99", "max"}) {
-      System.out.println(part + " " + figure + " " + times.get(figure).asDouble());
-    }
+    System.out.println(part + " errors " + (requests.get("count").asLong() - succeeded));
   }
 }

@@ -1,13 +1,12 @@
 package io.orcastrike.samples.chat;
 
-import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -17,7 +16,7 @@ final class ChatText {
   private static final int MAX_LINES = 5;
 
   /** Chats cut off what is longer, or refuse it; names and reasons come from others. */
-  private static final int MAX_CHARACTERS = 200;
+  private static final int MAX_CHARACTERS = 500;
 
   private ChatText() {}
 
@@ -28,8 +27,11 @@ final class ChatText {
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
     add(lines, "", report.reasons().stream().map(Notice::toString).toList());
     add(lines, "failed: ", failedThresholds(report));
-    lines.add(requests(report) + facts(report.totals()));
-    SeriesStats.slowest(report.series(), 1).forEach(series -> lines.add(slowest(series)));
+    lines.add(facts(report.measured(), report.totals()));
+    report.measured().requests().stream()
+        .filter(request -> request.p99().isPresent())
+        .max(Comparator.comparing(request -> request.p99().orElseThrow()))
+        .ifPresent(request -> lines.add(slowest(request)));
     lines.add("run " + plain(report.info().runId()));
     return lines.toString();
   }
@@ -57,31 +59,19 @@ final class ChatText {
     }
   }
 
-  /** A test without steps has no requests. */
-  private static String requests(RunReport report) {
-    long all = 0;
-    long failed = 0;
-    for (SeriesStats series : report.series()) {
-      if (series.key().kind() == SeriesKey.Kind.ALL_REQUESTS && !series.key().warmUp()) {
-        all += series.count();
-        failed += series.key().outcome() == IterationOutcome.FAILED ? series.count() : 0;
-      }
-    }
-    return all == 0 ? "" : "%s requests, %s failed; ".formatted(all, failed);
+  private static String facts(Stats requests, Totals totals) {
+    return "%s requests, %s failed; %s iterations, %s failed, %s dropped"
+        .formatted(
+            requests.count(),
+            requests.failed(),
+            totals.succeeded() + totals.failed(),
+            totals.failed(),
+            totals.dropped().total());
   }
 
-  private static String facts(Totals totals) {
-    return "%s iterations, %s failed, %s dropped"
-        .formatted(totals.succeeded() + totals.failed(), totals.failed(), totals.dropped().total());
-  }
-
-  private static String slowest(SeriesStats series) {
-    String place = series.key().scenario();
-    if (!series.key().isIteration()) {
-      place += " / " + series.key().step();
-    }
-    double millis = series.judged().percentile(99).orElseThrow() / 1_000.0;
-    return String.format(Locale.ROOT, "slowest: %s, p99 %.1f ms", plain(place), millis);
+  private static String slowest(Stats request) {
+    double millis = request.p99().orElseThrow().toNanos() / 1e6;
+    return String.format(Locale.ROOT, "slowest: %s, p99 %.1f ms", plain(request.name()), millis);
   }
 
   /** In a chat, brackets and at-signs would call people, and line breaks make it long. */

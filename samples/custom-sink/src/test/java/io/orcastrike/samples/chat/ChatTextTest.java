@@ -31,13 +31,16 @@ class ChatTextTest {
             .failed("buy", 1, "status 503")
             .step("buy", "search", 100, Duration.ofMillis(1))
             .step("buy", "pay", 99, Duration.ofMillis(2))
-            .threshold(Threshold.parse("p95(buy) < 800 ms"), 900)
+            .threshold(Threshold.parse("p95(scenario buy) < 800 ms"), 900)
             .threshold(Threshold.parse("errorRate < 5%"), 0.01)
             .verdict(Verdict.FAILED)
             .build();
 
     assertThat(ChatText.of(report))
-        .contains("failed: p95(buy)", "100 iterations, 1 failed", "slowest: buy / pay, p99 2.0 ms")
+        .contains(
+            "failed: p95(scenario buy)",
+            "200 requests, 1 failed; 100 iterations, 1 failed",
+            "slowest: pay, p99 2.0 ms")
         .doesNotContain("errorRate");
   }
 

@@ -54,9 +54,9 @@ public final class BoxOfficeTest implements LoadTest {
     }
     return plan.load("managers", arrivalRate(perSecond(5)).hold(duration).grace(ofSeconds(2)))
         .scenario("export", it -> user(it).step("export").get("/sales.csv"))
-        .threshold(p95("browse").includingFailures().below(ofMillis(300)))
-        .threshold(p95("buy").includingFailures().below(ofMillis(300)))
-        .threshold(p95("export").includingFailures().below(ofSeconds(5)))
+        .threshold(p95().scenario("browse").includingFailures().below(ofMillis(300)))
+        .threshold(p95().scenario("buy").includingFailures().below(ofMillis(300)))
+        .threshold(p95().scenario("export").includingFailures().below(ofSeconds(5)))
         .build();
   }
 

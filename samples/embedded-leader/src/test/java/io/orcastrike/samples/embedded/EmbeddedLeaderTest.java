@@ -71,7 +71,7 @@ class EmbeddedLeaderTest {
     assertThat(running.get("state").asText()).isEqualTo("RUNNING");
     assertThat(running.get("planned").asText()).isEqualTo("PT10M");
     assertThat(running.get("drones")).hasSize(2);
-    assertThat(running.get("series").findValuesAsText("step")).contains("say");
+    assertThat(running.get("measured").findValuesAsText("name")).contains("say");
 
     HttpResponse<String> steered =
         application.post("/runs/" + id + "/steer", "{\"command\": \"rate 2\"}");

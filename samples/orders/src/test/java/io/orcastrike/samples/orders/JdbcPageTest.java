@@ -6,7 +6,6 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesStats;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -100,9 +99,6 @@ class JdbcPageTest {
   }
 
   private static Distribution times(RunReport report, String step) {
-    return report.series().stream()
-        .filter(series -> series.key().step().equals(step))
-        .map(SeriesStats::service)
-        .reduce(Distribution.EMPTY, Distribution::plus);
+    return report.measured().step(step).times().plus(report.warmUp().step(step).times());
   }
 }

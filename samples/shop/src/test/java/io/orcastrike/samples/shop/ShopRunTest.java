@@ -7,6 +7,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.junit.LoadTestRunner;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -29,17 +30,17 @@ class ShopRunTest {
     assertThat(report).isBalanced().hasNoErrors();
     assertThat(report).checkRate("has items").isEqualTo(1);
     assertThat(report).scenario("checkout").step("pay").hasNoErrors();
-    assertThat(report).scenario("export").count().isGreaterThan(30);
+    assertThat(report).scenario("export").iterations().count().isGreaterThan(30);
     assertThat(report).counter("orders").isPositive();
   }
 
   /**
-   * One shopper at a time on each drone is stuck inside, too few for p99 of service; those who
-   * could not come in show in response.
+   * One shopper at a time on each drone is stuck inside, too few to move a percentile. The wait of
+   * those who could not start is in the time of their first request.
    */
   @Test
   @Tag("machine")
-  void responseTimeIncludesStallThatServiceTimeMisses() throws Exception {
+  void timesIncludeWaitOfShoppersWhoCouldNotStart() throws Exception {
     RunReport report =
         run(
             Clock.system(),
@@ -52,10 +53,10 @@ class ShopRunTest {
                 "stallAt", "3s"));
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced().hasNoErrors();
-    assertThat(report).hasThreshold("p95(all requests) < 150 ms", State.FAILED);
-    assertThat(report).hasThreshold("p95(browse) < 250 ms", State.FAILED);
+    assertThat(report).hasThreshold("p95 < 150 ms", State.FAILED);
+    assertThat(report).hasThreshold("p95(scenario browse) < 250 ms", State.FAILED);
     assertThat(report).scenario("browse").p99().isGreaterThan(ofMillis(1_500));
-    assertThat(report).scenario("browse").service().p99().isLessThan(ofMillis(1_000));
+    assertThat(report).scenario("browse").step(Stats.WAITING).p99().isGreaterThan(ofMillis(1_000));
   }
 
   private static RunReport run(Clock clock, Map<String, String> parameters)
