@@ -52,7 +52,7 @@ record SearchSettings(
         throw new InvalidSearchException(
             Subject.THRESHOLDS,
             ("\"%s\" applies to a period of the plan's load, which a trial replaces; give the"
-                 + " search thresholds without a period")
+                    + " search thresholds without a period")
                 .formatted(threshold));
       }
       Optional<String> scenario = takenForDistribution(threshold, plan);
