@@ -49,10 +49,12 @@ final class ReportDescription {
 
   /** Lists what was measured, for when an assertion names something else. */
   static String measured(RunReport report) {
-    return String.join(", ", byName(report).keySet());
+    Map<String, Stats> named = byName(report);
+    named.values().removeIf(each -> each.kind() == Stats.Kind.ITERATIONS);
+    return String.join(", ", named.keySet());
   }
 
-  /** Returns the figures of each scenario and its steps, sorted by name. */
+  /** Returns the figures of each scenario, its iterations and its steps, sorted by name. */
   private static Map<String, Stats> byName(RunReport report) {
     Map<String, Stats> all = new TreeMap<>();
     for (Stats scenario : report.measured().children()) {
