@@ -66,7 +66,9 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
   }
 
   private static Stats whole(RunReport report, String scenario) {
-    return StatsData.run(List.of(report.warmUp(), report.measured())).scenario(scenario);
+    return StatsData.run(
+            List.of(report.warmUp().scenario(scenario), report.measured().scenario(scenario)))
+        .scenario(scenario);
   }
 
   private static double pausedSeconds(Stats iterations) {
