@@ -147,7 +147,13 @@ class LedgerRunTest {
     assertThat(orders.unexpected().orElseThrow().ids()).containsExactly(orders.prefix() + "a0-999");
     assertThat(orders.resent().orElseThrow()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons()).hasSize(3);
+    assertThat(report.reasons())
+        .extracting(Notice::kind)
+        .containsExactly(
+            Notice.Kind.THRESHOLD,
+            Notice.Kind.THRESHOLD,
+            Notice.Kind.THRESHOLD,
+            Notice.Kind.DEFAULT_THRESHOLD);
     assertThat(report.reasons().getFirst().toString())
         .startsWith(
             "threshold failed: lost(orders) was 6 (default limit 0); 6 acknowledged writes are"
@@ -240,7 +246,9 @@ class LedgerRunTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .containsExactly(
-            "threshold has no data: lost(orders) (default limit 0); no write was acknowledged");
+            "threshold has no data: lost(orders) (default limit 0); no write was acknowledged",
+            "errorRate(scenario buy) was 50% (default limit 5%): 60 of 120 requests failed, most"
+                + " often in scenario \"buy\": IOException: refused");
   }
 
   @Test
