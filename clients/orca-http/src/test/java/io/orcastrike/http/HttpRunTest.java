@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
@@ -143,8 +144,14 @@ class HttpRunTest {
       assertThat(all.step("buy").failed()).isEqualTo(4);
       assertThat(all.iterations().succeeded()).isEqualTo(4);
 
+      // Users who do nothing but make these attempts also spend most of their time in failures.
       RunReport allowed =
-          run(iterations(4), body, errorRate().below(0.7), errorRate().iterations().below(0.01));
+          run(
+              iterations(4),
+              body,
+              errorRate().below(0.7),
+              errorRate().iterations().below(0.01),
+              failedTime("load").atMost(1));
 
       assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(allowed.warnings())
