@@ -15,6 +15,12 @@ final class Installation {
   private static final Path ROOT = Checkout.root();
   private static final Path HOME = Path.of("target", "orca").toAbsolutePath();
 
+  /** Written last, since a training that was killed may leave an incomplete archive. */
+  private static final Path DONE = HOME.resolve(".done");
+
+  /** Linking and training take over a minute alone, and here share the machine with other tests. */
+  private static final long MAX_MINUTES = 8;
+
   private Installation() {}
 
   /** Returns its folder. Other JVMs that test wait until it is made. */
@@ -39,20 +45,21 @@ final class Installation {
                     "--unset=ORCA_JAVA_OPTS",
                     ROOT + "/distribution/dist",
                     "--jre",
-                    HOME.toString()));
+                    HOME.toString()),
+                MAX_MINUTES);
       }
       if (made.exitCode() != 0) {
         throw new IOException("there is no installation: " + made.output());
       }
+      Files.createFile(DONE);
     }
     return HOME;
   }
 
-  /** Tells whether it was made to its end, whichever archive the JVM makes, and of this build. */
+  /** Tells whether it was completed, and is of this build. */
   private static boolean isCurrent() throws IOException {
     Path lib = HOME.resolve("lib");
-    boolean isMade = Files.exists(lib.resolve("orca.aot")) || Files.exists(lib.resolve("orca.jsa"));
-    return isMade
+    return Files.exists(DONE)
         && isSame(ROOT.resolve("orca"), HOME.resolve("orca"))
         && isSame(jar(ROOT.resolve("distribution/target/lib"), "orca-cli"), jar(lib, "orca-cli"));
   }

@@ -16,6 +16,11 @@ final class Programs {
 
   /** Runs one, and returns what it wrote on both of its streams. */
   static Result run(List<String> command) throws IOException, InterruptedException {
+    return run(command, MAX_MINUTES);
+  }
+
+  static Result run(List<String> command, long maxMinutes)
+      throws IOException, InterruptedException {
     Path output = Files.createTempFile("orca-program", ".out");
     try {
       Process process =
@@ -23,7 +28,7 @@ final class Programs {
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
-      boolean ended = process.waitFor(MAX_MINUTES, TimeUnit.MINUTES);
+      boolean ended = process.waitFor(maxMinutes, TimeUnit.MINUTES);
       if (!ended) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly().waitFor();
@@ -31,7 +36,7 @@ final class Programs {
       String text = Files.readString(output, UTF_8);
       return ended
           ? new Result(process.exitValue(), text)
-          : new Result(-1, text + "\n(ended after %s minutes)".formatted(MAX_MINUTES));
+          : new Result(-1, text + "\n(ended after %s minutes)".formatted(maxMinutes));
     } finally {
       Files.delete(output);
     }
