@@ -40,6 +40,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs each scenario of a test once, in order, or one iteration of an earlier run again. It uses
@@ -175,6 +176,7 @@ public record DebugRun(
     List<String> warnings = new ArrayList<>(planWarnings);
     List<ThresholdResult> verified = List.of();
     Optional<String> failure = Optional.empty();
+    Set<String> read = Set.of();
     try {
       Message.Announcement announce = leader.settings().announcement(leader.setUp(() -> false), 0);
       DroneTestContext drone = prepare(asked, leader, announce);
@@ -190,6 +192,7 @@ public record DebugRun(
         }
       } finally {
         warnings.addAll(drone.cleanUp());
+        read = drone.parameters().asked();
         drone.loaded().close();
       }
       if (failure.isEmpty() && earlier.isEmpty()) {
@@ -199,6 +202,9 @@ public record DebugRun(
       failure = Optional.of(String.valueOf(e.getMessage()));
     } finally {
       leader.tearDown().ifPresent(warnings::add);
+    }
+    if (failure.isEmpty()) {
+      warnings.addAll(leader.unusedParameters(read));
     }
     return new DebugRun(results, verified, failure, warnings);
   }

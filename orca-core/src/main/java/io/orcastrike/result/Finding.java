@@ -11,7 +11,10 @@ import java.util.OptionalLong;
  */
 @Experimental
 public interface Finding {
-  /** Returns one sentence with the evidence, for people. Its wording may change. */
+  /**
+   * Returns the evidence for people, in a few lines that are separated by {@code \n}. The first
+   * names the culprit, and can stand alone. The wording may change.
+   */
   String text();
 
   /** Returns what the requests spent their time on. */

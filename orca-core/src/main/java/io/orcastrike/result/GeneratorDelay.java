@@ -3,8 +3,8 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Estimates how much of a measured time may be the drones' own delay. A late drone can only make a
@@ -53,25 +53,25 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   }
 
   /**
-   * Returns a warning for each scenario of a run where the estimated delay exceeds both 10 ms and a
-   * tenth of the 95th percentile of its requests.
+   * Returns a warning about the first scenario of a run where the estimated delay exceeds both 10
+   * ms and a tenth of the 95th percentile of its requests.
    *
-   * @param maxLag delays up to this limit cause no warnings
+   * @param maxLag delays up to this limit cause no warning
    */
-  public List<String> warnings(Stats run, Duration maxLag) {
-    List<String> warnings = new ArrayList<>();
+  public Optional<String> warning(Stats run, Duration maxLag) {
     if (isWithin(maxLag) || isWithin(NORMAL)) {
-      return warnings;
+      return Optional.empty();
     }
     for (Stats scenario : run.children()) {
       long p95 = scenario.times().percentile(95).orElse(0);
       long own = Math.min(p95 - scenario.times().min().orElse(0), micros(95));
       if (own > MAX_SILENT_MICROS && own > p95 / 10) {
-        warnings.add(
-            "%s: p95 is %s ms, including up to %s ms of generator lag"
+        return Optional.of(
+            ("the machine that generated the load was busy, so the p95 of \"%s\" (%s ms) may be up"
+                 + " to %s ms too high; for exact times, give Orca more free CPU")
                 .formatted(scenario.name(), Formats.millis(p95), Formats.millis(own)));
       }
     }
-    return warnings;
+    return Optional.empty();
   }
 }

@@ -16,7 +16,10 @@ package io.orcastrike.result;
 public record Notice(Kind kind, String subject, String text, String explanation) {
   /** What a notice is about. Later versions may add kinds. */
   public enum Kind {
-    /** A threshold did not pass. */
+    /**
+     * Thresholds did not pass. Those with the same cause share one notice, whose text is that cause
+     * and whose subject is the first of them.
+     */
     THRESHOLD,
     /**
      * A default threshold failed. That is only a warning, because the plan has a limit of its own

@@ -3,6 +3,7 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where the request threads of one JVM spent their wall-clock time, from thread dumps after the
@@ -31,10 +32,36 @@ public interface Profile {
   Duration longestPause();
 
   /**
+   * Returns the five places with the most threads in the slow seconds, the fullest first; none if
+   * the run was not slow. Unlike the stacks, they include the busy threads of pools.
+   */
+  List<Place> places();
+
+  /**
    * Returns at most 200 stacks, the most frequent first. If there were more, the last one has no
    * frames and stands for all the rest.
    */
   List<Stack> stacks();
+
+  /**
+   * A line of code, and the threads that were doing the same there.
+   *
+   * @param label the application's innermost method, such as {@code Cart.add (line 12)}, or else a
+   *     library
+   * @param pool the name of the threads' pool, unless they were handling requests
+   * @param activity such as {@code running} or {@code waiting for PostgreSQL}
+   * @param holder the label of the place that most often held what they waited for, if it was seen
+   * @param slowThreads their average number in the dumps of the slow seconds
+   * @param fastThreads the same for the fast seconds; 0 if those have no dumps
+   */
+  @Experimental
+  record Place(
+      String label,
+      Optional<String> pool,
+      String activity,
+      Optional<String> holder,
+      double slowThreads,
+      double fastThreads) {}
 
   /**
    * Request threads that were doing the same in the same place.

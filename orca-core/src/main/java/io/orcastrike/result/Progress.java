@@ -26,6 +26,10 @@ public interface Progress {
   /** Returns what the run is doing. */
   State state();
 
+  /** Tells whether the load is in its warm-up, which thresholds do not judge. */
+  @Experimental
+  boolean isWarmingUp();
+
   /**
    * Returns how long the leader still waits before it reads a {@linkplain
    * io.orcastrike.api.Ledger#settlingFor ledger that settles} again, in whole seconds; empty unless

@@ -14,6 +14,12 @@ public interface Rates {
   /** Returns how long any workload had measured load; 0 if there was none. */
   double seconds();
 
+  /**
+   * Returns the second of the run at which the first workload's measured load is to begin, if a
+   * warm-up comes before that.
+   */
+  OptionalDouble warmUpEnd();
+
   /** Returns how long the measured load of each workload lasted. */
   Map<String, Double> workloadSeconds();
 

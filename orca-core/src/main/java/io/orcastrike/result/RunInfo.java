@@ -23,6 +23,12 @@ public interface RunInfo {
   /** Returns where the test came from: a class, a file, coordinates. */
   String test();
 
+  /**
+   * Returns the planned load of each workload in words, such as {@code 300 users for 10 minutes,
+   * after a warm-up of 1 minute}. It is for people, and its wording may change.
+   */
+  List<String> load();
+
   /** Returns the exact files, with their SHA-256. */
   List<LockedFile> lock();
 

@@ -114,7 +114,10 @@ public interface RunReport {
   @Experimental
   List<TargetSeries> targetSeries();
 
-  /** Returns what coincided with slow responses, the most important first; at most three. */
+  /**
+   * Returns what coincided with slow responses: at most three findings, the most important first,
+   * and then at most one on garbage collection and a lack of processors.
+   */
   @Experimental
   List<Finding> findings();
 

@@ -48,9 +48,9 @@ public interface Stats {
     REQUEST,
     /**
      * The requests of a scenario that have no name. An iteration without steps is one. So is,
-     * without a time, an iteration or a group that failed without a failed request, and a measured
-     * iteration whose requests all began in the warm-up. A request without a time adds nothing to a
-     * throughput.
+     * without a time, an iteration or a group that failed without a failed request, and an
+     * iteration that only polled, or only held a socket or a stream after the warm-up. A request
+     * without a time adds nothing to a throughput.
      */
     UNNAMED,
     /** A detail of a request, such as connecting or the gap between two messages. */

@@ -88,8 +88,8 @@ public interface ThresholdResult {
   }
 
   /**
-   * Returns a value in the unit of the bound, such as {@code 17.4 ms}. It has three digits, or as
-   * many as it takes to tell it from the bound.
+   * Returns a value in the unit of the bound, such as {@code 17.4 ms}. It is rounded as in the
+   * tables, but has as many digits as it takes to tell it from the bound.
    */
   String text(double value);
 

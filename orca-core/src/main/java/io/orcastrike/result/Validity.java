@@ -7,12 +7,10 @@ import io.orcastrike.api.Experimental;
 public enum Validity {
   /** All load was generated on time. */
   AS_PLANNED("load generated as planned"),
-  /**
-   * All load was generated, but some timings include drone delays. The report's warnings list them.
-   */
-  LATE("load generated with some lag"),
+  /** All load was generated, but some timings include drone delays. A warning says how much. */
+  LATE("load generated, but on a busy machine"),
   /** All load was generated, but too late to decide a threshold. */
-  UNDECIDED("too much generator lag to decide"),
+  UNDECIDED("the machine that generated the load was too busy"),
   /** The load was lower or higher than planned. */
   NOT_AS_PLANNED("load not generated as planned"),
   /** Not all data of the drones has arrived. */
@@ -52,7 +50,7 @@ public enum Validity {
           yield NOT_AS_PLANNED; // its data arrived, but it had stopped
         }
         GeneratorDelay delay = GeneratorDelay.of(report.drones());
-        yield delay.warnings(report.measured(), report.info().maxLag()).isEmpty()
+        yield delay.warning(report.measured(), report.info().maxLag()).isEmpty()
             ? AS_PLANNED
             : LATE;
       }

@@ -147,6 +147,17 @@ class LocalRunTest {
   }
 
   @Test
+  void warnsAboutUnusedParameterInDebugRun() throws Exception {
+    Script script = new Script().prepare(context -> context.parameters().text("target", ""));
+
+    DebugRun run = DebugRun.of(script.run().parameter("target", "1").parameter("taget", "2"));
+
+    assertThat(run.warnings())
+        .filteredOn(warning -> warning.startsWith("parameter"))
+        .containsExactly("parameter \"taget\" is not used; the test reads only [target]");
+  }
+
+  @Test
   void doesNotWarnAboutUnusedParametersWhenTestEndsEarly() throws Exception {
     Script script =
         new Script()

@@ -18,8 +18,10 @@ class GeneratorDelayTest {
 
   @Test
   void warnsWithRoundedTimes() {
-    assertThat(delay.warnings(run, Duration.ofMillis(10)))
-        .containsExactly("checkout: p95 is 23.9 ms, including up to 11.9 ms of generator lag");
+    assertThat(delay.warning(run, Duration.ofMillis(10)))
+        .contains(
+            "the machine that generated the load was busy, so the p95 of \"checkout\" (23.9 ms) may"
+                + " be up to 11.9 ms too high; for exact times, give Orca more free CPU");
   }
 
   @Test
@@ -29,7 +31,7 @@ class GeneratorDelayTest {
 
   @Test
   void isSilentWithinTheAllowedLag() {
-    assertThat(delay.warnings(run, Duration.ofMillis(20))).isEmpty();
+    assertThat(delay.warning(run, Duration.ofMillis(20))).isEmpty();
   }
 
   private static Distribution micros(long value) {

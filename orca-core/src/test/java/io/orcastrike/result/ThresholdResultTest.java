@@ -23,6 +23,8 @@ class ThresholdResultTest {
     "p95 < 100 ms, 99.97, 99.97 ms",
     "throughput > 11.2/s, 11.196, 11.196/s",
     "errorRate <= 5%, 0.050012, 5.001%",
+    "errorRate <= 5%, 0.667, 67%",
+    "errorRate <= 30%, 0.302, 30.2%",
     "p95 < 100 ms over 10 s, 17.44, 17.4 ms",
     "counter(refunds < 5% of orders) <= 0, 1, 1",
     "slowdown < 2, 5.964, 5.96"

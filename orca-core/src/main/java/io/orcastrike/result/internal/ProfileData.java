@@ -11,10 +11,12 @@ public record ProfileData(
     int fastDumps,
     double pausedShare,
     Duration longestPause,
+    List<Place> places,
     List<Stack> stacks)
     implements Profile {
-  /** Copies the stacks. */
+  /** Copies the lists. */
   public ProfileData {
+    places = List.copyOf(places);
     stacks = List.copyOf(stacks);
   }
 }

@@ -24,6 +24,7 @@ public record ProgressData(
     Duration planned,
     boolean hasOnlyUsers,
     State state,
+    boolean isWarmingUp,
     Optional<Duration> settling,
     Optional<Duration> graceLeft,
     double rateFactor,

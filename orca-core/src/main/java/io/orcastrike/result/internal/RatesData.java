@@ -11,6 +11,7 @@ import java.util.TreeMap;
 @RecordBuilder
 public record RatesData(
     double seconds,
+    OptionalDouble warmUpEnd,
     Map<String, Double> workloadSeconds,
     Map<String, Double> workloadStarts,
     Map<String, Double> workloadUsers,

@@ -15,6 +15,7 @@ public record RunInfoData(
     String plan,
     List<String> targets,
     String test,
+    List<String> load,
     List<LockedFile> lock,
     Instant startedAt,
     Duration planned,
@@ -32,6 +33,7 @@ public record RunInfoData(
   /** Copies the collections. */
   public RunInfoData {
     targets = List.copyOf(targets);
+    load = List.copyOf(load);
     lock = List.copyOf(lock);
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);

@@ -49,6 +49,9 @@ public record ThresholdResultData(
 
   @Override
   public String text(double value) {
+    if (unit == Threshold.Unit.SHARE && !Formats.percent(value).equals(Formats.percent(bound))) {
+      return Formats.percent(value);
+    }
     double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
     int digits = 3;
     while (digits < MAX_DIGITS

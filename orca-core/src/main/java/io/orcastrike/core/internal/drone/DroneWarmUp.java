@@ -122,7 +122,7 @@ public final class DroneWarmUp {
       if (thread.join(limit)) {
         task.get();
       } else {
-        LOG.warn(
+        LOG.info(
             "continuing without the rest of a warm-up, which is stuck at {}",
             List.of(thread.getStackTrace()));
       }

@@ -53,7 +53,9 @@ final class IterationSteps implements ClientIteration {
   private OptionalLong lostUntil = OptionalLong.empty();
 
   private volatile boolean hasMeasuredRequest;
+  private volatile boolean hasWarmUpRequest;
   private volatile boolean hasFailedRequest;
+  private volatile boolean hasConnection;
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
@@ -132,56 +134,51 @@ final class IterationSteps implements ClientIteration {
         recordUntimed(mark, call, recorder.isWarmUp(atEnd(call)));
       }
     } else {
-      recordRequest(mark.step(), mark, call);
-      count(mark.group(), call, recorder.isWarmUp(call));
+      recordRequest(mark, call);
     }
   }
 
   /**
-   * Records the request that an iteration stands for, if any: it has no steps, it has no measured
-   * request, or it failed without a failed request.
+   * Records the request that an iteration stands for, if any: it has no requests, it only held a
+   * connection from the warm-up, or it failed without a failed request.
    */
   void recordUnnamed(Call iteration, boolean warm) {
     if (iteration.outcome() == IterationOutcome.INTERRUPTED) {
       return;
     }
     if (!trail.hasSteps()) {
-      recordRequest(null, null, iteration);
-      count(null, iteration, recorder.isWarmUp(iteration));
+      recordRequest(null, iteration);
     }
-    if ((!warm && !hasMeasuredRequest)
+    if ((!warm && !hasMeasuredRequest && (hasConnection || !hasWarmUpRequest))
         || (iteration.outcome() == IterationOutcome.FAILED && !hasFailedRequest)) {
       recordUntimed(null, iteration, warm);
     }
   }
 
-  private void recordRequest(
-      ScenarioRecorder.@Nullable Step step, StepRecorder.@Nullable Mark mark, Call call) {
+  /** Records the request of a step, or else that of an iteration without steps. */
+  private void recordRequest(StepRecorder.@Nullable Mark mark, Call call) {
+    ScenarioRecorder.Step step = mark == null ? null : mark.step();
+    StepRecorder.Mark group = mark == null ? null : mark.group();
     Reply reply = recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.reply());
+    boolean warm = recorder.isWarmUp(call);
+    count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasDueTimes()) {
       lose(call);
     }
     RequestLog log = workload.requestLog();
     if (log != null) {
-      log.add(
-          new RequestLog.Row(
-              run,
-              step == null ? RequestLog.WITHOUT_STEPS : step.name(),
-              mark == null ? null : mark.group(),
-              call,
-              recorder.isWarmUp(call),
-              reply,
-              mark == null ? null : mark.details()));
+      String label = step == null ? RequestLog.WITHOUT_STEPS : step.name();
+      RequestDetails details = mark == null ? null : mark.details();
+      log.add(new RequestLog.Row(run, label, group, call, warm, reply, details));
     }
   }
 
   private void recordUntimed(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
-    recorder.recordUntimed(call, warm);
+    Reply reply = recorder.recordUntimed(call, warm);
     count(group, call, warm);
     RequestLog log = workload.requestLog();
     if (log != null) {
-      log.add(
-          new RequestLog.Row(run, RequestLog.UNTIMED, group, atEnd(call), warm, Reply.NONE, null));
+      log.add(new RequestLog.Row(run, RequestLog.UNTIMED, group, atEnd(call), warm, reply, null));
     }
   }
 
@@ -203,7 +200,9 @@ final class IterationSteps implements ClientIteration {
 
   /** Notes that the iteration has had a request, which the groups around it fail with. */
   private void count(StepRecorder.@Nullable Mark group, Call call, boolean warm) {
-    if (!warm && !hasMeasuredRequest) { // reading is cheaper than writing
+    if (warm) {
+      hasWarmUpRequest = true;
+    } else if (!hasMeasuredRequest) { // reading is cheaper than writing
       hasMeasuredRequest = true;
     }
     Throwable failure = call.failure();
@@ -236,8 +235,7 @@ final class IterationSteps implements ClientIteration {
 
   private void recordShared(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
     Call call = endedAgo(0, workload.clock().nanos() - mark.begin(), failure);
-    recordRequest(mark.step(), mark, call);
-    count(null, call, recorder.isWarmUp(call));
+    recordRequest(mark, call);
     recordError(mark.step(), failure, "");
     listener.requestRecorded(name, call.took(), failure);
   }
@@ -262,7 +260,7 @@ final class IterationSteps implements ClientIteration {
     checkStep(name, call.took());
     if (!run.hasEnded()) {
       StepRecorder.Mark mark = trail.request(name, call, reply, workload.clock().nanos());
-      record(mark, StepRecorder.delayed(mark, call));
+      record(mark, mark.call(call));
       recordError(mark.step(), call.failure(), trail.trace());
     }
     listener.requestRecorded(name, call.took(), call.failure());
@@ -453,6 +451,7 @@ final class IterationSteps implements ClientIteration {
 
   @Override
   public ConnectionRecorder opened(String protocol) {
+    hasConnection = true;
     return new OpenConnection(workload, protocol, run.number(), listener);
   }
 

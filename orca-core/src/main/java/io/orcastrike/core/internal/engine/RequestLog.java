@@ -122,7 +122,7 @@ public final class RequestLog {
                 millis(call.took()),
                 field(row.label),
                 field(row.reply.status()),
-                kindOfFailure(call),
+                kindOfFailure(row),
                 thread,
                 "",
                 Boolean.toString(failure == null),
@@ -143,12 +143,11 @@ public final class RequestLog {
   }
 
   /** Names the failures that a result counts separately. */
-  private static String kindOfFailure(Call call) {
-    if (call.outcome() == IterationOutcome.INTERRUPTED) {
+  private static String kindOfFailure(Row row) {
+    if (row.call.outcome() == IterationOutcome.INTERRUPTED) {
       return "interrupted";
     }
-    Throwable failure = call.failure();
-    return failure != null && ErrorReader.isTimeout(failure) ? "timeout" : "";
+    return row.reply.timedOut() ? "timeout" : "";
   }
 
   private static String millis(long nanos) {

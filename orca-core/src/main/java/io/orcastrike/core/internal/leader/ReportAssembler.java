@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -13,7 +14,6 @@ import io.orcastrike.core.internal.protocol.TeamMember;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
-import io.orcastrike.core.internal.verdict.RunEvaluator;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
@@ -40,9 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +145,7 @@ final class ReportAssembler {
         .targets(
             test.plan().plan().targets().stream().map(Target::toString).map(test.mask()).toList())
         .test(settings.test())
+        .load(LoadDescription.of(test.plan()))
         .lock(settings.lock())
         .startedAt(load.map(RunningLoad::startedAt).orElse(createdAt))
         .planned(test.plan().duration())
@@ -247,8 +246,7 @@ final class ReportAssembler {
     RunResults results = load.results();
     TeamMember member = load.team().get(number);
     Message.FinalReport last = load.finalReports().get(number);
-    List<String> its =
-        new ArrayList<>(RunEvaluator.warnings(results.aggregation().drones().get(number)));
+    List<String> its = last == null ? List.of() : last.warnings();
     DroneResultDataBuilder drone =
         results
             .drone(number)
@@ -261,7 +259,6 @@ final class ReportAssembler {
           .startSkewBoundMicros(OptionalLong.of(last.startSkewBoundMicros()))
           .setup(last.setup())
           .results(last.results());
-      its.addAll(last.warnings());
     }
     its.forEach(warning -> warn(Kind.DRONE, member.name() + ": " + warning));
     return drone.warnings(its).build();
@@ -337,14 +334,7 @@ final class ReportAssembler {
     if (lasts.isEmpty()) {
       return; // unknown which parameters prepare would have read
     }
-    Set<String> asked = new TreeSet<>(test.asked());
-    lasts.forEach(last -> asked.addAll(last.asked()));
-    for (String given : new TreeSet<>(settings.parameters().keySet())) {
-      if (!asked.contains(given)) {
-        warn(
-            Kind.TEST,
-            "parameter \"%s\" is not used; the test reads only %s".formatted(given, asked));
-      }
-    }
+    test.unusedParameters(lasts.stream().flatMap(last -> last.asked().stream()).toList())
+        .forEach(text -> warn(Kind.TEST, text));
   }
 }

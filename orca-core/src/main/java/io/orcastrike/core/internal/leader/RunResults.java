@@ -161,6 +161,8 @@ public final class RunResults {
         .planned(planned)
         .hasOnlyUsers(!plan.get().hasArrivals())
         .state(state)
+        .isWarmingUp(
+            state == Progress.State.RUNNING && elapsed.toSeconds() < plan.get().measuredFrom())
         .rateFactor(rateFactor)
         .totals(run.whole().totals(workload -> true, true))
         .rates(run.rates())
@@ -207,15 +209,17 @@ public final class RunResults {
     Measurements run = measurements(tree, stoppedMicros);
     Evaluation evaluation = evaluator.evaluate(run, end);
     List<Notice> warnings = new ArrayList<>(evaluation.warnings());
-    if (aggregation.namesOverflowed()) {
+    if (aggregation.namesOverflowed()
+        || aggregation.drones().stream().anyMatch(DroneAggregator::namesOverflowed)) {
       warnings.add(
           Notice.of(
               Notice.Kind.TEST,
-              "more than 200 step names; the rest are grouped under \"(other)\""));
+              "more than 200 step names; the rest are grouped under \"(other)\". Keep ids and other"
+                  + " changing values out of the names"));
     }
-    for (String text : GeneratorDelay.of(drones).warnings(run.measured(), maxLag)) {
-      warnings.add(Notice.of(Notice.Kind.DRONE, text));
-    }
+    GeneratorDelay.of(drones)
+        .warning(run.measured(), maxLag)
+        .ifPresent(text -> warnings.add(Notice.of(Notice.Kind.DRONE, text)));
     Diagnosis diagnosis =
         Diagnosis.of(
             target.load(run.plan().measuredFrom()),
@@ -224,7 +228,6 @@ public final class RunResults {
             probed.databases(),
             parts.failed(evaluation.thresholds()));
     warnings.addAll(diagnosis.warnings());
-    costs.warning().ifPresent(text -> warnings.add(Notice.of(Notice.Kind.TEST, text)));
     return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())

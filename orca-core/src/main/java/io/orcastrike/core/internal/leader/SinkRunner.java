@@ -26,7 +26,6 @@ final class SinkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
   private static final int MAX_WAITING = 2;
   private static final Duration MAX_CLOSING = Duration.ofSeconds(5);
-  private static final Duration QUIET = Duration.ofSeconds(2);
 
   private final ResultSink sink;
   private final PeriodicTask between;
@@ -120,9 +119,6 @@ final class SinkRunner {
   void join(Duration max) throws InterruptedException {
     if (givenUp) {
       return;
-    }
-    if (max.compareTo(QUIET) > 0 && !await(QUIET)) {
-      LOG.warn("still writing the results ({}); waiting up to {} s", sink.name(), max.toSeconds());
     }
     if (!await(max)) {
       givenUp = true;

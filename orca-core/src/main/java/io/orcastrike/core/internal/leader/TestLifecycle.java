@@ -12,11 +12,14 @@ import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -75,8 +78,15 @@ public final class TestLifecycle {
     return loaded;
   }
 
-  Set<String> asked() {
-    return parameters.asked();
+  /** Returns a warning for each given parameter that neither the leader nor a drone has read. */
+  public List<String> unusedParameters(Collection<String> readByDrones) {
+    Set<String> read = new TreeSet<>(parameters.asked());
+    read.addAll(readByDrones);
+    return settings.parameters().keySet().stream()
+        .filter(name -> !read.contains(name))
+        .sorted()
+        .map(name -> "parameter \"%s\" is not used; the test reads only %s".formatted(name, read))
+        .toList();
   }
 
   /**

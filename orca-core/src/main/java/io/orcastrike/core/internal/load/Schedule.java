@@ -157,6 +157,10 @@ public final class Schedule {
     return workload;
   }
 
+  double scale() {
+    return scale;
+  }
+
   /** Returns the profile, capped at the run's maximum duration. */
   public LoadProfile profile() {
     return profile;

@@ -88,12 +88,14 @@ record BusyPool(String source, String pool, int fullSize, Threads threads) {
     return threads.usual(thread -> thread.activity()).any().activity() == Activity.THREAD;
   }
 
-  /** Returns {@code all 2 threads of mailer were busy}. */
-  String subject() {
-    return switch (fullSize) {
-      case 0 -> "in " + pool + ", " + Suspect.threadsWere(threads.count()) + " busy";
-      case 1 -> "the only thread of " + pool + " was busy";
-      default -> "all " + Formats.plural(fullSize, "thread") + " of " + pool + " were busy";
-    };
+  /** Returns {@code kept all 2 threads of mailer busy}. */
+  String action() {
+    String which =
+        switch (fullSize) {
+          case 0 -> "threads";
+          case 1 -> "the only thread";
+          default -> "all " + Formats.plural(fullSize, "thread");
+        };
+    return "kept " + which + " of " + pool + " busy";
   }
 }

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
@@ -152,16 +151,6 @@ public final class CostHistory {
     return costs.getOrDefault(name, Map.of()).values().stream()
         .mapToDouble(ratio -> ratio.to)
         .reduce(0, Math::max);
-  }
-
-  /** Says so if a cost is unknown because too many iterations were only partly done. */
-  public Optional<String> warning() {
-    return costs.values().stream().flatMap(each -> each.values().stream()).anyMatch(this::isInDoubt)
-        ? Optional.of(
-            "some costs per iteration are unknown, because too many iterations were only partly"
-                + " measured; run much longer than an iteration, or leave out the warm-up and let"
-                + " every iteration finish")
-        : Optional.empty();
   }
 
   /** An iteration that is running at the first or last reading may be off by half. */

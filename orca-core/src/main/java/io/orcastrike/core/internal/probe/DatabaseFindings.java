@@ -33,7 +33,7 @@ final class DatabaseFindings {
   /**
    * What sessions spent their time on.
    *
-   * @param text the evidence, as a clause
+   * @param lines the evidence as clauses, the culprit first
    * @param share of the waiting time that it could account for, 0 to 1
    * @param ofConnections the share of the connections that it occupied
    * @param fillsPool whether it occupied most connections, so that requests may queue for one
@@ -43,7 +43,7 @@ final class DatabaseFindings {
       String source,
       State state,
       String statement,
-      String text,
+      List<String> lines,
       double share,
       double ofConnections,
       boolean fillsPool,
@@ -74,13 +74,11 @@ final class DatabaseFindings {
     Kind kind = cause.state == State.BLOCKED ? Kind.DATABASE_LOCK : Kind.STATEMENT;
     Blame blame = new Blame(kind, known(cause.statement));
     TargetMetric metric = DatabaseHistory.metric(cause.source, cause.state);
-    Suspect alone = new Suspect(metric, cause.text, 0, cause.share, blame);
-    // The other process that takes the target's processors may well be the database. But where
-    // dumps show the requests in a method, the statement may be someone else's.
+    Suspect alone = new Suspect(metric, cause.lines, 0, cause.share, blame);
+    // Where dumps show the requests in a method, the statement may be someone else's.
     Predicate<Suspect> comesLater =
         each ->
-            (cause.isNotable && each.blame().kind() == Kind.CPU_CONTENTION)
-                || symptoms.contains(each)
+            symptoms.contains(each)
                 || (start.isEmpty() && each.blame().site().isEmpty() && each.share() < cause.share);
     int place = (int) all.stream().takeWhile(comesLater.negate()).count();
     all.add(place, start.map(its -> join(its, alone)).orElse(alone));
@@ -91,11 +89,12 @@ final class DatabaseFindings {
   private static Suspect join(Suspect start, Suspect end) {
     Blame blame = start.blame();
     // A pool that is too small is also full of running statements, so these do not take its blame.
-    if (blame.kind() != Kind.CONNECTION_POOL || end.blame().kind() == Kind.DATABASE_LOCK) {
-      blame = new Blame(end.blame().kind(), end.blame().resource(), blame.site(), blame.handler());
+    if (blame.kind() == Kind.CONNECTION_POOL && end.blame().kind() != Kind.DATABASE_LOCK) {
+      return start.with(Suspect.concat(start.lines(), end.lines()), blame);
     }
-    String text = start.text() + "; " + end.text();
-    return new Suspect(start.metric(), text, start.level(), start.share(), blame);
+    return start.with(
+        Suspect.concat(end.lines(), start.lines()),
+        new Blame(end.blame().kind(), end.blame().resource(), blame.site(), blame.handler()));
   }
 
   /** Where dumps show who held a pool's connections, a few busy sessions do not explain it. */
@@ -166,13 +165,15 @@ final class DatabaseFindings {
         session.state(), session.state() == State.RUNNING ? session.statement() : "", null);
   }
 
-  private static String describe(State state, String statement, Map<Session, Double> sessions) {
+  private static List<String> describe(
+      State state, String statement, Map<Session, Double> sessions) {
     String subject = "in the database, " + Suspect.were(sum(sessions), "session");
     if (state == State.RUNNING) {
-      return subject + " running " + shown(statement);
+      return List.of(subject + " running " + shown(statement));
     }
     String blocker = largest(by(sessions, DatabaseFindings::blocker));
-    return subject + " waiting for a lock in " + shown(statement) + blocker;
+    String waiting = subject + " waiting for a lock in " + shown(statement);
+    return blocker.isEmpty() ? List.of(waiting) : List.of(blocker, waiting);
   }
 
   private static String blocker(Session session) {
@@ -180,7 +181,7 @@ final class DatabaseFindings {
     if (blocker == null) {
       return "";
     }
-    return "; the blocker was "
+    return "the holder of a database lock was "
         + switch (blocker.state()) {
           case RUNNING -> "running " + shown(blocker.statement());
           case BLOCKED -> "in a deadlock, in " + shown(blocker.statement());

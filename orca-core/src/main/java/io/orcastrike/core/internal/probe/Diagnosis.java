@@ -8,15 +8,16 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
  * What the probes say about a run.
  *
- * @param findings at most three, the most important first
+ * @param findings at most three, the most important first, and then the {@link Conditions}
  * @param warnings of leaks, and of a slow run with too few dumps or in which nothing stands out
  */
 public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Notice> warnings) {
@@ -39,62 +40,83 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     if (series.isEmpty() || load.isEmpty()) {
       return new Diagnosis(List.of(), List.of(), List.of());
     }
-    SlowSeconds contrasted = SlowSeconds.of(load, failed);
-    Findings rules = new Findings(contrasted, series, dumps);
-    List<Suspect> suspects = rules.find();
-    if (suspects.isEmpty() && contrasted.neverFast()) {
-      rules = new Findings(contrasted.withoutFast(), series, dumps);
-      suspects = rules.find();
-    }
-    Stream<Finding> deadlocks =
-        dumps.stream()
-            .flatMap(history -> RequestTime.deadlock(history).stream())
-            .map(stuck -> stuck.finding(""));
-    suspects = DatabaseFindings.addTo(suspects, contrasted, databases);
-    Stream<Finding> others =
-        (suspects.isEmpty() ? rules.starvation().stream() : suspects.stream())
-            .map(suspect -> suspect.finding(contrasted.when() + ", "));
-    List<Finding> findings = Stream.concat(deadlocks, others).limit(MAX_FINDINGS).toList();
-    List<DumpHistory> sampled = dumps.stream().filter(DumpHistory::sawLoad).toList();
+    SlowSeconds seconds = SlowSeconds.of(load, failed);
+    List<Finding> findings = findings(seconds, series, dumps, databases);
+    List<Profile> profiles =
+        dumps.stream().filter(DumpHistory::sawLoad).map(one -> profile(one, seconds)).toList();
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
-    if (!contrasted.slow().isEmpty()) {
-      List<String> silent = rules.silentSources();
-      List<String> tooFew =
-          sampled.stream()
-              .filter(history -> !silent.contains(history.source()))
-              .flatMap(history -> tooFewDumps(history, contrasted, findings).stream())
-              .toList();
+    if (!seconds.slow().isEmpty()) {
+      Set<String> silent = silent(seconds, series);
+      List<String> tooFew = tooFewDumps(profiles, silent);
       warnings.addAll(tooFew);
-      if (findings.isEmpty() && tooFew.isEmpty()) {
-        warnings.add(rules.nothingStandsOut());
+      if (!silent.isEmpty()) {
+        warnings.add(
+            seconds.when()
+                + ", no data came from "
+                + String.join(" or ", silent)
+                + (findings.isEmpty() ? ", so the cause is unknown" : ""));
+      } else if (findings.isEmpty() && tooFew.isEmpty()) {
+        warnings.add(seconds.when() + ", nothing stood out in the target");
       }
     }
     return new Diagnosis(
         findings,
-        sampled.stream().map(history -> profile(history, contrasted, load)).toList(),
+        profiles,
         warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList());
   }
 
-  /** It takes more dumps to rule out the application's methods than to name one. */
-  private static Optional<String> tooFewDumps(
-      DumpHistory history, SlowSeconds seconds, List<Finding> findings) {
-    boolean namesMethod = findings.stream().anyMatch(finding -> finding.method().isPresent());
-    int dumps = history.of(RequestTime.slowSeconds(history, seconds)).size();
-    if (dumps >= (namesMethod ? RequestTime.MIN_SAMPLES : Trails.DUMPS_TO_RANK)) {
-      return Optional.empty();
+  private static List<Finding> findings(
+      SlowSeconds seconds,
+      List<TargetSeries> series,
+      List<DumpHistory> dumps,
+      List<DatabaseHistory> databases) {
+    Stream<Suspect> deadlocks = dumps.stream().flatMap(one -> RequestTime.deadlock(one).stream());
+    if (seconds.slow().isEmpty()) {
+      return deadlocks.limit(MAX_FINDINGS).map(Suspect::finding).toList();
     }
-    return Optional.of(
-        ("%s: the slow seconds have %s, too few to be sure of the cause; run longer, and on a"
-                + " machine with idle processors, where Orca can take dumps more often")
-            .formatted(history.source(), Formats.plural(dumps, "thread dump")));
+    List<Suspect> suspects = new Findings(seconds, series, dumps).find();
+    if (suspects.isEmpty() && seconds.neverFast()) {
+      suspects = new Findings(seconds.withoutFast(), series, dumps).find();
+    }
+    String when = seconds.when();
+    Stream<Suspect> causes =
+        DatabaseFindings.addTo(suspects, seconds, databases).stream().map(one -> one.and(when));
+    List<Suspect> all =
+        new ArrayList<>(Stream.concat(deadlocks, causes).limit(MAX_FINDINGS).toList());
+    String beginning = all.isEmpty() ? when + ", " : "at the same time, ";
+    Conditions.of(series, seconds)
+        .map(one -> one.with(List.of(beginning + one.lines().getFirst()), one.blame()))
+        .ifPresent(all::add);
+    return all.stream().map(Suspect::finding).toList();
   }
 
-  private static Profile profile(DumpHistory history, SlowSeconds seconds, List<LoadSlot> load) {
-    int from = load.getFirst().fromSecond();
-    int to = load.getLast().toSecond();
-    return history.profile(
-        RequestTime.slowSeconds(history, seconds),
-        seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast(),
-        to);
+  /** Returns the sources that sent nothing in the slow seconds. */
+  private static Set<String> silent(SlowSeconds seconds, List<TargetSeries> series) {
+    Set<String> silent = new LinkedHashSet<>();
+    series.forEach(one -> silent.add(one.metric().source()));
+    series.stream()
+        .filter(one -> Evidence.of(one, seconds).isPresent())
+        .forEach(one -> silent.remove(one.metric().source()));
+    return silent;
+  }
+
+  private static List<String> tooFewDumps(List<Profile> profiles, Set<String> silent) {
+    return profiles.stream()
+        .filter(one -> one.slowDumps() < RequestTime.MIN_SAMPLES && !silent.contains(one.source()))
+        .map(
+            one ->
+                ("%s: the slow seconds have %s, too few to be sure of the cause; run longer, and on"
+                        + " a machine with idle processors, where Orca can take dumps more often")
+                    .formatted(one.source(), Formats.plural(one.slowDumps(), "thread dump")))
+        .toList();
+  }
+
+  private static Profile profile(DumpHistory history, SlowSeconds seconds) {
+    int from = seconds.load().getFirst().fromSecond();
+    int to = seconds.load().getLast().toSecond();
+    IntPredicate slow = RequestTime.slowSeconds(history, seconds);
+    IntPredicate fast =
+        seconds.slow().isEmpty() ? second -> second >= from && second < to : seconds.isFast();
+    return history.profile(slow, fast, to, Places.of(history.of(slow), history.of(fast)));
   }
 }

@@ -83,19 +83,6 @@ public record LoadSlot(
     return of.equals(Selector.ALL) ? new Part(latency, waited) : parts.getOrDefault(of, Part.NONE);
   }
 
-  /** Estimates how many of a part's requests that ended here were under way during a slot. */
-  double underWay(Selector of, LoadSlot during) {
-    Part part = part(of);
-    double end = (fromSecond + toSecond) / 2.0;
-    double overlap =
-        Math.min(end, during.toSecond) - Math.max(end - part.latency, during.fromSecond);
-    return overlap > 0 ? part.waited * overlap / part.latency / during.seconds() : 0;
-  }
-
-  boolean contains(int second) {
-    return second >= fromSecond && second < toSecond;
-  }
-
   int seconds() {
     return toSecond - fromSecond;
   }

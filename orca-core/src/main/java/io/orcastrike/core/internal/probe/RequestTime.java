@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
+import static io.orcastrike.core.internal.probe.Suspect.concat;
 import static io.orcastrike.core.internal.probe.Suspect.threadsWere;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -44,7 +45,6 @@ final class RequestTime {
   private final Threads fast = new Threads();
   private final List<ThreadDump> allSlowDumps = new ArrayList<>();
   private final Trails trails;
-  private int slowDumps;
 
   /** Says why requests queued for the threads in most slow dumps; empty if they did not. */
   private String bottleneck = "";
@@ -67,7 +67,7 @@ final class RequestTime {
    *     unknown
    */
   RequestTime(List<DumpHistory> histories, SlowSeconds seconds, double connectionsInUse) {
-    this.trails = new Trails(slow, connectionsInUse);
+    this.trails = new Trails(connectionsInUse);
     this.histories = histories;
     this.seconds = seconds;
     for (DumpHistory history : histories) {
@@ -77,7 +77,6 @@ final class RequestTime {
       List<ThreadDump> calm = history.of(seconds.isFast());
       fast.add(calm);
       trails.add(history, dumps, calm);
-      slowDumps = Math.max(slowDumps, dumps.size());
       bottleneck = bottleneck.isEmpty() ? bottleneck(dumps) : bottleneck;
     }
     bottleneck = seconds.waiting() > slow.count() * (1 + NOTABLE) ? bottleneck : "";
@@ -93,12 +92,12 @@ final class RequestTime {
   private static String bottleneck(List<ThreadDump> dumps) {
     int most = Math.max(MIN_SAMPLES, Math.ceilDiv(dumps.size(), 2));
     if (dumps.stream().filter(ThreadDump::blocksEventLoop).count() >= most) {
-      return "; that blocked an event loop";
+      return "an event loop was blocked";
     }
     return dumps.stream().collect(groupingBy(ThreadDump::fullPool, counting())).entrySet().stream()
         .filter(size -> size.getKey() > 0 && size.getValue() >= most)
         .map(size -> Formats.plural(size.getKey(), "thread"))
-        .map(threads -> "; all " + threads + " that could run requests were busy")
+        .map(threads -> "all " + threads + " that could run requests were busy")
         .findFirst()
         .orElse("");
   }
@@ -121,7 +120,7 @@ final class RequestTime {
     return Optional.of(
         new Suspect(
             Activity.DEADLOCK.metric(history.source()),
-            "in " + sites + ", a deadlock blocked " + threads,
+            List.of("in " + sites + ", a deadlock blocked " + threads),
             stuck.count(),
             stuck.count() / last.count(),
             new Blame(
@@ -137,37 +136,10 @@ final class RequestTime {
 
   /** Tells whether the dumps already show what a series measures. */
   boolean covers(TargetMetric metric) {
-    return slowDumps > 0
+    return !allSlowDumps.isEmpty()
         && histories.stream()
             .flatMap(one -> List.of(Activity.values()).stream().map(a -> a.metric(one.source())))
             .anyMatch(metric::equals);
-  }
-
-  /** Says how much of the waiting the dumps could see, if there are any. */
-  Optional<String> coverage() {
-    if (slowDumps == 0) {
-      return Optional.empty();
-    }
-    String handling =
-        slow.count() == 0
-            ? "no thread was recognised as handling a request"
-            : threadsWere(slow.count()) + " handling requests";
-    return Optional.of(
-        "%s, while %s requests waited".formatted(handling, Formats.number(seconds.waiting(), 2)));
-  }
-
-  /** Returns the request threads that were running, or waiting for one that was. */
-  Threads running() {
-    return slow.only(thread -> thread.root().activity() == Activity.RUNNING);
-  }
-
-  /** Returns how many those were; 0 unless many ran, or that is what held up the requests. */
-  double notablyRunning() {
-    Threads running = running();
-    boolean isNotable = !bottleneck.isEmpty() || running.count() >= NOTABLE * seconds.moreWaiting();
-    boolean areMany =
-        slow.only(thread -> thread.activity() == Activity.RUNNING).count() >= Findings.MANY_THREADS;
-    return areMany || (isNotable && running.isMostOf(slow)) ? running.count() : 0;
   }
 
   /** Adds to a pause by pinned threads where they were pinned longest, if that is known. */
@@ -183,11 +155,10 @@ final class RequestTime {
       return pause;
     }
     Threads usual = pinned.inUsualMethod();
-    return new Suspect(
-        pause.metric(),
-        pause.text() + "; they were pinned in " + Site.chain(usual.siteAndCaller()),
-        pause.level(),
-        pause.share(),
+    List<String> culprit =
+        concat(List.of(usual.site().label() + " pinned virtual threads"), usual.callers());
+    return pause.with(
+        concat(culprit, pause.lines()),
         new Blame(Kind.CARRIER_THREAD, "", Optional.of(usual.site()), usual.handler()));
   }
 
@@ -272,8 +243,9 @@ final class RequestTime {
     if (waiting == 0 || waiting > (1 - NOTABLE) * seconds.waiting() || !bottleneck.isEmpty()) {
       return List.of();
     }
-    Set<String> entries = new Handlers(histories, seconds).ofFailedParts();
-    return groups(thread -> entries.contains(entry(thread))).stream()
+    Map<String, Threads> handlers = slow.by(RequestTime::entry);
+    handlers.values().removeIf(threads -> !seconds.fitsFailedPart(threads.count()));
+    return groups(thread -> handlers.containsKey(entry(thread))).stream()
         .filter(group -> group.excess() >= NOTABLE * waiting)
         .filter(group -> !isRunning(group) || !isRunning(all.getFirst()))
         .toList();
@@ -297,7 +269,7 @@ final class RequestTime {
               Trail trail = trails.follow(pool, named);
               return new Suspect(
                   ThreadDump.Pool.metric(pool.source()),
-                  "requests were waiting without a thread" + trail.text(),
+                  concat(trail.lines(), List.of("requests were waiting without a thread")),
                   unseen,
                   weight * Math.min(1, unseen / seconds.moreWaiting()),
                   new Blame(trail.kind(), trail.resource(), trail.site(), ""));
@@ -381,46 +353,26 @@ final class RequestTime {
     Optional<Evidence> same = samePool(lead, reported);
     same.ifPresent(reported::remove);
     String activity = same.map(wait -> wait.metric().description()).orElse(lead.description());
-    List<String> place = place(lead, trail);
-    String text =
-        (place.isEmpty() ? "" : "in " + Site.chain(place) + ", ")
-            + describe(group, activity, trail)
-            + remark;
+    String evidence = threadsWere(lead.count()) + " " + activity;
+    List<String> lines = concat(trail.lines(), List.of(evidence));
+    if (trail.lines().isEmpty()) {
+      Site site = trail.site().orElseThrow();
+      boolean isOwn = site.method().equals(lead.inUsualMethod().site().method());
+      lines =
+          concat(
+              List.of("in " + site.label() + ", " + evidence), isOwn ? lead.callers() : List.of());
+    }
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll =
         trail.kind() == Kind.CONNECTION_LEAK || lead.any().activity() == Activity.CARRIER;
     String handler = holdsUpAll ? "" : lead.handler();
-    if (!handler.isEmpty()) {
-      String entry = lead.entry();
-      text += place.contains(entry) ? "" : "; the requests came through " + entry;
-    }
     String resource = same.map(wait -> wait.metric().resource()).orElse(trail.resource());
     return new Suspect(
         metric(lead),
-        text,
+        remark.isEmpty() ? lines : concat(lines, List.of(remark)),
         lead.count(),
         share,
         new Blame(trail.kind(), resource, trail.site(), handler));
-  }
-
-  /** Returns where the threads are; nothing if they are victims of another method. */
-  private static List<String> place(Threads lead, Trail trail) {
-    if (lead.any().activity() == Activity.LOGGING) {
-      return trail.site().stream().map(Site::label).toList();
-    }
-    return trail.movesOn() ? List.of() : lead.siteAndCaller();
-  }
-
-  private static String describe(Group group, String activity, Trail trail) {
-    List<Threads> activities =
-        group.threads().ranked(SampledThread::activity).stream()
-            .filter(each -> each.count() >= NOTABLE * group.threads().count())
-            .toList();
-    if (activities.size() > 1 && trail.text().isEmpty()) {
-      return threadsWere(activities.stream().mapToDouble(Threads::count).sum())
-          + activities.stream().map(Threads::description).collect(joining(" or ", " ", ""));
-    }
-    return threadsWere(lead(group).count()) + " " + activity + trail.text();
   }
 
   private static String entry(SampledThread thread) {

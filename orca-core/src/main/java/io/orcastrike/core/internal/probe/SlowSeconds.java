@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -119,7 +120,7 @@ record SlowSeconds(
         .allMatch(second -> second.latency >= FLOOR || isSlow.test(second.slot.toSecond()));
   }
 
-  /** Returns how a finding begins. */
+  /** Returns the clause with which a finding describes the slow seconds. */
   String when() {
     if (2 * sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.requests())) {
       return "in the slowest seconds, when most requests failed";
@@ -149,12 +150,22 @@ record SlowSeconds(
     return failedParts().mapToDouble(this::waiting).sum();
   }
 
-  Stream<Selector> failedParts() {
+  private Stream<Selector> failedParts() {
     return failed.stream().filter(part -> !part.equals(Selector.ALL));
   }
 
-  Stream<Selector> passedParts() {
-    return load.getFirst().parts().keySet().stream().filter(part -> !failed.contains(part));
+  /**
+   * Tells whether a handler more likely serves a part that failed than any other. A handler has
+   * about as many threads as its step has requests under way.
+   */
+  boolean fitsFailedPart(double threads) {
+    DoubleUnaryOperator distance = requests -> Math.abs(Math.log1p(threads) - Math.log1p(requests));
+    double nearestOther =
+        load.getFirst().parts().keySet().stream()
+            .filter(part -> !failed.contains(part))
+            .mapToDouble(part -> distance.applyAsDouble(waiting(part)))
+            .reduce(distance.applyAsDouble(Math.max(0, waiting() - waitingInFailed())), Math::min);
+    return failedParts().anyMatch(part -> distance.applyAsDouble(waiting(part)) <= nearestOther);
   }
 
   /** Returns how many requests waited in the slow seconds. */

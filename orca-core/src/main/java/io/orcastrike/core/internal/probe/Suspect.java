@@ -1,21 +1,25 @@
 package io.orcastrike.core.internal.probe;
 
+import static java.util.stream.Collectors.joining;
+
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.FindingData;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A candidate for a finding.
  *
- * @param text the evidence, as a clause
+ * @param lines the evidence as clauses, the culprit first
  * @param level the value of what it measures in the slow seconds, such as a number of threads
  * @param share of the waiting time that it could account for, 0 to 1
  */
-record Suspect(TargetMetric metric, String text, double level, double share, Blame blame) {
+record Suspect(TargetMetric metric, List<String> lines, double level, double share, Blame blame) {
   /** The fields of a {@link Finding}. A text is empty if it is unknown. */
   record Blame(Finding.Kind kind, String resource, Optional<Site> site, String handler) {
     Blame(Finding.Kind kind, String resource) {
@@ -25,17 +29,27 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
 
   /** Creates a suspect of which only the metric is known. */
   Suspect(TargetMetric metric, String text, double level, double share) {
-    this(metric, text, level, share, new Blame(metric.cause(), metric.resource()));
+    this(metric, List.of(text), level, share, new Blame(metric.cause(), metric.resource()));
   }
 
-  Suspect times(double factor) {
-    return new Suspect(metric, text, level, share * factor, blame);
+  Suspect with(List<String> otherLines, Blame otherBlame) {
+    return new Suspect(metric, otherLines, level, share, otherBlame);
   }
 
-  /** Returns its finding, whose sentence has this beginning. */
-  Finding finding(String beginning) {
+  /** Returns a copy with another line at the end. */
+  Suspect and(String line) {
+    return with(concat(lines, List.of(line)), blame);
+  }
+
+  static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  /** Returns its finding, in which a name from the target cannot begin a line of its own. */
+  Finding finding() {
+    String text = lines.stream().map(each -> each.replaceAll("\\R", " ")).collect(joining("\n"));
     int line = blame.site.map(Site::line).orElse(0);
-    return FindingData.builder(beginning + text, metric, share)
+    return FindingData.builder(text, metric, share)
         .kind(blame.kind)
         .method(blame.site.map(Site::method))
         .line(line > 0 ? OptionalLong.of(line) : OptionalLong.empty())
@@ -49,7 +63,7 @@ record Suspect(TargetMetric metric, String text, double level, double share, Bla
    * a full thread pool in the dumps and one in the metrics, which name it differently.
    */
   boolean repeats(Suspect other) {
-    return text.equals(other.text)
+    return lines.equals(other.lines)
         || (blame.kind == Finding.Kind.THREAD_POOL
             && other.blame.kind == blame.kind
             && other.blame.site.isPresent() != blame.site.isPresent())

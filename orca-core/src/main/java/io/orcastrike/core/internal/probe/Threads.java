@@ -7,8 +7,10 @@ import io.orcastrike.core.internal.profile.ThreadDump;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -36,7 +38,7 @@ final class Threads {
                 time.toMillis() / 1e3));
   }
 
-  private void add(SampledThread thread, double number) {
+  void add(SampledThread thread, double number) {
     counts.merge(thread, number, Double::sum);
     count += number;
   }
@@ -90,12 +92,25 @@ final class Threads {
     return usual(thread -> thread.site().label()).usual(SampledThread::site).any().site();
   }
 
-  /** Returns the labels of their usual site, and of its caller if most of them share that. */
-  List<String> siteAndCaller() {
-    Threads usual = inUsualMethod();
-    Threads sameCaller = usual.usual(thread -> thread.site().caller());
-    String caller = sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "";
-    return caller.isEmpty() ? List.of(usual.site().label()) : List.of(usual.site().label(), caller);
+  /**
+   * Returns a line with the callers that most of them share, or none. The innermost method may be a
+   * common helper: its caller is then the likely culprit, and the outermost method tells the job.
+   */
+  List<String> callers() {
+    String handler = handler();
+    if (handler.equals(site().method())) {
+      return List.of(); // a caller is usually a wrapper around the method's lambda
+    }
+    Threads sameCaller = inUsualMethod().usual(thread -> thread.site().caller());
+    Set<String> labels = new LinkedHashSet<>();
+    labels.add(sameCaller.isMostOf(this) ? sameCaller.any().site().caller() : "");
+    if (!handler.isEmpty()) {
+      Threads inJob = only(thread -> thread.site().handler().equals(handler));
+      Threads usual = inJob.usual(thread -> thread.site().caller());
+      labels.add(usual.usual(thread -> thread.site().entry()).any().site().entry());
+    }
+    labels.remove("");
+    return labels.isEmpty() ? List.of() : List.of("called from " + String.join(", from ", labels));
   }
 
   /** Returns their most frequent description. */
@@ -107,12 +122,6 @@ final class Threads {
   String handler() {
     Threads usual = usual(thread -> thread.site().handler());
     return usual.isMostOf(this) ? usual.any().site().handler() : "";
-  }
-
-  /** Returns the label of their most frequent handler. */
-  String entry() {
-    Threads usual = usual(thread -> thread.site().handler());
-    return usual.usual(thread -> thread.site().entry()).any().site().entry();
   }
 
   /** Returns their blockers, each counted as often as it blocks. */

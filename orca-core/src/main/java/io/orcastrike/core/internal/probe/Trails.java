@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
+import static io.orcastrike.core.internal.probe.Suspect.concat;
 
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpHistory;
@@ -8,10 +9,8 @@ import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Finding.Kind;
-import io.orcastrike.result.Profile.Frame;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +19,8 @@ import java.util.Set;
 /** Follows waits to other threads: the owner of a lock, a pool's holders, or its workers. */
 final class Trails {
   /** In fewer dumps, it is chance which of several methods is seen most often. */
-  static final int DUMPS_TO_RANK = 10;
+  private static final int DUMPS_TO_RANK = 10;
 
-  private final Threads slow;
   private final double connectionsInUse;
   private final List<BusyPool> pools = new ArrayList<>();
 
@@ -40,21 +38,18 @@ final class Trails {
   /**
    * Where a wait leads.
    *
-   * @param text the clauses that say so; empty if it leads to no other thread
+   * @param lines the clauses that say so, the culprit first; none if it leads to no other thread
    * @param site the place to blame
-   * @param movesOn whether that is not the waiting threads' own method
    */
-  record Trail(String text, Kind kind, String resource, Optional<Site> site, boolean movesOn) {}
+  record Trail(List<String> lines, Kind kind, String resource, Optional<Site> site) {}
 
   /**
    * Begins without dumps.
    *
-   * @param slow the request threads of the slow seconds
    * @param connectionsInUse the most that a database's pool lent in those seconds; 0 if that is
    *     unknown
    */
-  Trails(Threads slow, double connectionsInUse) {
-    this.slow = slow;
+  Trails(double connectionsInUse) {
     this.connectionsInUse = connectionsInUse;
   }
 
@@ -113,7 +108,7 @@ final class Trails {
     if (activity == Activity.POOL && borrowers < Math.max(NOTABLE, connectionsInUse / 2)) {
       return withoutHolders(resource);
     }
-    Trail here = new Trail("", activity.cause(), resource, Optional.of(own.site()), false);
+    Trail here = new Trail(List.of(), activity.cause(), resource, Optional.of(own.site()));
     if (activity == Activity.THREAD) {
       return poolFor(waiting.count(), own.site().method())
           .filter(pool -> !named.contains(pool.pool()))
@@ -122,85 +117,56 @@ final class Trails {
     }
     Threads blockers = waiting.blockers();
     if (blockers.count() < NOTABLE * waiting.count()) {
-      if (activity != Activity.LOCK || blockers.count() == 0) {
-        return here;
-      }
-      // An owner that was rarely seen is worth a mention, but not the blame.
-      String owner = holders("when its owner was seen, it was", blockers, false, named).text();
-      return new Trail(owner, here.kind(), resource, here.site(), false);
+      return here;
     }
     Trail next =
         switch (activity) {
-          case POOL -> holders("its connections were held", blockers, true, named);
-          case CARRIER -> holders("the carriers were held", blockers, false, named);
+          case POOL -> holders("held the database connections", blockers, true, named);
+          case CARRIER -> holders("held the carrier threads", blockers, false, named);
           case LOGGING -> follow(blockers, named);
-          default -> holders("its owner was", blockers, false, named);
+          default -> holders("held a lock", blockers, false, named);
         };
-    boolean movesOn = !next.site().map(Site::method).equals(here.site().map(Site::method));
     // Carriers that compute are processors, and whatever else runs short then is a symptom.
     boolean lacksCarrier =
         activity == Activity.CARRIER
             || blockers.only(thread -> thread.activity() == Activity.CARRIER).isMostOf(blockers);
     Kind kind = lacksCarrier && next.kind() == Kind.CPU ? Kind.CPU : activity.cause();
-    return new Trail(next.text(), kind, resource, next.site(), movesOn);
+    return new Trail(next.lines(), kind, resource, next.site());
   }
 
   /** The same for the busy threads of a pool. */
   Trail follow(BusyPool pool, Set<String> named) {
     named.add(pool.pool());
-    Trail next = holders(pool.subject(), pool.threads(), false, named);
+    Trail next = holders(pool.action(), pool.threads(), false, named);
     boolean isVictim = next.kind() == Kind.CONNECTION_POOL || next.kind() == Kind.CONNECTION_LEAK;
     return pool.fullSize() > 0 && !isVictim
-        ? new Trail(next.text(), Kind.THREAD_POOL, pool.pool(), next.site(), true)
+        ? new Trail(next.lines(), Kind.THREAD_POOL, pool.pool(), next.site())
         : next;
   }
 
-  private Trail holders(String subject, Threads holders, boolean ofConnections, Set<String> named) {
+  private Trail holders(String action, Threads holders, boolean ofConnections, Set<String> named) {
     Threads inMethod = holders.inUsualMethod();
     Threads usual = inMethod.usual(SampledThread::activity);
     if (!inMethod.isMostOf(holders) && slowDumps < DUMPS_TO_RANK) {
       Kind kind = holders.usual(SampledThread::activity).any().activity().cause();
-      return new Trail("; " + subject + " in several methods", kind, "", Optional.empty(), true);
+      return new Trail(List.of("several methods " + action), kind, "", Optional.empty());
     }
     named.add(usual.site().method());
-    String place =
-        "; %s in %s%s, "
+    boolean wantsSecond = ofConnections && usual.any().activity() == Activity.POOL;
+    String line =
+        (inMethod.isMostOf(holders)
+                ? "%s %s while %s"
+                : "several methods, most often %s, %s while %s")
             .formatted(
-                subject,
-                inMethod.isMostOf(holders) ? "" : "several methods, most often in ",
-                callChain(usual));
-    if (ofConnections && usual.any().activity() == Activity.POOL) {
-      String text = place + "waiting for a second connection";
-      return new Trail(text, Kind.CONNECTION_POOL, "", Optional.of(usual.site()), true);
+                usual.site().label(),
+                action,
+                wantsSecond ? "waiting for a second connection" : usual.description());
+    List<String> lines = concat(List.of(line), usual.callers());
+    if (wantsSecond) {
+      return new Trail(lines, Kind.CONNECTION_POOL, "", Optional.of(usual.site()));
     }
     Trail next = follow(usual, named);
-    String outside = ofConnections && isOutsideRequests(usual) ? ", outside any request" : "";
-    String text = place + usual.description() + outside + next.text();
-    return new Trail(text, next.kind(), next.resource(), next.site(), true);
-  }
-
-  /**
-   * The innermost method may be a helper that many share. Its caller is then the likely holder, and
-   * the outermost method tells the job.
-   */
-  private static String callChain(Threads holders) {
-    String handler = holders.handler();
-    if (handler.equals(holders.site().method())) {
-      return holders.site().label(); // a caller is usually a wrapper around the method's lambda
-    }
-    Set<String> labels = new LinkedHashSet<>(holders.siteAndCaller());
-    if (!handler.isEmpty()) {
-      Threads inJob = holders.only(thread -> thread.site().handler().equals(handler));
-      labels.add(inJob.usual(thread -> thread.site().caller()).entry());
-    }
-    return Site.chain(labels);
-  }
-
-  /** Where only workers ask for connections, they do so on behalf of requests. */
-  private boolean isOutsideRequests(Threads holders) {
-    List<Frame> frames = holders.any().frames();
-    return slow.only(thread -> thread.activity() == Activity.POOL).count() > 0
-        && slow.only(thread -> thread.frames().equals(frames)).count() == 0;
+    return new Trail(concat(next.lines(), lines), next.kind(), next.resource(), next.site());
   }
 
   /**
@@ -209,13 +175,13 @@ final class Trails {
    */
   private Trail withoutHolders(String pool) {
     if (possibleBorrowers >= Math.max(1, connectionsInUse / 2)) {
-      String text = "; its connections may be held by other requests, or have leaked";
-      return new Trail(text, Kind.CONNECTION_POOL, pool, Optional.empty(), true);
+      String text = "the database connections may be held by other requests, or have leaked";
+      return new Trail(List.of(text), Kind.CONNECTION_POOL, pool, Optional.empty());
     }
     String text =
-        borrowers < NOTABLE
-            ? "; no thread was seen to use one, so they may have leaked"
-            : "; threads were seen to use only a few, so the others may have leaked";
-    return new Trail(text, Kind.CONNECTION_LEAK, pool, Optional.empty(), true);
+        "database connections may have leaked: "
+            + (borrowers < NOTABLE ? "no thread was" : "few threads were")
+            + " seen to use one";
+    return new Trail(List.of(text), Kind.CONNECTION_LEAK, pool, Optional.empty());
   }
 }

@@ -163,8 +163,10 @@ public final class DumpHistory {
    * Returns the profile of the slow and the fast seconds.
    *
    * @param end the second at which the load ended
+   * @param places the fullest ones in these seconds
    */
-  public Profile profile(IntPredicate slowSeconds, IntPredicate fastSeconds, int end) {
+  public Profile profile(
+      IntPredicate slowSeconds, IntPredicate fastSeconds, int end, List<Profile.Place> places) {
     List<ThreadDump> slow = of(slowSeconds);
     List<ThreadDump> fast = of(fastSeconds);
     Map<List<?>, Stack> merged = new LinkedHashMap<>();
@@ -183,7 +185,7 @@ public final class DumpHistory {
       stacks.add(other);
     }
     double share = Math.min(1, paused.toNanos() / 1e9 / Math.max(end, lastSecond + 1));
-    return new ProfileData(source, slow.size(), fast.size(), share, longestPause, stacks);
+    return new ProfileData(source, slow.size(), fast.size(), share, longestPause, places, stacks);
   }
 
   private static void count(Map<List<?>, Stack> stacks, SampledThread thread, int slow, int fast) {

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.profile;
 
-import java.util.Collection;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,11 +17,6 @@ public record Site(
   /** Creates a site without a line or callers. */
   public Site(String method, String label) {
     this(method, 0, label, "", "", "");
-  }
-
-  /** Joins labels, the innermost first, as in {@code A.a (line 1), called from B.b (line 2)}. */
-  public static String chain(Collection<String> labels) {
-    return String.join(", called from ", labels);
   }
 
   Site masked(UnaryOperator<String> mask) {

@@ -108,7 +108,7 @@ public final class ErrorReader {
    * Tells whether a call failed because it took too long. Libraries have no common type for that,
    * but a common name; gRPC has a status. An HTTP status such as 504 is an answer, and no timeout.
    */
-  public static boolean isTimeout(Throwable error) {
+  static boolean isTimeout(Throwable error) {
     List<Throwable> causes = causes(error);
     return status(causes) < 400
         && causes.stream()

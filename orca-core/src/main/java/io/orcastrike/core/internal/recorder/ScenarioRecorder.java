@@ -232,11 +232,13 @@ public final class ScenarioRecorder {
     return reply;
   }
 
-  /** Records a request without a name or a time, for an iteration or a group. */
-  public void recordUntimed(Call call, boolean warm) {
+  /** Records a request without a name or a time, for an iteration or a group; returns its reply. */
+  public Reply recordUntimed(Call call, boolean warm) {
+    Reply reply = timeout(call);
     whole
         .cell(Kind.UNTIMED, call.outcome, warm)
-        .record(recorder.second(call.end), 0, 0, period.ended(call.end), timeout(call));
+        .record(recorder.second(call.end), 0, 0, period.ended(call.end), reply);
+    return reply;
   }
 
   /** Records a step around others. */

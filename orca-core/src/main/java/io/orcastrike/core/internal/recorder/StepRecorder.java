@@ -149,9 +149,18 @@ public final class StepRecorder {
      */
     public ScenarioRecorder.Call call(@Nullable Throwable thrown, long now) {
       long end = thrown == null ? Math.min(arrived, now) : now;
-      long took = delay + Math.max(0, end - begin - paused);
-      return new ScenarioRecorder.Call(
-          thrown == null ? innerFailure : thrown, begin - delay, now, took);
+      long took = Math.max(0, end - begin - paused);
+      return withDelay(thrown == null ? innerFailure : thrown, begin, now, took);
+    }
+
+    /** Returns its call, if that was timed elsewhere. */
+    public ScenarioRecorder.Call call(ScenarioRecorder.Call timed) {
+      return withDelay(timed.failure(), timed.begin(), timed.end(), timed.took());
+    }
+
+    private ScenarioRecorder.Call withDelay(
+        @Nullable Throwable failure, long from, long to, long took) {
+      return new ScenarioRecorder.Call(failure, from - delay, to, took + delay);
     }
 
     /** Returns the timeout that its client applies; 0 if there is none. */
@@ -404,14 +413,8 @@ public final class StepRecorder {
     Mark mark = inGroup(name, open(), now);
     mark.reply = reply;
     mark.step.ended(call.outcome(), call.took());
-    add(ended(mark.step, delayed(mark, call)));
+    add(ended(mark.step, mark.call(call)));
     return mark;
-  }
-
-  /** Returns the call of a request that was timed elsewhere, with a late start if it has one. */
-  public static ScenarioRecorder.Call delayed(Mark mark, ScenarioRecorder.Call call) {
-    return new ScenarioRecorder.Call(
-        call.failure(), call.begin() - mark.delay, call.end(), call.took() + mark.delay);
   }
 
   /** Notes a phase. */

@@ -42,7 +42,7 @@ record CheckRateReader(String check) implements MetricReader {
   public String explain(Sample whole, Measurements run, boolean passed) {
     return passed
         ? ""
-        : "it failed %s of %s times"
-            .formatted(Formats.count((long) whole.count), Formats.count((long) whole.total));
+        : "check \"%s\" failed %s of %s times"
+            .formatted(check, Formats.count((long) whole.count), Formats.count((long) whole.total));
   }
 }

@@ -27,8 +27,11 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
             () ->
                 result(
                         State.NO_DATA,
-                        "this cost was not measured; check its name, the probes and any"
-                            + " warnings. Some counters appear only with their first event")
+                        run.costs().stream().anyMatch(cost -> cost.name().equals(name))
+                            ? "this cost is unknown; check any warnings of the probes, and run much"
+                                + " longer than an iteration, or without a warm-up"
+                            : "this cost was not measured; check its name, the probes and any"
+                                + " warnings. Some counters appear only with their first event")
                     .build());
   }
 

@@ -11,7 +11,6 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -76,9 +75,9 @@ final class DefaultThresholds {
   /**
    * A default that did not pass.
    *
-   * @param warning what stands in its place if the plan has a limit of its own on that subject
+   * @param isWarning whether the plan has a limit of its own on that subject
    */
-  record Breach(ThresholdResult result, Optional<Notice> warning) {}
+  record Breach(Threshold threshold, ThresholdResult result, boolean isWarning) {}
 
   DefaultThresholds(Plan plan, ThresholdEvaluators evaluators, StallDetector stalls) {
     this.plan = plan;
@@ -188,7 +187,7 @@ final class DefaultThresholds {
       if (cases >= ThresholdTracker.MIN_BEYOND) {
         ThresholdResult result = rule.tracker.result(run, missing);
         Object failures = failures(threshold.metric(), cases, run);
-        breach(threshold, result, isSoftened(rule.scenarios, rule.softenedBy, run), run)
+        breach(threshold, result, isSoftened(rule.scenarios, rule.softenedBy, run))
             .ifPresent(breach -> breaches.merge(failures, breach, DefaultThresholds::worse));
       }
     }
@@ -219,7 +218,7 @@ final class DefaultThresholds {
 
   private static Breach worse(Breach first, Breach later) {
     Comparator<Breach> order =
-        Comparator.comparing((Breach each) -> each.warning.isPresent())
+        Comparator.comparing(Breach::isWarning)
             .thenComparing(each -> each.result.state() != State.FAILED);
     return order.compare(first, later) <= 0 ? first : later;
   }
@@ -237,20 +236,13 @@ final class DefaultThresholds {
             .explanation(stall.text())
             .build();
     Workload stalled = run.plan().schedule(stall.step().workload()).workload();
-    return breach(threshold, result, isSoftened(scenarios(stalled), ON_TIME, run), run);
+    return breach(threshold, result, isSoftened(scenarios(stalled), ON_TIME, run));
   }
 
   private static Optional<Breach> breach(
-      Threshold threshold, ThresholdResult result, boolean isSoftened, Measurements run) {
-    if (isSoftened) {
-      return result.state() == State.FAILED
-          ? Optional.of(
-              new Breach(result, Optional.of(Warnings.ofDefault(threshold, result, run.plan()))))
-          : Optional.empty();
-    }
-    return result.state() == State.PASSED
-        ? Optional.empty()
-        : Optional.of(new Breach(result, Optional.empty()));
+      Threshold threshold, ThresholdResult result, boolean isSoftened) {
+    boolean counts = isSoftened ? result.state() == State.FAILED : result.state() != State.PASSED;
+    return counts ? Optional.of(new Breach(threshold, result, isSoftened)) : Optional.empty();
   }
 
   /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */

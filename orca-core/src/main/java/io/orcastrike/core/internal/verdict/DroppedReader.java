@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.result.Totals;
@@ -36,6 +37,17 @@ record DroppedReader(Optional<String> workload) implements MetricReader {
   public Sample whole(Sample seconds, Measurements run) {
     boolean wasMeasured = run.whole().count(key -> !key.warmUp() && isSelected(key.workload())) > 0;
     return seconds.total == 0 && wasMeasured ? Sample.of(0, 1).add(seconds) : seconds;
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    return passed
+        ? ""
+        : "%s of %s arrivals%s were not started, because too many earlier ones were still running"
+            .formatted(
+                Formats.count(Math.round(whole.count - whole.excused)),
+                Formats.count((long) Math.max(whole.count, whole.total)),
+                workload.map(" of workload \"%s\""::formatted).orElse(""));
   }
 
   @Override

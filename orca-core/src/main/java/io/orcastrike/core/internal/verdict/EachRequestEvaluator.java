@@ -89,6 +89,18 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
           .build();
     }
     ThresholdResult worst = all.getFirst().getValue();
+    if (worst.kind() == Threshold.Kind.ERROR_RATE && worst.state() == State.FAILED) {
+      // Each explanation names its request, and the others that failed for the same cause.
+      String causes =
+          all.stream()
+              .map(Map.Entry::getValue)
+              .filter(each -> each.state() == State.FAILED)
+              .map(ThresholdResult::explanation)
+              .distinct()
+              .limit(MAX_NAMED)
+              .collect(Collectors.joining("; "));
+      return ThresholdResultData.toBuilder(worst).explanation(causes).build();
+    }
     String explanation =
         "worst: \"%s\"".formatted(all.getFirst().getKey())
             + others(all, State.FAILED, "; also failed: ")

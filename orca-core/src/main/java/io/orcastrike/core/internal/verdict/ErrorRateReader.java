@@ -1,15 +1,12 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Reads the share of requests, steps or iterations that failed.
@@ -18,7 +15,6 @@ import java.util.function.Predicate;
  *     lowers the share, but is no success
  */
 record ErrorRateReader(Selector of, boolean needsSuccess) implements MetricReader {
-  private static final int MAX_MESSAGE_LENGTH = 80;
 
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
@@ -56,31 +52,17 @@ record ErrorRateReader(Selector of, boolean needsSuccess) implements MetricReade
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
+    if (passed) {
+      return "";
+    }
     String what = of.scope() == Selector.Scope.ITERATIONS ? "iterations" : "requests";
-    Predicate<ErrorKey> its =
-        key -> of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true);
-    return passed
-        ? ""
-        : String.format(
-            Locale.ROOT,
-            "%,.0f of %,.0f %s failed%s",
-            whole.count,
-            whole.total,
-            of.step().isPresent() ? "calls" : what,
-            mostCommonError(run, its));
-  }
-
-  /** Returns the end of a sentence that names the most frequent of the selected errors, if any. */
-  static String mostCommonError(Measurements run, Predicate<ErrorKey> selected) {
-    return run.whole().errors().stream()
-        .filter(error -> selected.test(error.key()))
-        .findFirst()
-        .map(
-            error ->
-                ", most often in %s: %s"
+    return ErrorCauses.describe(run, of)
+        .orElseGet(
+            () ->
+                "%s of %s %s failed"
                     .formatted(
-                        Selection.name(error.key().scenario(), error.key().step()),
-                        TextClipper.text(error.message(), MAX_MESSAGE_LENGTH)))
-        .orElse("");
+                        Formats.count((long) whole.count),
+                        Formats.count((long) whole.total),
+                        of.step().map("calls of \"%s\""::formatted).orElse(what)));
   }
 }

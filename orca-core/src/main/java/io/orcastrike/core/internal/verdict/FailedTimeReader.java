@@ -56,7 +56,7 @@ record FailedTimeReader(String workload) implements MetricReader {
     List<String> scenarios = DefaultThresholds.scenarios(run.plan().schedule(workload).workload());
     return passed
         ? ""
-        : "users spent that share of their time in failed requests and the waits after them"
-            + ErrorRateReader.mostCommonError(run, key -> scenarios.contains(key.scenario()));
+        : ErrorCauses.describe(run, key -> scenarios.contains(key.scenario()))
+            .orElse("users spent too much time in failed requests and the waits after them");
   }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -49,6 +50,14 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
   public double warmUpSeconds(String name) {
     Schedule workload = plan.schedule(name);
     return between(workload.start() / 1e9, Math.min(start(workload), end(workload)));
+  }
+
+  /** Returns until when nothing is measured; empty unless a workload warms up in that time. */
+  OptionalDouble warmUpEnd() {
+    List<Schedule> all = plan.schedules().stream().filter(Schedule::starts).toList();
+    return all.stream().mapToDouble(LoadPeriods::start).min().stream()
+        .filter(end -> all.stream().anyMatch(each -> each.start() / 1e9 < end))
+        .findAny();
   }
 
   /** Returns the number of users multiplied by the seconds of a workload's measured load. */

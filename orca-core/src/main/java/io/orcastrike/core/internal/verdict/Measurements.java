@@ -99,6 +99,7 @@ public record Measurements(
     plan().schedules().forEach(each -> seconds.put(each.workload().name(), periods.seconds(each)));
     return RatesDataBuilder.builder()
         .seconds(periods.seconds(plan().schedules(), 0, Double.POSITIVE_INFINITY))
+        .warmUpEnd(periods.warmUpEnd())
         .workloadSeconds(seconds)
         .workloadStarts(byName(each -> each.workload().startsLater(), each -> each.start() / 1e9))
         .workloadUsers(byName(each -> each.users() > 0, periods::meanTarget))

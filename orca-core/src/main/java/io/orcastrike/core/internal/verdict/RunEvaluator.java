@@ -1,11 +1,12 @@
 package io.orcastrike.core.internal.verdict;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Notice;
@@ -16,8 +17,11 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +96,7 @@ public final class RunEvaluator {
       Measurements run, long missing, List<Breach> breaches, Verified verified) {
     return Stream.of(
             evaluators.stream().map(each -> each.result(run, missing)),
-            breaches.stream().filter(each -> each.warning().isEmpty()).map(Breach::result),
+            breaches.stream().filter(each -> !each.isWarning()).map(Breach::result),
             finalThresholds(verified).stream())
         .flatMap(results -> results)
         .map(result -> withLoad(result, run))
@@ -116,11 +120,6 @@ public final class RunEvaluator {
     return reasons;
   }
 
-  /** Returns the warnings about a drone, whether or not the run is valid. */
-  public static List<String> warnings(DroneAggregator drone) {
-    return ValidityCheck.warnings(drone);
-  }
-
   /** Returns the verdict of a run that has ended. */
   public Evaluation evaluate(Measurements run, RunEnd end) {
     List<Breach> breaches = defaults.breaches(run, end.missing());
@@ -140,7 +139,7 @@ public final class RunEvaluator {
                         workload, (double) totals.notReached() / totals.planned())) {
                   outOfTime.add(reason);
                 } else {
-                  invalid.add(reason + " because of generator lag");
+                  invalid.add(reason + ", because " + ValidityCheck.TOO_BUSY);
                 }
               });
     }
@@ -152,15 +151,11 @@ public final class RunEvaluator {
     Optional<Notice> poolWait = Warnings.poolWait(run);
     List<Notice> warnings = new ArrayList<>();
     for (Breach breach : breaches) {
-      // The explanation tells how to make the run fail, which a failed run does not need.
-      breach
-          .warning()
-          .map(
-              it ->
-                  rules.verdict() == Verdict.FAILED
-                      ? new Notice(it.kind(), it.subject(), it.text(), "")
-                      : it)
-          .ifPresent(warnings::add);
+      if (breach.isWarning() && !isKnownToBeSlow(breach.threshold().metric(), run, results)) {
+        boolean hasFailed = rules.verdict() == Verdict.FAILED;
+        String advice = hasFailed ? "" : Warnings.advice(breach.threshold(), run.plan());
+        warnings.add(Warnings.ofDefault(breach.result(), advice));
+      }
     }
     for (StallDetector.Stall stall : stalls.longest()) {
       if (stall.isUnusual(run) && !DefaultThresholds.isTooLong(stall, run)) {
@@ -181,8 +176,10 @@ public final class RunEvaluator {
     Warnings.retries(run).ifPresent(warnings::add);
     warnings.addAll(Warnings.endedHolds(run));
     Warnings.duplicateReplies(run).ifPresent(warnings::add);
-    // The warnings so far belong beside the verdict.
+    // The warnings so far belong beside the verdict, unless their cause is already there.
     List<Notice> reasons = new ArrayList<>(rules.reasons());
+    Set<String> told = reasons.stream().map(Notice::text).collect(toCollection(HashSet::new));
+    warnings.removeIf(warning -> !told.add(warning.text()));
     reasons.addAll(warnings);
     poolWait.ifPresent(reasons::addFirst);
     poolWait.ifPresent(warnings::addFirst);
@@ -196,6 +193,23 @@ public final class RunEvaluator {
         Stream.concat(invalid.stream(), limited.stream()).toList(),
         results,
         warnings);
+  }
+
+  /** A scenario that broke the plan's limit on time needs no warning of its slowdown. */
+  private static boolean isKnownToBeSlow(
+      Metric warned, Measurements run, List<ThresholdResult> results) {
+    Set<String> failed =
+        results.stream()
+            .filter(each -> each.state() == ThresholdResult.State.FAILED)
+            .map(ThresholdResult::expression)
+            .collect(Collectors.toSet());
+    return warned.kind() == Threshold.Kind.SLOWDOWN
+        && run.plan().plan().thresholds().stream()
+            .filter(each -> DefaultThresholds.ON_TIME.contains(each.metric().kind()))
+            .filter(each -> failed.contains(each.toString()))
+            .anyMatch(
+                each ->
+                    each.metric().selector().covers(warned.selector().scenario().orElseThrow()));
   }
 
   /** Tells whether refusals, statuses or checks broke a threshold, which no delay explains. */

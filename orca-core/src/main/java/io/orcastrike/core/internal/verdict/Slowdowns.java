@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Watches whether steps become slower during a run.
@@ -37,15 +36,6 @@ final class Slowdowns {
   record Slowdown(Step step, double factor, double atLeast, long micros, int from) {
     static final Comparator<Slowdown> ORDER =
         Comparator.comparingDouble(Slowdown::atLeast).thenComparingDouble(Slowdown::factor);
-
-    /**
-     * Dates this back to the first of a step's periods that was twice as slow, or as slow as this.
-     */
-    Slowdown since(List<Slowdown> periods) {
-      Stream<Slowdown> slow = periods.stream().filter(each -> each.factor >= Math.min(2, factor));
-      int first = slow.mapToInt(Slowdown::from).min().orElse(from);
-      return new Slowdown(step, factor, atLeast, micros, first);
-    }
   }
 
   void add(GeneratorLag lag) {

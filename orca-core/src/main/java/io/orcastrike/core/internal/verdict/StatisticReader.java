@@ -4,12 +4,15 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.StatsData;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -57,13 +60,8 @@ final class StatisticReader implements MetricReader {
     Second second = lag.second();
     if (threshold.metric() instanceof Metric.Latency latency) {
       Stats figures = StatsData.select(second.measured(), of);
-      return times(
-          latency.includesFailures()
-              ? figures.times().plus(figures.failureTimes())
-              : figures.times(),
-          plan,
-          lag,
-          breaches);
+      Stats timed = latency.includesFailures() ? figures.includingFailures() : figures;
+      return times(timed.times(), plan, lag, breaches);
     }
     Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
     Sample sample = sample(values);
@@ -199,6 +197,13 @@ final class StatisticReader implements MetricReader {
   }
 
   @Override
+  public String explainAbsence(Measurements run) {
+    return ErrorCauses.describe(run, of)
+        .filter(cause -> isTime() && run.select(of).succeeded() == 0)
+        .orElseGet(() -> MetricReader.super.explainAbsence(run));
+  }
+
+  @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     long count = whole.size;
     boolean isFew =
@@ -209,6 +214,19 @@ final class StatisticReader implements MetricReader {
     return isFew
         ? String.format(
             Locale.ROOT, "with only %,d values, %s equals the maximum", count, statistic)
-        : "";
+        : passed || !isTime() || threshold.comparison().isMinimum()
+            ? ""
+            : slowestRequest(run.select(of).requests());
+  }
+
+  private static String slowestRequest(List<Stats> requests) {
+    return requests.stream()
+        .filter(each -> requests.size() > 1 && each.p95().isPresent())
+        .max(Comparator.comparing(each -> each.p95().orElseThrow()))
+        .map(
+            each ->
+                "\"%s\" had the highest p95, %s ms"
+                    .formatted(each.name(), Formats.millis(each.times().percentile(95))))
+        .orElse("");
   }
 }

@@ -23,6 +23,9 @@ final class StepHistory {
   private static final int MIN_CALLS = 5;
   private static final int MAX_SLOTS = 256;
 
+  /** A slowdown begins where it reaches this factor, whatever the limit of a threshold is. */
+  private static final double ONSET_FACTOR = 2;
+
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
   private int secondsPerSlot = 1;
 
@@ -80,15 +83,23 @@ final class StepHistory {
         long slow = Math.min(tenth.times.percentile(10), next.times.percentile(10));
         long certain = Math.min(tenth.withoutLag.percentile(10), next.withoutLag.percentile(10));
         double before = (double) normal.getAsLong();
-        int from =
-            firstSlow(tenths.get(Math.max(0, i - 1)).from, Math.min(2 * before, (double) slow));
+        double onset = Math.min(ONSET_FACTOR * before, (double) slow);
+        int from = firstSlow(tenths.get(Math.max(0, i - 1)).from, onset);
         found.add(
             new Slowdown(
                 step, Math.max(1, slow / before), Math.max(1, certain / before), slow, from));
       }
       normal = LongStream.concat(normal.stream(), LongStream.of(tenth.times.percentile(90))).min();
     }
-    return found.stream().max(Slowdown.ORDER).map(worst -> worst.since(found));
+    return found.stream().max(Slowdown.ORDER).map(worst -> datedBack(worst, found));
+  }
+
+  /** Dates the worst period back to the first one in which the slowdown had begun. */
+  private static Slowdown datedBack(Slowdown worst, List<Slowdown> periods) {
+    double onset = Math.min(ONSET_FACTOR, worst.factor());
+    Stream<Slowdown> slow = periods.stream().filter(each -> each.factor() >= onset);
+    int from = slow.mapToInt(Slowdown::from).min().orElseThrow();
+    return new Slowdown(worst.step(), worst.factor(), worst.atLeast(), worst.micros(), from);
   }
 
   /** Returns the first second, from one on, in which nine in ten calls took at least so long. */

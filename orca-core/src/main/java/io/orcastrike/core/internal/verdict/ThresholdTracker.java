@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult;
@@ -263,9 +264,12 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private String explain(State state, double observed, Sample whole, Measurements run) {
     if (state == State.UNDECIDED) {
+      OptionalLong delay =
+          run.drones().stream().flatMapToLong(it -> it.lag().plus(it.probe()).max().stream()).max();
       return passes(observed)
-          ? "iterations that the generator dropped could change it"
-          : "generator lag could explain it";
+          ? ValidityCheck.TOO_BUSY + ", and the iterations that it never started could change this"
+          : "%s, and its delays of up to %s ms could explain this"
+              .formatted(ValidityCheck.TOO_BUSY, Formats.millis(delay));
     }
     boolean wasTolerated =
         worstBreach.isPresent()

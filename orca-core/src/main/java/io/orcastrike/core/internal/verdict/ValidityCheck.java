@@ -5,12 +5,10 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
-import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,10 +39,10 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
-  private static final String REMEDY = "; give the drones more CPU, add drones, or reduce the load";
+  /** How every message says that the drones were late. */
+  static final String TOO_BUSY = "the machine that generated the load was too busy";
 
-  private static final double BUSY_CPU = 0.9;
-  private static final double BUSY_GC = 0.1;
+  static final String REMEDY = "give Orca more free CPU or more machines, or reduce the load";
 
   /** Returns why the run is invalid; empty if it is valid. */
   List<String> reasons() {
@@ -110,14 +108,18 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     if (frozen > 0) {
       reasons.add(
-          "%s was frozen or overloaded for %s of %s s"
+          tooBusy(
+              "%s stood still for %s of %s s"
                   .formatted(
-                      run.names().get(worst),
+                      run.drones().size() == 1 ? "Orca" : run.names().get(worst),
                       Formats.number(frozen * (DelayHistory.Delay.PROBE_MICROS / 1e6)),
-                      Formats.number(all * (DelayHistory.Delay.PROBE_MICROS / 1e6)))
-              + REMEDY);
+                      Formats.number(all * (DelayHistory.Delay.PROBE_MICROS / 1e6)))));
     }
     return frozen > 0;
+  }
+
+  private static String tooBusy(String effect) {
+    return "%s: %s; %s".formatted(TOO_BUSY, effect, REMEDY);
   }
 
   private Distribution wakeUps() {
@@ -132,20 +134,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     List<Long> byDrone = drones.stream().map(this::lost).toList();
     long lost = byDrone.stream().reduce(0L, Long::sum);
     if (isTooMuch(lost, planned)) {
-      int worst = byDrone.indexOf(Collections.max(byDrone));
+      String worst = run.names().get(byDrone.indexOf(Collections.max(byDrone)));
       reasons.add(
-          String.format(
-                  Locale.ROOT,
-                  "the drones could not keep up and dropped %,d of %,d iterations, most of them on"
-                      + " %s",
-                  lost,
-                  planned,
-                  run.names().get(worst))
-              + " (CPU up to %s, GC up to %s)"
+          tooBusy(
+              "%s of %s iterations never started%s"
                   .formatted(
-                      Formats.percent(drones.get(worst).worst().cpuShare()),
-                      Formats.percent(drones.get(worst).worst().gcShare()))
-              + REMEDY);
+                      Formats.count(lost),
+                      Formats.count(planned),
+                      drones.size() == 1 ? "" : ", most of them on " + worst)));
     }
   }
 
@@ -197,13 +193,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
     if (share > MAX_DELAYED) {
       reasons.add(
-          String.format(
-                  Locale.ROOT,
-                  "generator lag took up to %s of the users' time, so workload \"%s\" generated"
-                      + " less load than planned",
-                  Formats.percent(share),
-                  workload.workload().name())
-              + REMEDY);
+          tooBusy(
+              "the users of workload \"%s\" lost up to %s of their time waiting for it"
+                  .formatted(workload.workload().name(), Formats.percent(share))));
     }
   }
 
@@ -225,24 +217,5 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     double late = 1 - wakeUps.shareAtOrBelow(DelayHistory.Delay.PROMPT_MICROS).orElse(1);
     return Math.min(late, waits * wakeUps.mean().orElse(0) / micros);
-  }
-
-  /** Returns the warnings about a drone, whether or not the run is valid. */
-  static List<String> warnings(DroneAggregator sum) {
-    List<String> warnings = new ArrayList<>();
-    if (sum.worst().cpuShare() > BUSY_CPU) {
-      warnings.add("reached %s CPU usage".formatted(Formats.percent(sum.worst().cpuShare())));
-    }
-    if (sum.worst().gcShare() > BUSY_GC) {
-      warnings.add(
-          "spent up to %s of its time in garbage collection (Orca's own, not the target's)"
-              .formatted(Formats.percent(sum.worst().gcShare())));
-    }
-    if (sum.namesOverflowed()) {
-      warnings.add(
-          "recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
-              .formatted(MetricLimits.MAX_NAMES, Stats.OTHER));
-    }
-    return warnings;
   }
 }

@@ -1,16 +1,19 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.api.Threshold.Kind.INTERRUPTED;
+import static io.orcastrike.api.Threshold.Kind.LOST_CONNECTIONS;
+
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -106,79 +109,45 @@ record VerdictRules(
                   String.join(", ", end.lost()),
                   end.totals().undelivered())));
     }
+    // Connections can be lost, and iterations cut off, although nothing was measured.
     List<ThresholdResult> relevant =
         thresholds.stream()
             .filter(
-                each -> measured > 0 || Verified.decides(each) || isLoss(each) || isCutOff(each))
+                each ->
+                    measured > 0
+                        || Verified.decides(each)
+                        || hasFailed(each, LOST_CONNECTIONS)
+                        || hasFailed(each, INTERRUPTED))
             .toList();
-    if (measured == 0 && reasons.isEmpty() && relevant.stream().noneMatch(VerdictRules::isLoss)) {
+    if (measured == 0
+        && reasons.isEmpty()
+        && relevant.stream().noneMatch(each -> hasFailed(each, LOST_CONNECTIONS))) {
       reasons.add(
           Notice.of(
-              Kind.TEST, "nothing was measured: no request or iteration ended after the warm-up"));
+              Kind.TEST, "nothing was measured: no request began and ended after the warm-up"));
     }
-    for (ThresholdResult threshold : relevant) {
-      switch (threshold.state()) {
-        case PASSED -> {}
-        case FAILED -> reasons.add(explain(threshold, "failed"));
-        case NO_DATA -> reasons.add(explain(threshold, "has no data"));
-        case UNDECIDED -> {
-          if (invalid.isEmpty()) {
-            reasons.add(explain(threshold, "undecided"));
-          }
-        }
-        case INCONCLUSIVE -> reasons.add(explain(threshold, "inconclusive"));
-      }
-    }
+    reasons.addAll(
+        Faults.of(
+            relevant.stream()
+                .filter(each -> each.state() != State.PASSED)
+                .filter(each -> each.state() != State.UNDECIDED || invalid.isEmpty())
+                .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
+                .toList()));
     if (targetFailed && !invalid.isEmpty()) {
       reasons.add(
-          Notice.of(Kind.TARGET, "the drones had problems, but those do not explain the errors"));
+          Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors"));
     }
     if (verdict() == Verdict.FAILED) {
       reasons.addAll(ofDrones);
     }
     if (measured > 0 && invalid.isEmpty() && any(State.UNDECIDED)) {
-      reasons.add(
-          Notice.of(
-              Kind.DRONE, "for a conclusive result, give the drones more CPU or reduce the load"));
+      reasons.add(Notice.of(Kind.DRONE, "for a conclusive result, " + ValidityCheck.REMEDY));
     }
     return reasons;
   }
 
-  /** Connections can be lost although no iteration ends. */
-  private static boolean isLoss(ThresholdResult threshold) {
-    return threshold.kind() == Threshold.Kind.LOST_CONNECTIONS && threshold.state() == State.FAILED;
-  }
-
-  private static boolean isCutOff(ThresholdResult threshold) {
-    return threshold.kind() == Threshold.Kind.INTERRUPTED && threshold.state() == State.FAILED;
-  }
-
-  /** Returns a reason such as {@code threshold failed: p95 was 230 ms (limit 200 ms)}. */
-  private static Notice explain(ThresholdResult threshold, String outcome) {
-    String text = "threshold %s: %s".formatted(outcome, describe(threshold));
-    return new Notice(Kind.THRESHOLD, threshold.expression(), text, threshold.explanation());
-  }
-
-  /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
-  static String describe(ThresholdResult threshold) {
-    StringBuilder text = new StringBuilder(threshold.metric());
-    boolean isDefault = threshold.origin() == Origin.DEFAULT;
-    if (threshold.observed().isPresent()) {
-      double observed = threshold.observed().getAsDouble();
-      text.append(" was ").append(threshold.text(observed));
-      boolean isStrict = !threshold.comparison().passes(threshold.bound(), threshold.bound());
-      if (isDefault && isStrict) { // any other default passes at its limit
-        return text + " (by default, it must succeed at least once)";
-      }
-      if (observed == threshold.bound() && threshold.state() != State.INCONCLUSIVE) {
-        text.append(", equal to the limit");
-      }
-    }
-    return text.append(isDefault ? " (default " : " (")
-        .append(threshold.comparison().isMinimum() ? "minimum " : "limit ")
-        .append(threshold.limit())
-        .append(')')
-        .toString();
+  private static boolean hasFailed(ThresholdResult threshold, Threshold.Kind kind) {
+    return threshold.kind() == kind && threshold.state() == State.FAILED;
   }
 
   private List<Notice> notCompleted() {

@@ -257,10 +257,12 @@ final class Warnings {
 
   /**
    * Returns a warning for each scenario of which arrivals were cut off, or no iteration reached its
-   * end, unless a threshold on that has failed.
+   * end, unless the plan's own threshold on that has failed.
    */
   static List<Notice> interrupted(Measurements run, List<ThresholdResult> results) {
-    if (results.stream().anyMatch(it -> it.kind() == INTERRUPTED && it.state() == State.FAILED)) {
+    if (results.stream()
+        .filter(it -> it.kind() == INTERRUPTED && it.origin() == ThresholdResult.Origin.PLAN)
+        .anyMatch(it -> it.state() == State.FAILED)) {
       return List.of();
     }
     return run.whole().unfinished().stream()
@@ -335,8 +337,17 @@ final class Warnings {
     return warnings;
   }
 
-  /** Returns the warning about a default that failed, with the line that would fail the run. */
-  static Notice ofDefault(Threshold threshold, ThresholdResult result, RunPlan plan) {
+  /** Returns the warning about a default that failed. */
+  static Notice ofDefault(ThresholdResult result, String advice) {
+    return new Notice(
+        Kind.DEFAULT_THRESHOLD,
+        result.expression(),
+        result.explanation(),
+        Faults.describe(result) + advice);
+  }
+
+  /** Says why a default is only a warning, and gives the line that would fail the run. */
+  static String advice(Threshold threshold, RunPlan plan) {
     Metric metric = threshold.metric();
     Selector of = metric.selector();
     String function =
@@ -360,15 +371,12 @@ final class Warnings {
     boolean hasUsers = !Selection.workloads(plan, of).stream().allMatch(Schedule::hasDueTimes);
     String advice =
         metric.kind() == Threshold.Kind.SLOWDOWN && hasUsers
-            ? "a percentile can miss this, since waiting users make few calls. To fail such a run,"
-                + " add .over(ofSeconds(10)) to the percentile, or add "
-            : "the plan has its own limit on %s. To fail such a run, add "
+            ? "; a percentile can miss this, since waiting users make few calls. To fail such a"
+                + " run, add .over(ofSeconds(10)) to the percentile, or add "
+            : ("; that is only a warning, since the plan has its own limit on %s."
+                    + " To fail such a run, add ")
                 .formatted(isOnTime ? "time" : "errors");
-    return new Notice(
-        Kind.DEFAULT_THRESHOLD,
-        result.expression(),
-        VerdictRules.describe(result) + ": " + result.explanation(),
-        advice + line);
+    return advice + line;
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency

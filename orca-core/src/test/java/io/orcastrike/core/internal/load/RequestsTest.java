@@ -16,6 +16,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.StatsTree;
@@ -189,13 +190,40 @@ class RequestsTest {
   }
 
   @Test
-  void addsOneForAMeasuredIterationWhoseRequestsBeganInTheWarmUp() {
+  void addsNoneForAMeasuredIterationWhoseRequestsBeganInTheWarmUp() {
     Stats good = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> take(1_500))));
     Stats bad = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> fail(1_500))));
 
-    assertThat(outcomes(good)).containsExactly(1L, 0L);
-    assertThat(good.times().isEmpty()).isTrue();
-    assertThat(outcomes(bad)).containsExactly(0L, 1L);
+    assertThat(outcomes(good.iterations())).containsExactly(1L, 0L);
+    assertThat(outcomes(bad.iterations())).containsExactly(0L, 1L);
+    assertThat(List.of(good, bad)).extracting(Stats::count).containsOnly(0L);
+  }
+
+  @Test
+  void addsNoneForAFinalPauseAcrossTheEndOfTheWarmUp() {
+    Scenario journey =
+        it -> {
+          it.step("home", () -> 1);
+          it.pause(ofSeconds(2));
+        };
+    bench = Bench.started(Plans.of(WARM_FOR_A_SECOND, journey)).at(0);
+    bench.until(
+        () -> bench.clock.isAwaited(bench.t0 + 2_000 * Bench.MILLI) || bench.hasLongPause());
+    MetricsSnapshot snapshot =
+        bench.at(2_000).until(() -> bench.load.inFlight() == 0).at(60_000).ended();
+
+    assertThat(outcomes(warmUp(snapshot))).containsExactly(1L, 0L);
+    assertThat(outcomes(measured(snapshot).iterations())).containsExactly(1L, 0L);
+    assertThat(measured(snapshot).count()).isZero();
+  }
+
+  @Test
+  void addsOneForAStreamThatIsHeldBeyondTheWarmUp() {
+    Stats run = measured(run(WARM_FOR_A_SECOND, 0, this::holdStream));
+
+    assertThat(outcomes(run)).containsExactly(1L, 0L);
+    assertThat(run.step("connect").count()).isZero();
+    assertThat(run.times().isEmpty()).isTrue();
   }
 
   @Test
@@ -210,13 +238,10 @@ class RequestsTest {
 
   @Test
   void leavesARequestWithoutATimeOutOfTheThroughput() {
-    Stats withStep = measured(run(WARM_FOR_A_SECOND, 0, it -> it.step("first", () -> take(1_500))));
-    Stats withoutSteps = measured(run(WARM_FOR_A_SECOND, 0, it -> take(1_500)));
+    Stats run = measured(run(WARM_FOR_A_SECOND, 0, this::holdStream));
 
-    for (Stats run : List.of(withStep, withoutSteps)) {
-      assertThat(run.count()).isEqualTo(1);
-      assertThat(run.throughput()).as("the one request that was served").hasValue(1);
-    }
+    assertThat(run.count()).isEqualTo(1);
+    assertThat(run.throughput()).as("the one request that was served").hasValue(1);
   }
 
   @Test
@@ -345,6 +370,12 @@ class RequestsTest {
   private boolean fail(long millis) throws IOException {
     take(millis);
     throw new IOException("broken");
+  }
+
+  private void holdStream(Iteration it) throws Exception {
+    ConnectionRecorder stream = it.forClient().opened("sse");
+    it.step("connect", () -> take(1_500));
+    stream.closed();
   }
 
   private void failAndCatch(Iteration it) {

@@ -169,9 +169,16 @@ public final class Slices {
 
   /** Adds errors of scenario "a", in a step unless it is "". */
   public Slices error(String step, long count) {
+    return error(step, 0, count);
+  }
+
+  public Slices error(String step, int status, long count) {
     errors.add(
         new MetricsSnapshot.Failures(
-            new ErrorKey("a", step, "java.io.IOException", 0, ""), count, List.of("broken"), ""));
+            new ErrorKey("a", step, "java.io.IOException", status, ""),
+            count,
+            List.of("broken"),
+            ""));
     return this;
   }
 

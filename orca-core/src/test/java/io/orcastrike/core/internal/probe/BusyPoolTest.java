@@ -35,8 +35,10 @@ class BusyPoolTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "250 threads were waiting for another thread; all 2 threads of mailer were busy in"
-                + " Job.run (line 88), sleeping; the requests came through Orders.buy (line 88)");
+            """
+            Job.run (line 88) kept all 2 threads of mailer busy while sleeping
+            250 threads were waiting for another thread\
+            """);
     assertThat(target.findings(true).getFirst().resource()).contains("mailer");
   }
 

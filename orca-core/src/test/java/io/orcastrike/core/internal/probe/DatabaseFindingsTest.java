@@ -32,7 +32,7 @@ class DatabaseFindingsTest {
         .returns(Optional.of("select a from t"), Finding::resource)
         .extracting(Finding::text)
         .asString()
-        .endsWith(", in the database, 3 sessions were running \"select a from t\"");
+        .startsWith("in the database, 3 sessions were running \"select a from t\"");
   }
 
   @Test
@@ -42,7 +42,7 @@ class DatabaseFindingsTest {
         .returns(Optional.empty(), Finding::resource)
         .extracting(Finding::text)
         .asString()
-        .endsWith("running a statement whose text is unknown");
+        .contains("running a statement whose text is unknown");
   }
 
   @Test
@@ -52,9 +52,11 @@ class DatabaseFindingsTest {
         .returns(Kind.DATABASE_LOCK, Finding::kind)
         .extracting(Finding::text)
         .asString()
-        .endsWith(
-            "9 sessions were waiting for a lock in \"delete from t\"; the blocker was idle in a"
-                + " transaction after \"LOCK …\"");
+        .startsWith(
+            """
+            the holder of a database lock was idle in a transaction after "LOCK …"
+            in the database, 9 sessions were waiting for a lock in "delete from t"
+            """);
   }
 
   @Test
@@ -70,24 +72,20 @@ class DatabaseFindingsTest {
 
   @Test
   void continuesFindingThatEndsAtTheDatabase() {
-    Suspect contention = suspect(Kind.CPU_CONTENTION, "");
+    List<Finding> findings = join(Map.of(SCAN, 8), suspect(Kind.NETWORK_IO, "PostgreSQL"));
 
-    List<Finding> findings =
-        join(Map.of(SCAN, 8), contention, suspect(Kind.NETWORK_IO, "PostgreSQL"));
-
-    assertThat(findings)
-        .extracting(Finding::kind)
-        .containsExactly(Kind.STATEMENT, Kind.CPU_CONTENTION);
+    assertThat(findings).extracting(Finding::kind).containsExactly(Kind.STATEMENT);
     assertThat(findings.getFirst().method()).contains("Pets.find");
     assertThat(findings.getFirst().text())
-        .startsWith("threads waited; in the database, 8 sessions");
+        .startsWith("in the database, 8 sessions")
+        .endsWith("\nthreads waited");
   }
 
   @Test
   void explainsPoolOnlyIfItsConnectionsWereBusy() {
     Suspect pool = suspect(Kind.CONNECTION_POOL, "main");
 
-    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding(""));
+    assertThat(join(Map.of(SCAN, 1, HOLDER, 9), pool)).containsExactly(pool.finding());
     assertThat(join(Map.of(WAITER, 9, HOLDER, 1), pool))
         .extracting(Finding::kind)
         .containsExactly(Kind.DATABASE_LOCK);
@@ -116,9 +114,9 @@ class DatabaseFindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .endsWith("; in the database, 2 sessions were running \"select a from t\"");
+        .endsWith("\nin the database, 2 sessions were running \"select a from t\"");
     assertThat(join(sessions, heldElsewhere))
-        .startsWith(heldElsewhere.finding(""))
+        .startsWith(heldElsewhere.finding())
         .extracting(Finding::kind)
         .containsExactly(Kind.CONNECTION_POOL, Kind.STATEMENT);
   }
@@ -185,7 +183,7 @@ class DatabaseFindingsTest {
         new SlowSeconds(
             List.of(slot), List.of(new SlowSeconds.Second(slot, 1, 100)), List.of(), Set.of());
     return DatabaseFindings.addTo(List.of(others), seconds, List.of(database)).stream()
-        .map(each -> each.finding(""))
+        .map(each -> each.finding())
         .toList();
   }
 
@@ -195,6 +193,6 @@ class DatabaseFindingsTest {
 
   private static Suspect suspect(Suspect.Blame blame) {
     TargetMetric metric = new TargetMetric("jvm", "waits", TargetMetric.Kind.WAITING, "waiting");
-    return new Suspect(metric, "threads waited", 1, 0.9, blame);
+    return new Suspect(metric, List.of("threads waited"), 1, 0.9, blame);
   }
 }

@@ -46,7 +46,7 @@ final class DumpExamples {
   static List<String> texts(TargetModel target) {
     return target.findings(true).stream()
         .map(Finding::text)
-        .map(text -> text.replace("while p95 was above 2 s, ", ""))
+        .map(text -> text.replace("\nwhile p95 was above 2 s", ""))
         .toList();
   }
 

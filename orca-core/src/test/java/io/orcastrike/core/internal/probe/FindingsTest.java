@@ -36,7 +36,7 @@ class FindingsTest {
 
     assertThat(target.findings(true))
         .extracting(Finding::text)
-        .containsExactly("while p95 was above 2 s, 238 threads were " + POOL);
+        .containsExactly("238 threads were " + POOL + "\nwhile p95 was above 2 s");
   }
 
   @Test
@@ -100,7 +100,7 @@ class FindingsTest {
       target.calling("billing", s -> 0.9 * target.underWay(s));
       assertThat(target.findings(true))
           .singleElement()
-          .matches(finding -> finding.text().endsWith("calls were waiting for billing"));
+          .matches(finding -> finding.text().contains("calls were waiting for billing\n"));
     }
   }
 
@@ -172,25 +172,13 @@ class FindingsTest {
   }
 
   @Test
-  void namesFullHeapFirstOnlyIfItCausesPauses() {
-    TargetModel target =
-        slowInSecondHalf()
-            .series("a", RETAINED_SHARE, "heap", s -> 0.9)
-            .waiting("a", "pool", 0.9, 999);
-    assertThat(named(target)).containsExactly("pool", "heap");
-
-    target.series("a", PAUSED, "paused", s -> s < 15 ? 0 : 0.4);
-    assertThat(named(target)).containsExactly("heap", "paused", "pool");
-  }
-
-  @Test
-  void ranksPausesAboveTheWaitsTheyProlong() {
+  void ranksPausesByTheirShareOfTheTime() {
     TargetModel target =
         slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.4);
 
-    assertThat(named(target)).containsExactly("paused", "pool");
-    assertThat(target.findings(true).getFirst().text())
-        .endsWith("the target was paused for 40% of the time");
+    assertThat(named(target)).containsExactly("pool", "paused");
+    assertThat(target.findings(true).getLast().text())
+        .startsWith("the target was paused for 40% of the time");
   }
 
   @Test
@@ -211,6 +199,12 @@ class FindingsTest {
   }
 
   @Test
+  void keepsLineBreakInNameFromBeginningLine() {
+    assertThat(slowThroughout().waiting("a", "one\ntwo", 0.9, 999).findings(true).getFirst().text())
+        .contains("one two\n");
+  }
+
+  @Test
   void namesAtMostThree() {
     TargetModel target = slowInSecondHalf();
     List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
@@ -226,7 +220,7 @@ class FindingsTest {
     target.series("a", SHARE, "CPU", s -> s < 15 ? 0.3 : 0.95);
     assertThat(target.findings(true))
         .extracting(Finding::text)
-        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+        .containsExactly("CPU was at 95%\nwhile p95 was above 2 s");
   }
 
   @Test
@@ -238,7 +232,7 @@ class FindingsTest {
 
     assertThat(most.findings(true))
         .extracting(Finding::text)
-        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+        .containsExactly("CPU was at 95%\nwhile p95 was above 2 s");
     assertThat(named(some)).isEmpty();
   }
 
@@ -263,7 +257,7 @@ class FindingsTest {
         .singleElement()
         .extracting(Finding::text)
         .asString()
-        .startsWith("in the slowest seconds, when most requests failed, ");
+        .endsWith("\nin the slowest seconds, when most requests failed");
   }
 
   @Test
@@ -273,7 +267,7 @@ class FindingsTest {
 
     assertThat(target.findings(true))
         .extracting(Finding::text)
-        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+        .containsExactly("CPU was at 95%\nwhile p95 was above 2 s");
   }
 
   @Test
@@ -293,6 +287,6 @@ class FindingsTest {
         slowInSecondHalf().inJourneys().failingAfter(2).waiting("a", POOL, 0.9, 200);
 
     assertThat(target.findings(false).getFirst().text())
-        .startsWith("in the slowest seconds, when most requests failed, ");
+        .endsWith("\nin the slowest seconds, when most requests failed");
   }
 }

@@ -28,29 +28,28 @@ class JourneyCostsTest {
 
     assertThat(only(costs).perIteration().orElseThrow()).isCloseTo(100, within(2.0));
     assertThat(only(costs).coverage()).isGreaterThan(0.5);
-    assertThat(costs.warning()).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"30, 60", "60, 180", "180, 240"})
-  void saysSoIfManyJourneysSpanTheWarmUp(int warmUp, int seconds) {
+  void isUnknownIfManyJourneysSpanTheWarmUp(int warmUp, int seconds) {
     assertUnknown(run(IntStream.range(0, seconds).toArray(), warmUp, seconds + LENGTH));
   }
 
   @Test
-  void saysSoIfManyJourneysAreCutOff() {
+  void isUnknownIfManyJourneysAreCutOff() {
     assertUnknown(run(IntStream.range(0, 120).toArray(), 0, 200));
   }
 
   @Test
-  void saysSoIfProbeMissedTheLastJourneys() {
+  void isUnknownIfProbeMissedTheLastJourneys() {
     lastReading = 200;
 
     assertUnknown(run(IntStream.range(0, 200).toArray(), 0, 200 + LENGTH));
   }
 
   @Test
-  void saysSoIfUsersHaveOnlyJustBegunWhenWarmUpEnds() {
+  void isUnknownIfUsersHaveOnlyJustBegunWhenWarmUpEnds() {
     int[] starts = IntStream.range(0, 150).map(i -> i / 50 * LENGTH).toArray();
 
     assertUnknown(run(starts, 10, 3 * LENGTH + 1));
@@ -59,7 +58,6 @@ class JourneyCostsTest {
   private static void assertUnknown(CostHistory costs) {
     assertThat(only(costs).perIteration()).isEmpty();
     assertThat(only(costs).coverage()).isZero();
-    assertThat(costs.warning()).get().asString().contains("only partly measured");
   }
 
   private static CostResult only(CostHistory costs) {

@@ -15,7 +15,6 @@ import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.profile.SampledThread;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
@@ -91,9 +90,9 @@ class RecordedRunsTest {
     return Diagnosis.of(load, List.of(any), List.of(dumps), List.of(), failed).findings();
   }
 
-  /** Both handlers have 23 threads in these dumps, but not at the same times. */
+  /** Both handlers have 23 threads in these dumps, so neither can be ruled out. */
   @Test
-  void tellsFailedStepFromSlowPageWithAsManyThreads() {
+  void namesFailedStepBesideSlowPageWithAsManyThreads() {
     List<LoadSlot> load =
         load(
             "10 9 11 7 14 8 14 11 13 12 13 19 15 18 12 8 11 12 7 7 5 3 7 7 4 6 5 3 2 3 1 0 0 0 0 0"
@@ -112,7 +111,9 @@ class RecordedRunsTest {
     dump(88, 1, 1, 0);
     dump(92, 3, 3, 1);
 
-    assertThat(findings(load, Set.of(CANCEL)).getFirst().method()).contains("Bookings.refund");
+    assertThat(findings(load, Set.of(CANCEL)))
+        .extracting(finding -> finding.method().orElseThrow())
+        .containsExactlyInAnyOrder("Bookings.refund", "Partner.call");
   }
 
   @Test
@@ -166,7 +167,7 @@ class RecordedRunsTest {
     assertThat(diagnosis.warnings()).isEmpty();
     Finding finding = diagnosis.findings().getFirst();
     assertThat(finding.text())
-        .endsWith("time; they were pinned in Partner.call (line 12), called from Rates.session");
+        .startsWith("Partner.call (line 12) pinned virtual threads\ncalled from Rates.session");
     assertThat(finding.method()).contains("Partner.call");
     assertThat(finding.line()).hasValue(12);
     assertThat(finding.handler()).contains("Pages.quote");
@@ -189,31 +190,18 @@ class RecordedRunsTest {
   }
 
   @Test
-  void namesOtherProcessesIfTheyStarvedSomeThreadsAndNothingElseStandsOut() {
+  void namesOtherProcessesOnceIfNothingElseStandsOut() {
     Diagnosis diagnosis = onFullMachine(7, 3);
 
     assertThat(diagnosis.findings()).extracting(Finding::kind).containsExactly(CPU_CONTENTION);
+    assertThat(diagnosis.findings().getFirst().text()).containsOnlyOnce("other processes");
     assertThat(diagnosis.warnings()).isEmpty();
   }
 
   @Test
-  void namesOtherProcessesBeforeTheWaitsOfJvmWithManyStarvedThreads() {
+  void namesOtherProcessesAfterTheWaits() {
     assertThat(onFullMachine(68, 11).findings())
         .extracting(Finding::kind)
-        .containsExactly(CPU_CONTENTION, Finding.Kind.HTTP_CALL);
-  }
-
-  @Test
-  void onlyWarnsOfOtherProcessesIfHardlyAnyThreadWantedProcessor() {
-    Diagnosis diagnosis = onFullMachine(7, 1);
-
-    assertThat(diagnosis.findings()).isEmpty();
-    assertThat(diagnosis.warnings())
-        .extracting(Notice::text)
-        .singleElement()
-        .asString()
-        .contains("its machine was busy with other processes")
-        .containsOnlyOnce("CPU of the process")
-        .doesNotContain("nothing stood out");
+        .containsExactly(Finding.Kind.HTTP_CALL, CPU_CONTENTION);
   }
 }

@@ -12,7 +12,6 @@ import static io.orcastrike.core.internal.profile.Activity.LOCK;
 import static io.orcastrike.core.internal.profile.Activity.RUNNING;
 import static io.orcastrike.core.internal.profile.Activity.SOCKET;
 import static io.orcastrike.core.internal.profile.Activity.THREAD;
-import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,16 +36,6 @@ class RequestTimeTest {
 
     assertThat(texts(target))
         .containsExactly("in Billing.reserve (line 88), 200 threads were waiting for the network");
-  }
-
-  @Test
-  void namesBothActivitiesOfManyShortQueries() {
-    target.dumps(whenSlow(Map.of(RESERVE, 120, thread("Billing.reserve", RUNNING, null), 80)), 0);
-
-    assertThat(texts(target))
-        .singleElement()
-        .asString()
-        .endsWith("200 threads were waiting for the network or running");
   }
 
   @Test
@@ -83,8 +72,8 @@ class RequestTimeTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "in Billing.reserve (line 88), 1 thread was waiting for the network; that blocked an"
-                + " event loop");
+            "in Billing.reserve (line 88), 1 thread was waiting for the network\n"
+                + "an event loop was blocked");
   }
 
   @Test
@@ -111,10 +100,7 @@ class RequestTimeTest {
         .extracting(Notice::text)
         .singleElement()
         .asString()
-        .contains(
-            "nothing stood out",
-            "3 threads were handling requests",
-            "CPU of the process was at 12%");
+        .isEqualTo("while p95 was above 2 s, nothing stood out in the target");
   }
 
   @Test
@@ -125,11 +111,6 @@ class RequestTimeTest {
         .waiting("metrics", "waiting for a connection", 1, 200);
 
     assertThat(texts(target)).singleElement().asString().endsWith("waiting for a connection");
-    assertThat(warnings())
-        .singleElement()
-        .asString()
-        .startsWith("jvm: the slow seconds have 5 thread dumps, too few")
-        .contains("run longer");
   }
 
   @Test
@@ -138,7 +119,10 @@ class RequestTimeTest {
     target.dumps(s -> s == 20 || s == 25 ? dump : null);
 
     assertThat(texts(target)).isEmpty();
-    assertThat(warnings()).singleElement().asString().contains("2 thread dumps, too few");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("2 thread dumps, too few", "run longer");
   }
 
   @Test
@@ -168,14 +152,6 @@ class RequestTimeTest {
   }
 
   @Test
-  void saysIfNoRequestThreadWasRecognised() {
-    target.dumps(second -> Map.of(), 0);
-
-    assertThat(target.diagnosis(true).warnings())
-        .anyMatch(warning -> warning.text().contains("no thread was recognised"));
-  }
-
-  @Test
   void namesDeadlockOnceAndEvenInFastRun() {
     SampledThread stuck = thread("Transfers.move", DEADLOCK, null);
     var threads = whenSlow(Map.of(stuck, 2, thread("Transfers.move", LOCK, stuck), 198));
@@ -188,15 +164,6 @@ class RequestTimeTest {
         .containsExactly(text);
   }
 
-  @Test
-  void blamesLongPausesRatherThanTheThreadsThatTheyStop() {
-    target
-        .dumps(whenSlow(Map.of(RESERVE, 200)), 0)
-        .series("jvm", PAUSED, "paused", s -> s < 15 ? 0 : 0.8);
-
-    assertThat(texts(target)).containsExactly("the target was paused for 80% of the time");
-  }
-
   /** Half of the requests take 2 s by design, and the others 0.2 s: 100 and 10 threads. */
   @Test
   void namesHandlerOfFailedStepBeforePageThatIsSlowByDesign() {
@@ -206,7 +173,7 @@ class RequestTimeTest {
 
     assertThat(methods(mixed.failingIn("list", isList)))
         .containsExactly("Orders.list", "Billing.reserve");
-    assertThat(mixed.findings(true).getFirst().text()).startsWith("while p95 in list was above");
+    assertThat(mixed.findings(true).getFirst().text()).contains("\nwhile p95 in list was above");
     assertThat(methods(mixed.failingIn("reserve", isList.negate())))
         .containsExactly("Billing.reserve");
   }

@@ -53,7 +53,7 @@ class TrailsTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network; the requests came through Orders.list (line 88)"
+            "Billing.reserve (line 88) held the database connections while waiting for the network\n150 threads were %s"
                 .formatted(pool));
   }
 
@@ -64,7 +64,7 @@ class TrailsTest {
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .endsWith("may have leaked")
+        .startsWith("database connections may have leaked")
         .doesNotContain("Orders");
   }
 
@@ -75,8 +75,8 @@ class TrailsTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "199 threads were waiting for a lock; its owner was in Cache.refresh (line 88),"
-                + " sleeping; the requests came through Cache.get (line 88)");
+            "Cache.refresh (line 88) held a lock while sleeping\n"
+                + "199 threads were waiting for a lock");
   }
 
   @Test
@@ -88,7 +88,8 @@ class TrailsTest {
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .startsWith("150 threads were waiting for a lock; its owner was in Http.call");
+        .startsWith("Http.call (line 88) held a lock")
+        .endsWith("150 threads were waiting for a lock");
   }
 
   @Test
@@ -107,7 +108,8 @@ class TrailsTest {
     target.dumps(whenSlow(Map.of(waitingForHelper("", "Job.run", 7), 200)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("its owner was in Http.call (line 88), called from Job.run (line 7), sleeping");
+        .startsWith(
+            "Http.call (line 88) held a lock while sleeping\ncalled from Job.run (line 7)\n");
   }
 
   @Test
@@ -115,9 +117,12 @@ class TrailsTest {
     target.dumps(whenSlow(Map.of(waitingForHelper("Cache.refresh", "Job.run", 7), 200)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains(
-            "was in Http.call (line 88), called from Cache.refresh, called from Job.run (line 7),"
-                + " sleeping");
+        .isEqualTo(
+            """
+            Http.call (line 88) held a lock while sleeping
+            called from Cache.refresh, from Job.run (line 7)
+            200 threads were waiting for a lock\
+            """);
   }
 
   @Test
@@ -130,14 +135,16 @@ class TrailsTest {
     target.dumps(whenSlow(waiting), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("called from Cache.refresh, called from Job.run (line 7), sleeping");
+        .contains("called from Cache.refresh, from Job.run (line 7)\n");
   }
 
   @Test
   void namesNoCallerIfOwnerIsTheOutermostMethod() {
     target.dumps(whenSlow(Map.of(waitingForHelper("Retry.run", "Http.call", 7), 200)), 0);
 
-    assertThat(texts(target).getFirst()).contains("its owner was in Http.call (line 88), sleeping");
+    assertThat(texts(target).getFirst())
+        .startsWith("Http.call (line 88) held")
+        .doesNotContain("called from");
   }
 
   private static SampledThread waitingForHelper(String caller, String job, int line) {
@@ -151,17 +158,20 @@ class TrailsTest {
     target.dumps(
         s -> whenSlow(Map.of(thread("Cache.get", LOCK, s % 3 == 0 ? JOB : null), 200)).apply(s), 0);
 
-    assertThat(texts(target)).singleElement().asString().contains("its owner was in Job.run");
+    assertThat(texts(target))
+        .singleElement()
+        .asString()
+        .startsWith("Job.run (line 88) held a lock");
   }
 
   @Test
-  void mentionsOwnerThatWasRarelySeenWithoutBlamingIt() {
+  void showsOwnerThatWasRarelySeenWithoutBlamingIt() {
     target.dumps(
         s -> whenSlow(Map.of(thread("Cache.get", LOCK, s == 20 ? JOB : null), 200)).apply(s), 0);
 
     assertThat(methods(target)).containsExactly("Cache.get");
-    assertThat(texts(target).getFirst())
-        .endsWith("when its owner was seen, it was in Job.run (line 88), sleeping");
+    assertThat(target.diagnosis(true).profiles().getFirst().places().getFirst().holder())
+        .contains("Job.run (line 88)");
   }
 
   @Test
@@ -180,7 +190,7 @@ class TrailsTest {
 
     assertThat(withDumpEvery.apply(1).method()).contains("Billing.reserve");
     assertThat(withDumpEvery.apply(8).method()).isEmpty();
-    assertThat(withDumpEvery.apply(8).text()).contains("were held in several methods;");
+    assertThat(withDumpEvery.apply(8).text()).startsWith("several methods held");
   }
 
   @Test
@@ -233,7 +243,7 @@ class TrailsTest {
   }
 
   @Test
-  void namesTheSameHandlerInTextAndField() {
+  void givesHandlerOfMostVictimsAsFieldOnly() {
     SampledThread holder = thread("Catalog.price", SOCKET, null);
     Finding finding =
         first(
@@ -243,7 +253,7 @@ class TrailsTest {
                 calledFrom("Shop.browse", thread("Catalog.describe", POOL, holder)), 70));
 
     assertThat(finding.handler()).contains("Shop.browse");
-    assertThat(finding.text()).contains("Shop.browse").doesNotContain("Shop.buy");
+    assertThat(finding.text()).doesNotContain("Shop.");
   }
 
   private static SampledThread calledFrom(String handler, SampledThread thread) {
@@ -278,7 +288,7 @@ class TrailsTest {
     target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("held in Job.run (line 88), sleeping, outside any request")
+        .startsWith("Job.run (line 88) held the database connections while sleeping")
         .doesNotContain("leak");
   }
 
@@ -288,7 +298,8 @@ class TrailsTest {
     target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, second), 200, second, 4)), 0);
 
     assertThat(texts(target).getFirst())
-        .contains("held in Desk.takeTwo (line 88), waiting for a second connection")
+        .startsWith(
+            "Desk.takeTwo (line 88) held the database connections while waiting for a second")
         .doesNotContain("leak");
   }
 

@@ -34,7 +34,7 @@ class DumpHistoryTest {
     }
 
     Profile profile =
-        history.profile(second -> second >= 20_000, second -> second < 20_000, 40_000);
+        history.profile(second -> second >= 20_000, second -> second < 20_000, 40_000, List.of());
 
     assertThat(profile.slowDumps()).isEqualTo(profile.fastDumps()).isBetween(2_000, 5_000);
     assertThat(profile.stacks()).hasSize(200);
@@ -59,7 +59,7 @@ class DumpHistoryTest {
     history.addPause(Duration.ofMillis(40));
     history.addPause(Duration.ofMillis(10));
 
-    Profile profile = history.profile(second -> false, second -> true, 10);
+    Profile profile = history.profile(second -> false, second -> true, 10, List.of());
 
     assertThat(profile.pausedShare()).isEqualTo(0.005);
     assertThat(profile.longestPause()).hasMillis(40);

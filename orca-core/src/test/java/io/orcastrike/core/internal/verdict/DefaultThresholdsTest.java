@@ -41,6 +41,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -212,9 +213,8 @@ class DefaultThresholdsTest {
     payments(0, 3).fails();
     assertThat(payments(0, 3).fails(ON_ERRORS))
         .isEqualTo(
-            "threshold failed: errorRate(scenario a, step pay) was 100% (by default, it must"
-                + " succeed at least once); 3 of 3 calls failed, most often in step \"pay\" of"
-                + " \"a\": broken");
+            "\"pay\" failed 3 of 3 times: broken; threshold failed: errorRate(scenario a,"
+                + " step pay) was 100% (by default, it must succeed at least once)");
     payments(1, 99).warns(ON_ERRORS);
     payments(0, 3).fails(errorRate().scenario("a").atMost(1));
     payments(0, 3).fails(errorRate().eachRequest().atMost(1));
@@ -229,8 +229,8 @@ class DefaultThresholdsTest {
     journeys(0, 3).fails();
     assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
         .isEqualTo(
-            "threshold failed: errorRate(scenario a, iterations) was 100% (by default, it must"
-                + " succeed at least once); 3 of 3 iterations failed");
+            "3 of 3 iterations failed; threshold failed: errorRate(scenario a, iterations)"
+                + " was 100% (by default, it must succeed at least once)");
     journeys(1, 99).warns(ON_ERRORS);
     journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
     journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
@@ -268,8 +268,8 @@ class DefaultThresholdsTest {
     checks(1, 99).passes();
     assertThat(checks(0, 3).fails())
         .isEqualTo(
-            "threshold failed: checkRate(ok) was 0% (by default, it must succeed at least once); it"
-                + " failed 3 of 3 times");
+            "check \"ok\" failed 3 of 3 times; threshold failed: checkRate(ok) was 0% (by"
+                + " default, it must succeed at least once)");
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
   }
@@ -279,9 +279,9 @@ class DefaultThresholdsTest {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
-            "threshold failed: interrupted(scenario a) was 6% (default limit 5%); 6 of 100 arrivals"
-                + " of scenario \"a\" were cut off, so their later steps were not tested; raise"
-                + " grace(...) to let them finish");
+            "6 of 100 arrivals of scenario \"a\" were cut off, so their later steps were"
+                + " not tested; raise grace(...) to let them finish; threshold failed:"
+                + " interrupted(scenario a) was 6% (default limit 5%)");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
@@ -308,7 +308,10 @@ class DefaultThresholdsTest {
   void limitsDropsAtThePlansLimit() {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
-        .isEqualTo("threshold failed: dropped(load) was 1.1% (default limit 1%)");
+        .isEqualTo(
+            "11 of 1,000 arrivals of workload \"load\" were not started, because too many"
+                + " earlier ones were still running; threshold failed: dropped(load) was 1.1%"
+                + " (default limit 1%)");
     drops(2, 10).passes();
     drops(3, 10).fails();
     drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);
@@ -321,9 +324,8 @@ class DefaultThresholdsTest {
     timeLost(3, 300).warns(ON_ERRORS);
     assertThat(timeLost(3, 306).fails(ON_ERRORS))
         .isEqualTo(
-            "threshold failed: failedTime(load) was 51% (default limit 50%); users spent that"
-                + " share of their time in failed requests and the waits after them, most often in"
-                + " scenario \"a\": broken");
+            "scenario \"a\" failed 3 of 1,003 times: broken; threshold failed:"
+                + " failedTime(load) was 51% of the users' time (default limit 50%)");
     timeLost(2, 306).passes();
     timeLost(3, 306).warns(failedTime("load").atMost(0.6));
   }
@@ -335,13 +337,13 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "threshold failed: errorRate(scenario a) was 6% (default limit 5%); 6 of 100 requests"
-                + " failed");
+            "6 of 100 requests failed; threshold failed: errorRate(scenario a) was 6%"
+                + " (default limit 5%)");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
-            "errorRate(scenario a) was 6% (default limit 5%): 6 of 100 requests failed; the plan"
-                + " has its own limit on errors. To fail such a run, add"
-                + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
+            "6 of 100 requests failed; errorRate(scenario a) was 6% (default limit 5%);"
+                + " that is only a warning, since the plan has its own limit on errors. To fail"
+                + " such a run, add .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6)
         .offers(
             ON_ERRORS,
@@ -412,10 +414,11 @@ class DefaultThresholdsTest {
     stall(17_600, 10).passes();
     stall(30_000, 2).passes();
     assertThat(stall(18_400, 3).fails())
-        .startsWith("threshold failed: max(scenario a) including failures was 18,4")
-        .endsWith(
-            " ms (default limit 18000 ms); workload \"load\" stalled: nothing finished"
-                + " from 00:10 to 00:28, while step \"pay\" of \"a\" waited for a response");
+        .startsWith(
+            "workload \"load\" stalled: nothing finished from 00:10 to 00:28, while step"
+                + " \"pay\" of \"a\" waited for a response; threshold failed: max(scenario a)"
+                + " including failures was 18,4")
+        .endsWith(" ms (default limit 18000 ms)");
     stall(18_400, 3)
         .offers(
             ON_TIME,
@@ -452,9 +455,10 @@ class DefaultThresholdsTest {
   void explainsWhyALimitOnTimeMissedASlowdown() {
     assertThat(slowingDown(USERS, 10, 3_000).warns(ON_TIME))
         .matches(
-            "slowdown\\(scenario a\\) was [56][.0-9]* \\(default limit 2\\): step \"pay\" of \"a\""
-                + " became slower from 00:\\d\\d on, until nine in ten of its calls took about 3 s"
-                + " or more; a percentile can miss this.* add .over\\(ofSeconds\\(10\\)\\) .*");
+            "step \"pay\" of \"a\" became slower from 00:\\d\\d on, until nine in ten of"
+                + " its calls took about 3 s or more; slowdown\\(scenario a\\) was [56][.0-9]*"
+                + " times slower than before \\(default limit 2\\); a percentile can miss this.*"
+                + " add .over\\(ofSeconds\\(10\\)\\) .*");
   }
 
   @Test
@@ -520,10 +524,14 @@ class DefaultThresholdsTest {
 
   @Test
   void offersNoLineToARunThatFailsAnyway() {
-    assertThat(payments(5, 5).with(errorRate().atMost(0)).report().warnings())
-        .isNotEmpty()
-        .allMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
-        .allMatch(each -> each.explanation().isEmpty());
+    RunReport report = payments(5, 5).with(ON_ERRORS, max().below(Duration.ofMillis(1))).report();
+
+    assertThat(report.verdict()).isEqualTo(FAILED);
+    assertThat(report.warnings())
+        .singleElement()
+        .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind)
+        .returns(
+            "errorRate(scenario a, step pay) was 50% (default limit 30%)", Notice::explanation);
   }
 
   @Test

@@ -58,7 +58,7 @@ class ExcusedFailuresTest {
     assertThat(timedOut.verdict()).isEqualTo(INVALID);
     assertThat(timedOut.reasons().getFirst())
         .startsWith("threshold undecided: ")
-        .endsWith("; generator lag could explain it");
+        .containsPattern("too busy, and its delays of up to [\\d,.]+ ms could explain this$");
   }
 
   @Test

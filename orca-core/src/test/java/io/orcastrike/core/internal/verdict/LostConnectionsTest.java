@@ -43,8 +43,8 @@ class LostConnectionsTest {
     assertThat(run.report().reasons())
         .map(Notice::toString)
         .containsExactly(
-            "threshold failed: lostConnections(scenario a) was 80% (default limit 5%); lost 8 of 10"
-                + " connections, most often: reset");
+            "lost 8 of 10 connections, most often: reset; threshold failed:"
+                + " lostConnections(scenario a) was 80% (default limit 5%)");
     assertThat(run.result().firstBreach()).hasValue(4);
   }
 

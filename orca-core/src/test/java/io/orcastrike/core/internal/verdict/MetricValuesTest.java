@@ -201,7 +201,9 @@ class MetricValuesTest {
     assertMillis(Metric.p95(), 212);
     assertThat(run(between).result())
         .returns(State.UNDECIDED, ThresholdResult::state)
-        .returns("generator lag could explain it", ThresholdResult::explanation);
+        .extracting(ThresholdResult::explanation)
+        .asString()
+        .matches("the machine .* too busy, and its delays of up to [\\d,.]+ ms could explain this");
     assertThat(new ScriptedRun(Slices.plan(between), 1, ofMillis(70)).second(content).state())
         .isEqualTo(State.FAILED);
   }

@@ -82,7 +82,9 @@ class PeriodsTest {
     ScriptedRun run = slow(5, 15, during(10, 20, P95));
     assertThat(run.result().firstBreach()).hasValue(11);
     assertThat(run.reasons())
-        .containsExactly("threshold failed: p95 was 500 ms (limit 100 ms from 10 s until 20 s)");
+        .containsExactly(
+            "responses were too slow, first at 00:11 under a load of 100/s; threshold"
+                + " failed: p95 was 500 ms (limit 100 ms from 10 s until 20 s)");
   }
 
   @Test

@@ -50,6 +50,13 @@ class PlannedLoadTest {
   }
 
   @Test
+  void tellsWhenTheWarmUpEndsIfThereIsOne() {
+    assertThat(ScriptedRun.of(TWENTY.warmUp(ofSeconds(4))).idle(1).report().rates().warmUpEnd())
+        .hasValue(4);
+    assertThat(paced(17).rates().warmUpEnd()).isEmpty();
+  }
+
+  @Test
   void expectsNoStartsWhileTheLastFixedIterationsFinish() {
     ScriptedRun run =
         ScriptedRun.of(iterations(10).users(10).pacing(ofSeconds(10)))

@@ -74,9 +74,8 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(report.reasons())
-        .singleElement()
-        .asString()
-        .endsWith(
+        .map(Notice::text)
+        .containsExactly(
             "%s of %s arrivals of scenario \"a\" were cut off, so their later steps were not tested; raise grace(...) to let them finish"
                 .formatted(cut, 100 + cut));
   }
@@ -121,9 +120,9 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.reasons())
         .containsExactly(
-            "threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
-                + " 5 iterations of scenario \"a\" were cut off, so"
-                + " their later steps were not tested; raise grace(...) to let them finish, or let"
-                + " a loop end with while (it.isActive())");
+            "5 iterations of scenario \"a\" were cut off, so their later steps were not"
+                + " tested; raise grace(...) to let them finish, or let a loop end with while"
+                + " (it.isActive()); threshold failed: interrupted(scenario a) was 100% (default"
+                + " limit 75%)");
   }
 }

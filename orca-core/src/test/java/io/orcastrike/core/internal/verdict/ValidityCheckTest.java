@@ -12,7 +12,6 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
@@ -60,7 +59,9 @@ class ValidityCheckTest {
         .isEqualTo(report.invalid())
         .singleElement()
         .asString()
-        .startsWith("d1 was frozen or overloaded for 3 of 10 s");
+        .isEqualTo(
+            "the machine that generated the load was too busy: Orca stood still for 3 of 10 s;"
+                + " give Orca more free CPU or more machines, or reduce the load");
   }
 
   @Test
@@ -94,7 +95,7 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .contains("dropped 2,200 of 30,000 iterations, most of them on d3", "give the drones more");
+        .contains("2,200 of 30,000 iterations never started, most of them on d3", "more free CPU");
   }
 
   @Test
@@ -146,28 +147,18 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .startsWith("generator lag took up to ")
-        .contains("% of the users' time", "workload \"load\"");
+        .startsWith("the machine that generated the load was too busy: ")
+        .contains("% of their time waiting for it", "workload \"load\"");
   }
 
   @Test
-  void warnsAboutBusyMachineWithoutInvalidatingRun() {
+  void acceptsBusyMachineThatKeptUp() {
     drone(
         Slices.second(0)
             .succeeded(1_000, 5)
             .generator(ON_TIME, ON_TIME, new DroneHealthData(0.95, 0.2, 10), true));
 
     assertThat(reasons()).isEmpty();
-    assertThat(ValidityCheck.warnings(received().getFirst()))
-        .containsExactly(
-            "reached 95% CPU usage",
-            "spent up to 20% of its time in garbage collection (Orca's own, not the target's)",
-            "recorded more than 400 step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
-                .formatted(Stats.OTHER));
-    assertThat(
-            ValidityCheck.warnings(
-                new ScriptedRun(plan, 1).results().aggregation().drones().getFirst()))
-        .isEmpty();
   }
 
   /** A generator that is always so late. */

@@ -217,7 +217,8 @@ class VerdictRulesTest {
         .map(Notice::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); because",
-            "for a conclusive result, give the drones more CPU or reduce the load");
+            "for a conclusive result, give Orca more free CPU or more machines, or reduce the"
+                + " load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }
@@ -237,7 +238,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
         .map(Notice::toString)
-        .containsExactly("nothing was measured: no request or iteration ended after the warm-up");
+        .containsExactly("nothing was measured: no request began and ended after the warm-up");
   }
 
   @Test
@@ -268,6 +269,9 @@ class VerdictRulesTest {
             Notice.of(Kind.RUN, "data from a drone is missing"),
             Notice.of(Kind.DRONE, "north was late"),
             new Notice(
-                Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms)", "because"));
+                Kind.THRESHOLD,
+                "p95 < 5 ms",
+                "responses were too slow",
+                "threshold failed: p95 (limit 5 ms); because"));
   }
 }

@@ -19,11 +19,8 @@ public final class Judge {
               + " )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
   private static final Pattern FAILED_AT_ITS_LIMIT =
       Pattern.compile(
-          "threshold failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
+          "thresholds? failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
               + " \\1[ )]");
-
-  private static final Pattern LATE_WITHOUT_LAG =
-      Pattern.compile("lag p99 [0-4](\\.\\d+)? ms.*with some lag");
 
   private Judge() {}
 
@@ -95,7 +92,7 @@ public final class Judge {
 
   /** Returns the first impossible or contradictory statement in a text. */
   public static Optional<String> checkText(String text) {
-    return Stream.of(IMPOSSIBLE, FAILED_AT_ITS_LIMIT, LATE_WITHOUT_LAG)
+    return Stream.of(IMPOSSIBLE, FAILED_AT_ITS_LIMIT)
         .flatMap(pattern -> text.lines().filter(line -> pattern.matcher(line).find()))
         .findFirst()
         .map(line -> "impossible: " + line);

@@ -53,8 +53,7 @@ class JudgeTest {
         "it may be -3 478 ms",
         "errors 106%",
         "threshold failed: throughput was 11.2/s (minimum 11.2/s)",
-        "p95 NaN ms",
-        "lag p99 0 ms  cpu max 3%  -> load generated with some lag"
+        "p95 NaN ms"
       })
   void detectsImpossibleOutput(String text) {
     assertThat(Judge.checkText(text)).isPresent();

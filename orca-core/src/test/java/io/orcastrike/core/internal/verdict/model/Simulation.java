@@ -202,7 +202,6 @@ final class Simulation {
     private double pausedUntil;
     private boolean hasBegun;
     private boolean hasEnded;
-    private boolean hasMeasuredRequest;
     private boolean hasFailedRequest;
     private boolean hasFailed;
     private boolean threw;
@@ -410,8 +409,7 @@ final class Simulation {
       double took = now - trip.due() - paused + Math.max(0, pausedUntil - now);
       Call call = new Call(trip, Type.ITERATION, step(), trip.due(), now, took, result, Harm.NONE);
       history.calls().add(call);
-      boolean isUnmeasured = result != Result.CUT_OFF && !call.isWarmUp() && !hasMeasuredRequest;
-      if (isUnmeasured || (result.failed() && !hasFailedRequest)) {
+      if (result.failed() && !hasFailedRequest) {
         add(Type.UNTIMED, new Open(now, Harm.NONE), result);
       }
       whenEnded.accept(this);
@@ -421,7 +419,6 @@ final class Simulation {
       Call call =
           new Call(trip, type, step(), open.begin, now, now - open.begin, result, open.harm);
       history.calls().add(call);
-      hasMeasuredRequest |= call.isRequest() && !call.isWarmUp();
       hasFailedRequest |= call.isRequest() && call.failed();
       if (call.succeeded()) {
         longest.merge(trip.drone() + call.name(), call.took(), Math::max);

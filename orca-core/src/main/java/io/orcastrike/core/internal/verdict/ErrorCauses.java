@@ -1,0 +1,122 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Says what failed and why, such as {@code "pay" failed 15 of 15 times with status 500}. One cause
+ * always gets the same sentence, whichever threshold it broke, so that it can be told once.
+ */
+final class ErrorCauses {
+  private static final int MAX_MESSAGE_LENGTH = 120;
+  private static final int FIRST_ERROR_STATUS = 400;
+
+  /**
+   * A step that failed after the warm-up, or a scenario that failed outside of its steps.
+   *
+   * @param key that of its most frequent error
+   * @param cause of that error, as the end of a sentence
+   * @param hasOthers whether it also had errors with other causes
+   */
+  private record Failing(
+      ErrorKey key, String name, long failed, long count, String cause, boolean hasOthers) {
+    String counts() {
+      return "%s of %s".formatted(Formats.count(failed), Formats.count(count));
+    }
+  }
+
+  private ErrorCauses() {}
+
+  /** Describes the most frequent cause of the errors that a metric covers. */
+  static Optional<String> describe(Measurements run, Selector of) {
+    List<String> steps = // a group also fails with the steps inside it
+        StatsData.nodes(run.select(of)).filter(each -> each.failed() > 0).map(Stats::name).toList();
+    return describe(
+        run,
+        key -> of.covers(key.scenario()) && (of.step().isEmpty() || steps.contains(key.step())));
+  }
+
+  /** Describes the most frequent cause of some errors; empty if none was after the warm-up. */
+  static Optional<String> describe(Measurements run, Predicate<ErrorKey> selected) {
+    List<Failing> all = failing(run);
+    return all.stream()
+        .filter(each -> selected.test(each.key))
+        .findFirst()
+        .map(most -> sentence(all.stream().filter(each -> each.cause.equals(most.cause)).toList()));
+  }
+
+  private static String sentence(List<Failing> alike) {
+    Failing first = alike.getFirst();
+    String mostly = first.cause.startsWith(":") ? ", most often" : ", mostly";
+    String text =
+        "%s failed %s times%s%s"
+            .formatted(first.name, first.counts(), first.hasOthers ? mostly : "", first.cause);
+    if (alike.size() == 1) {
+      return text;
+    }
+    Failing second = alike.get(1);
+    return "%s; so did %s (%s)%s"
+        .formatted(
+            text,
+            second.name,
+            second.counts(),
+            alike.size() > 2 ? " and %s more".formatted(alike.size() - 2) : "");
+  }
+
+  /** Returns everything that failed, the most failures first. */
+  private static List<Failing> failing(Measurements run) {
+    Map<List<String>, List<ErrorGroup>> byStep = new LinkedHashMap<>();
+    for (ErrorGroup error : run.whole().errors()) {
+      if (error.lastSecond() >= run.plan().measuredFrom()) {
+        List<String> step = List.of(error.key().scenario(), error.key().step());
+        byStep.computeIfAbsent(step, any -> new ArrayList<>()).add(error);
+      }
+    }
+    return byStep.values().stream()
+        .map(errors -> failing(errors, run.measured()))
+        .filter(each -> each.failed > 0)
+        .sorted(Comparator.comparingLong(Failing::failed).reversed())
+        .toList();
+  }
+
+  private static Failing failing(List<ErrorGroup> errors, Stats run) {
+    ErrorKey key = errors.getFirst().key();
+    String cause = cause(errors.getFirst());
+    boolean hasOthers = errors.stream().anyMatch(each -> !cause(each).equals(cause));
+    Stats scenario = run.scenario(key.scenario());
+    if (key.step().isEmpty()) {
+      long failed =
+          scenario.children().stream()
+              .filter(each -> each.kind() == Stats.Kind.UNNAMED)
+              .mapToLong(Stats::failed)
+              .sum();
+      long count = Math.max(failed, scenario.iterations().count());
+      return new Failing(key, Selection.name(key.scenario(), ""), failed, count, cause, hasOthers);
+    }
+    Stats step = scenario.step(key.step());
+    boolean isUnique = step.count() == run.step(key.step()).count();
+    String name = isUnique ? '"' + key.step() + '"' : Selection.name(key.scenario(), key.step());
+    // A group's other failures are those of the steps inside it, which have their own causes.
+    long own = errors.stream().mapToLong(ErrorGroup::count).sum();
+    long failed = step.kind() == Stats.Kind.GROUP ? Math.min(own, step.failed()) : step.failed();
+    return new Failing(key, name, failed, step.count(), cause, hasOthers);
+  }
+
+  private static String cause(ErrorGroup error) {
+    return error.key().status() >= FIRST_ERROR_STATUS
+        ? " with status " + error.key().status()
+        : ": " + TextClipper.text(error.message(), MAX_MESSAGE_LENGTH);
+  }
+}

@@ -1,0 +1,72 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.DumpExamples.HASH;
+import static io.orcastrike.core.internal.probe.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.core.internal.probe.DumpExamples.texts;
+import static io.orcastrike.core.internal.probe.DumpExamples.whenSlow;
+import static io.orcastrike.result.Finding.Kind.CPU_CONTENTION;
+import static io.orcastrike.result.Finding.Kind.GARBAGE_COLLECTION;
+import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
+import static io.orcastrike.result.TargetMetric.Kind.SHARE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The line on garbage collection and other processes. */
+class ConditionsTest {
+  private static final TargetMetric OTHERS =
+      new TargetMetric("jvm", "", SHARE, "").withCause(CPU_CONTENTION);
+  private static final TargetMetric PAUSES =
+      new TargetMetric("jvm", "", PAUSED, "").withCause(GARBAGE_COLLECTION);
+
+  private final TargetModel target = slowInSecondHalf();
+
+  @Test
+  void followsTheMethodInOneLineWithTheHighestFigureFirst() {
+    target
+        .dumps(whenSlow(Map.of(HASH, 200)), 0)
+        .series(OTHERS, "others", s -> 0.75)
+        .series(PAUSES, "paused for garbage collection", s -> s < 15 ? 0 : 0.8)
+        .series("jvm", RETAINED_SHARE, "heap", s -> 0.9);
+
+    assertThat(texts(target))
+        .containsExactly(
+            "in Passwords.hash (line 88), 200 threads were running",
+            "at the same time, the heap was still 90% full after garbage collection; the target was"
+                + " paused for garbage collection for 80% of the time; other processes used 75% of"
+                + " the CPU of the target's machine (including Orca, if it runs there)");
+  }
+
+  @Test
+  void standsAloneIfNothingElseStandsOut() {
+    assertThat(target.series(PAUSES, "paused", s -> 0.4).findings(true))
+        .singleElement()
+        .returns(GARBAGE_COLLECTION, Finding::kind)
+        .returns(
+            "while p95 was above 2 s, the target was paused for 40% of the time", Finding::text);
+  }
+
+  @Test
+  void isNotDisplacedByThreeFindings() {
+    List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
+
+    assertThat(target.series(OTHERS, "others", s -> 0.9).findings(true))
+        .hasSize(4)
+        .last()
+        .returns(CPU_CONTENTION, Finding::kind);
+  }
+
+  @Test
+  void leavesOutTriflesAndRunsThatWereNotSlow() {
+    target.series(OTHERS, "others", s -> 0.3).series(PAUSES, "paused", s -> 0.02);
+
+    assertThat(target.findings(true)).isEmpty();
+    assertThat(new TargetModel(start -> 0.01).series(OTHERS, "others", s -> 0.9).findings(false))
+        .isEmpty();
+  }
+}

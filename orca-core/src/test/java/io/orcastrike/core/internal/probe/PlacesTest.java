@@ -1,0 +1,73 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.DumpExamples.HASH;
+import static io.orcastrike.core.internal.probe.DumpExamples.JOB;
+import static io.orcastrike.core.internal.probe.DumpExamples.LIST;
+import static io.orcastrike.core.internal.probe.DumpExamples.RESERVE;
+import static io.orcastrike.core.internal.probe.DumpExamples.slowInSecondHalf;
+import static io.orcastrike.core.internal.probe.DumpExamples.thread;
+import static io.orcastrike.core.internal.probe.DumpExamples.whenSlow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.Profile.Place;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PlacesTest {
+  private final TargetModel target = slowInSecondHalf();
+
+  private List<Place> places() {
+    return target.diagnosis(true).profiles().getFirst().places();
+  }
+
+  @Test
+  void showsRequestsHoldersAndPoolsFromOneSlowDump() {
+    var requests = Map.of(thread("Cart.add", Activity.POOL, RESERVE), 40, LIST, 1);
+    var mailer = new ThreadDump.Pool("mailer", 0, Map.of(JOB, 2));
+    Map<Integer, ThreadDump> dumps =
+        Map.of(
+            3, TargetModel.dump(Map.of(LIST, 1), 0, false),
+            5, TargetModel.dump(Map.of(HASH, 1), 0, false),
+            20, new ThreadDump(requests, 0, false, 1, List.of(mailer)));
+    target.dumps(dumps::get);
+
+    Optional<String> none = Optional.empty();
+    assertThat(places())
+        .containsExactly(
+            new Place(
+                "Cart.add (line 88)",
+                none,
+                "waiting for a database connection",
+                Optional.of("Billing.reserve (line 88)"),
+                40,
+                0),
+            new Place("Job.run (line 88)", Optional.of("mailer"), "sleeping", none, 2, 0),
+            new Place("Orders.list (line 88)", none, "waiting for the network", none, 1, 0.5));
+  }
+
+  @Test
+  void keepsTheFiveFullestHoweverSmallTheirShare() {
+    Map<SampledThread, Integer> threads = new HashMap<>();
+    for (int count : List.of(1, 2, 3, 4, 5, 500)) {
+      threads.put(thread("Shop.m" + count, Activity.RUNNING, null), count);
+    }
+    target.dumps(whenSlow(threads), 0);
+
+    assertThat(places())
+        .extracting(place -> Math.round(place.slowThreads()))
+        .containsExactly(500L, 5L, 4L, 3L, 2L);
+  }
+
+  @Test
+  void hasNoneInRunThatWasNotSlow() {
+    var fast = new TargetModel(start -> 0.01).dumps(second -> Map.of(LIST, 1), 0);
+
+    assertThat(fast.diagnosis(false).profiles().getFirst().places()).isEmpty();
+  }
+}

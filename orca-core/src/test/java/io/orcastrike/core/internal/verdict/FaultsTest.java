@@ -1,0 +1,115 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Metric.p99;
+import static io.orcastrike.core.internal.metrics.SeriesKey.Kind.GROUP;
+import static io.orcastrike.core.internal.metrics.SeriesKey.Kind.REQUEST;
+import static io.orcastrike.result.IterationOutcome.FAILED;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import org.junit.jupiter.api.Test;
+
+/** Each fault is told once, by its cause, however many thresholds it broke. */
+class FaultsTest {
+  @Test
+  void tellsAFailingRequestOnce() {
+    RunReport report =
+        ScriptedRun.of(errorRate().below(0.01), p95().step("pay").below(ofMillis(500)))
+            .second(
+                s ->
+                    s.iterations(13, 15, 5)
+                        .requests("home", 166, 0, 1)
+                        .requests("pay", 0, 15, 1)
+                        .error("pay", 500, 15))
+            .report();
+
+    assertThat(report.thresholds()).hasSizeGreaterThan(2);
+    assertThat(report.reasons())
+        .singleElement()
+        .hasToString(
+            "\"pay\" failed 15 of 15 times with status 500;"
+                + " threshold failed: errorRate was 8.29% (limit 1%)");
+    assertThat(report.warnings()).noneMatch(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
+  }
+
+  @Test
+  void tellsAFailingGroupByTheRequestInsideItAndNotByARareErrorOfItsOwn() {
+    ScriptedRun run =
+        ScriptedRun.of(errorRate().step("checkout").below(0.01))
+            .second(
+                s ->
+                    s.iterations(0, 16, 5)
+                        .series(ScriptedRun.key(GROUP, "", "checkout", FAILED), 16, 2)
+                        .series(ScriptedRun.key(REQUEST, "checkout", "pay", FAILED), 15, 1)
+                        .error("pay", 500, 15)
+                        .error("checkout", 1));
+
+    assertThat(run.reasons())
+        .containsExactly(
+            "\"pay\" failed 15 of 15 times with status 500;"
+                + " threshold failed: errorRate(step checkout) was 100% (limit 1%)");
+  }
+
+  @Test
+  void joinsRequestsWithTheSameCauseAndSeparatesOthers() {
+    ScriptedRun run =
+        ScriptedRun.of()
+            .second(
+                s ->
+                    s.iterations(100, 0, 5)
+                        .requests("home", 10, 90, 1)
+                        .requests("search", 0, 20, 1)
+                        .requests("cart", 50, 50, 1)
+                        .requests("pay", 0, 15, 1)
+                        .error("home", 503, 90)
+                        .error("search", 503, 20)
+                        .error("cart", 503, 50)
+                        .error("pay", 15));
+
+    assertThat(run.report().reasons())
+        .extracting(Notice::text)
+        .containsExactly(
+            "\"home\" failed 90 of 100 times with status 503; so did \"cart\" (50 of 100) and 1"
+                + " more",
+            "\"pay\" failed 15 of 15 times: broken");
+  }
+
+  @Test
+  void saysIfARequestFailedInSeveralWays() {
+    ScriptedRun run =
+        ScriptedRun.of()
+            .second(
+                s ->
+                    s.iterations(15, 0, 5)
+                        .requests("pay", 0, 15, 1)
+                        .error("pay", 500, 10)
+                        .error("pay", 5));
+
+    assertThat(run.report().reasons())
+        .extracting(Notice::text)
+        .containsExactly("\"pay\" failed 15 of 15 times, mostly with status 500");
+  }
+
+  @Test
+  void tellsSlowResponsesOnceAndNamesTheSlowestRequest() {
+    ScriptedRun run =
+        ScriptedRun.of(p95().below(ofMillis(100)), p99().below(ofMillis(150)))
+            .second(
+                s ->
+                    s.iterations(100, 0, 5)
+                        .requests("home", 100, 0, 1)
+                        .requests("pay", 100, 0, 200));
+
+    assertThat(run.reasons())
+        .singleElement()
+        .asString()
+        .startsWith("responses were too slow, first at 00:01")
+        .endsWith(
+            "; thresholds failed: p95 was 200 ms (limit 100 ms), p99 was 200 ms (limit 150 ms);"
+                + " \"pay\" had the highest p95, 200 ms");
+  }
+}
