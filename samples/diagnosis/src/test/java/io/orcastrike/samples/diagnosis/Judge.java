@@ -8,6 +8,7 @@ import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Profile.Place;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -24,14 +25,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Runs draws, each against a new process and database, and judges their first findings. */
+/** Runs draws, each against a new process and database, and judges findings and tables. */
 final class Judge {
+  /** These belong in the line on garbage collection and processors, which is the last finding. */
+  private static final Set<Fault> CONDITIONS = Set.of(Fault.FULL_HEAP, Fault.BUSY_MACHINE);
+
+  /** No thread need be seen at the line of these. */
+  private static final Set<Fault> WITHOUT_LINE =
+      Set.of(
+          Fault.NONE, Fault.FULL_HEAP, Fault.BUSY_MACHINE, Fault.SMALL_POOL, Fault.CONNECTION_LEAK);
+
   private Judge() {}
 
   /** Takes arguments such as {@code seed=1000}; the README lists them. */
@@ -66,10 +77,11 @@ final class Judge {
   /** Prints a line as each draw ends, and then the totals. */
   static List<Outcome> judge(List<Draw> draws, Duration duration, int parallel) throws Exception {
     List<Outcome> outcomes = new ArrayList<>();
+    List<Integer> rows = new CopyOnWriteArrayList<>();
     try (Postgres postgres = Postgres.start();
         ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
       List<Callable<Outcome>> tasks = new ArrayList<>();
-      draws.forEach(draw -> tasks.add(() -> judge(draw, run(draw, duration, postgres))));
+      draws.forEach(draw -> tasks.add(() -> judge(draw, run(draw, duration, postgres), rows)));
       for (Future<Outcome> outcome : threads.invokeAll(tasks)) {
         outcomes.add(outcome.get());
       }
@@ -79,6 +91,8 @@ final class Judge {
             .map(it -> Collections.frequency(outcomes, it) + " " + it)
             .toList();
     System.out.println(draws.size() + " draws: " + String.join(", ", totals));
+    long found = rows.stream().filter(row -> row >= 1 && row <= 3).count();
+    System.out.println("planted line in the first three rows: " + found + " of " + rows.size());
     return outcomes;
   }
 
@@ -103,8 +117,11 @@ final class Judge {
     }
   }
 
-  private static Outcome judge(Draw draw, RunReport report) throws IOException {
-    Optional<Finding> finding = report.findings().stream().findFirst();
+  /** Judges a run, and adds the row of its planted line, if it was slow and has such a line. */
+  private static Outcome judge(Draw draw, RunReport report, List<Integer> rows) throws IOException {
+    List<Finding> findings = report.findings();
+    Optional<Finding> finding =
+        (CONDITIONS.contains(draw.fault()) ? findings.reversed() : findings).stream().findFirst();
     List<ThresholdResult> p95 =
         report.thresholds().stream()
             .filter(threshold -> threshold.origin() == ThresholdResult.Origin.PLAN)
@@ -122,10 +139,16 @@ final class Judge {
     } else {
       outcome = Outcome.of(fault, fault.site(draw.site()), finding.get());
     }
+    List<Place> places = report.profiles().stream().flatMap(jvm -> jvm.places().stream()).toList();
+    int row = Outcome.row(fault.site(draw.site()), places);
+    if (outcome != Outcome.NOT_SLOW && !WITHOUT_LINE.contains(fault)) {
+      rows.add(row);
+    }
     System.out.println(
         String.join(
             " | ",
             outcome.name(),
+            row == 0 ? "no row" : "row " + row,
             "seed " + draw.seed(),
             draw.toString(),
             report.verdict()
@@ -144,6 +167,6 @@ final class Judge {
         finding.line().isPresent() ? finding.line().getAsLong() : "-",
         finding.resource().orElse("-"),
         finding.handler().orElse("-"),
-        finding.text());
+        finding.text().replace("\n", "\n      "));
   }
 }

@@ -20,6 +20,7 @@ import static io.orcastrike.result.Finding.Kind.THREAD_POOL;
 
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.Profile.Place;
 import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import io.orcastrike.samples.diagnosis.faults.Fault;
 import io.orcastrike.samples.diagnosis.faults.Site;
@@ -43,7 +44,7 @@ enum Outcome {
 
   private static final String APP = BoxOffice.class.getPackageName() + ".";
 
-  /** Judges the first finding of a slow run by its fields. */
+  /** Judges a finding of a slow run by its fields. */
   static Outcome of(Fault fault, Site site, Finding finding) throws IOException {
     Optional<String> method = finding.method().filter(name -> name.startsWith(APP));
     if (finding.handler().equals(Optional.of(APP + "BoxOffice.export"))) {
@@ -122,15 +123,30 @@ enum Outcome {
     return anotherStatement || anotherPool ? MISLEADING : ABSENT;
   }
 
-  /** Looks the line up in the source. Any line of the job holds its connection. */
-  private static boolean isPlantedLine(Site site, Finding finding) throws IOException {
-    if (finding.line().isEmpty() || site == Site.SETTLE) {
-      return true;
+  /** Returns the first row, from 1, that has the planted line as place or holder; 0 if none has. */
+  static int row(Site site, List<Place> places) throws IOException {
+    String label = site + " (line " + (site == Site.SETTLE ? "" : plantedLine(site) + ")");
+    for (int i = 0; i < places.size(); i++) {
+      Place place = places.get(i);
+      if (place.label().startsWith(label) || place.holder().orElse("").startsWith(label)) {
+        return i + 1;
+      }
     }
+    return 0;
+  }
+
+  /** Any line of the job holds its connection. */
+  private static boolean isPlantedLine(Site site, Finding finding) throws IOException {
+    return finding.line().isEmpty()
+        || site == Site.SETTLE
+        || finding.line().getAsLong() == plantedLine(site);
+  }
+
+  /** Looks the line up in the source. */
+  private static int plantedLine(Site site) throws IOException {
     String type = APP + site.toString().substring(0, site.toString().indexOf('.'));
     Path sources = BoxOfficeProcess.classes().resolve("../../src/main/java");
     List<String> lines = Files.readAllLines(sources.resolve(type.replace('.', '/') + ".java"));
-    return finding.line().getAsLong()
-        == 1 + lines.indexOf("    faults.pass(Site." + site.name() + ");");
+    return 1 + lines.indexOf("    faults.pass(Site." + site.name() + ");");
   }
 }

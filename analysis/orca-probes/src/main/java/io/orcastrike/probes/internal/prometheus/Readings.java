@@ -82,6 +82,9 @@ final class Readings {
   /** Beyond this, the calls to all hosts are one series. */
   private static final int MAX_HOSTS = 10;
 
+  /** What libraries write in a label whose value they do not know. */
+  private static final Set<String> UNNAMED = Set.of("", "none", "null", "UNKNOWN");
+
   private final String source;
   private final MetricsPage page;
   private final Set<String> names = new HashSet<>();
@@ -186,25 +189,32 @@ final class Readings {
   /** By Little's law, the seconds spent in calls per second are the calls under way. */
   private void addHttpCalls() {
     List<SeriesName> all = page.series(HTTP_CALL_TIME);
-    Map<String, List<SeriesName>> byHost = all.stream().collect(groupingBy(Readings::host));
-    (byHost.size() > MAX_HOSTS ? Map.of("", all) : byHost).forEach(this::addHttpCalls);
+    Map<Map<String, String>, List<SeriesName>> byCallee =
+        all.stream().collect(groupingBy(Readings::callee));
+    (byCallee.size() > MAX_HOSTS ? Map.of(Map.<String, String>of(), all) : byCallee)
+        .forEach(this::addHttpCalls);
   }
 
-  private void addHttpCalls(String host, List<SeriesName> times) {
-    var name =
-        new SeriesName("http_client_calls", host.isEmpty() ? Map.of() : Map.of("host", host));
-    String description = "waiting for an HTTP response" + (host.isEmpty() ? "" : " from " + host);
+  private void addHttpCalls(Map<String, String> label, List<SeriesName> times) {
+    String callee = String.join("", label.values());
+    String description =
+        "waiting for an HTTP response" + (label.isEmpty() ? "" : " from " + callee);
     addRate(
-        metric(name, Kind.PENDING, description)
+        metric(new SeriesName("http_client_calls", label), Kind.PENDING, description)
             .withCause(Finding.Kind.HTTP_CALL)
-            .withResource(host),
+            .withResource(callee),
         times);
   }
 
-  /** Quarkus and Spring Boot 2 use the second label. */
-  private static String host(SeriesName call) {
+  /** Returns the label that names a call: its host, or else its URI, or none. */
+  private static Map<String, String> callee(SeriesName call) {
+    // Quarkus and Spring Boot 2 use the second label.
     String host = call.labels().getOrDefault("client_name", call.label("clientName"));
-    return host.equals("none") ? "" : host;
+    if (!UNNAMED.contains(host)) {
+      return Map.of("host", host);
+    }
+    String path = call.label("uri").split("\\?", -1)[0]; // a query may hold a secret
+    return UNNAMED.contains(path) ? Map.of() : Map.of("uri", path);
   }
 
   private void addThreadPools() {

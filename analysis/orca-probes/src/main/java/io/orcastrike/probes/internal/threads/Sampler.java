@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe.Recorder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -179,17 +180,23 @@ public final class Sampler {
     dump.threads().forEach((thread, count) -> counts.merge(thread.activity(), count, Integer::sum));
     if (!missesRequests()) {
       for (Activity activity : Activity.values()) {
-        recorder.set(activity.metric(source), from, to, counts.getOrDefault(activity, 0));
+        set(activity.metric(source), from, to, counts.getOrDefault(activity, 0));
       }
       int workers =
           dump.pools().stream()
               .flatMap(pool -> pool.workers().values().stream())
               .reduce(0, Integer::sum);
-      recorder.set(ThreadDump.Pool.metric(source), from, to, workers);
+      set(ThreadDump.Pool.metric(source), from, to, workers);
     }
     if (recorder instanceof DumpRecorder dumps) {
       dumps.dumped(source, to, dump);
     }
+  }
+
+  /** A dump shows one instant. Only a threshold, which needs every second, gets it for longer. */
+  private void set(TargetMetric metric, Instant previous, Instant now, int threads) {
+    recorder.set(
+        metric, recorder.required().contains(metric.name()) ? previous : now, now, threads);
   }
 
   /** Warns if the requests may have been on virtual threads that could not be seen. */

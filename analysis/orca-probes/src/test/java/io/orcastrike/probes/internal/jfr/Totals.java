@@ -25,11 +25,13 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   public final List<String> warnings = new CopyOnWriteArrayList<>();
   final Map<String, Double> counts = new ConcurrentHashMap<>();
   final Map<String, Double> sampled = new ConcurrentHashMap<>();
+  public final Map<String, Duration> lastPeriods = new ConcurrentHashMap<>();
+  public volatile Set<String> required = Set.of();
   volatile Instant lastPause = Instant.EPOCH;
 
   @Override
   public Set<String> required() {
-    return Set.of();
+    return required;
   }
 
   @Override
@@ -40,6 +42,7 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   @Override
   public void add(TargetMetric metric, Instant from, Instant to, double value) {
     sums.merge(metric.name(), value * Duration.between(from, to).toNanos() / 1e9, Double::sum);
+    lastPeriods.put(metric.name(), Duration.between(from, to));
     descriptions.put(metric.name(), metric.description());
     if (metric.name().equals("jfr_gc_pause") && value > 0) {
       lastPause = to;

@@ -115,6 +115,17 @@ class ReadingsTest {
             Map.entry("http_client_calls{host=\"stock\"}", 0.5));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"null", "none"})
+  void namesCallsWithoutHostByTheirUri(String host) {
+    String before = registry.scrape();
+    call("clientName", host, "/rates", 20);
+    assertThat(read(before, registry.scrape()))
+        .extracting(each -> each.metric().name(), each -> each.metric().description())
+        .containsExactly(
+            tuple("http_client_calls{uri=\"/rates\"}", "waiting for an HTTP response from /rates"));
+  }
+
   @Test
   void addsUpCallsToManyHosts() {
     for (int host = 0; host < 12; host++) {

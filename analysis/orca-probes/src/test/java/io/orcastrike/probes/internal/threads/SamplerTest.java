@@ -17,6 +17,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -157,6 +158,16 @@ class SamplerTest {
 
     assertThat(totals.warnings).singleElement().asString().contains("virtual threads are not in");
     assertThat(totals.sums).as("no data, rather than 0").isEmpty();
+  }
+
+  @Test
+  void recordsDumpForItsInstantUnlessThresholdNeedsEverySecond() throws Exception {
+    totals.required = Set.of("threads_sleep");
+
+    await(dump -> true);
+
+    assertThat(totals.lastPeriods.get("threads_running")).isZero();
+    assertThat(totals.lastPeriods.get("threads_sleep")).isPositive();
   }
 
   private void request(Action action) {
