@@ -154,7 +154,11 @@ public final class Baseline {
               .collect(Collectors.joining());
       if (comparison.isPresent()) {
         return SummaryMarkdown.text(
-            report, comparison.get(), accepted, (troubles + advice(report)).strip());
+            reference.orElseThrow(),
+            report,
+            comparison.get(),
+            accepted,
+            (troubles + advice(report)).strip());
       }
       return "⚠️ **Nothing was compared:** the baseline has no readable run of this plan with the"
           + " same parameters, duration and workloads.\n\n"

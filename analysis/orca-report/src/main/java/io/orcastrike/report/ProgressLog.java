@@ -13,13 +13,15 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /**
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
  * it begins to wait for the last iterations and when verification begins. Errors and times are of
- * requests.
+ * requests. Failed thresholds and trouble of the drones appear only if there are any.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
@@ -55,12 +57,8 @@ public final class ProgressLog implements ResultSink {
   @Override
   public void started(RunInfo info) {
     lines.accept(
-        "run=%s plan=%s drones=%s planned=%ss"
-            .formatted(
-                info.runId(),
-                value(info.plan()),
-                info.drones().size(),
-                info.planned().toSeconds()));
+        "run=%s plan=%s load=%s"
+            .formatted(info.runId(), value(info.plan()), quoted(String.join("; ", info.load()))));
   }
 
   @Override
@@ -117,34 +115,45 @@ public final class ProgressLog implements ResultSink {
                 millis(trial.p50Micros()),
                 millis(trial.p95Micros()),
                 millis(trial.p99Micros()));
-    return trial.reason().isEmpty()
-        ? line
-        : line + " reason=\"%s\"".formatted(TerminalText.harmless(trial.reason()));
+    return trial.reason().isEmpty() ? line : line + " reason=" + quoted(trial.reason());
   }
 
   private static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     ProgressSummary.Requests requests = now.requests();
     Distribution times = requests.times();
-    long failed = now.failedIterations();
-    boolean isCurrent = progress.hasCurrentData();
-    return "t=%ss %s requests=%s err=%s%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
-        .formatted(
-            progress.elapsed().toSeconds(),
-            load(now),
-            isCurrent ? rate(now.requestRate()) : "-",
-            Formats.percent(requests.errorRate()),
-            failed > 0 ? " failed_iterations=" + failed : "",
-            millis(times, 50),
-            millis(times, 95),
-            millis(times, 99),
-            now.thresholdsPassed(),
-            progress.thresholds().size(),
-            now.working(),
-            progress.drones().size(),
-            valid(progress),
-            steered(progress.rateFactor()),
-            isCurrent ? "" : " note=\"no current data\"");
+    StringJoiner line =
+        new StringJoiner(" ").add("t=%ss".formatted(progress.elapsed().toSeconds()));
+    line.add((progress.isWarmingUp() ? "state=warm-up " : "") + load(now));
+    line.add("requests=" + (progress.hasCurrentData() ? rate(now.requestRate()) : "-"));
+    line.add("err=" + Formats.percent(requests.errorRate()));
+    if (!times.isEmpty()) {
+      line.add(
+          "p50=%s p95=%s p99=%s"
+              .formatted(
+                  millis(times.percentile(50)),
+                  millis(times.percentile(95)),
+                  millis(times.percentile(99))));
+    }
+    addIfAny(line, "failed_iterations", now.failedIterations());
+    addIfAny(line, "failed_thresholds", now.failedThresholds().size());
+    addIfAny(line, "late_drones", now.late());
+    addIfAny(line, "lost_drones", now.lost());
+    if (progress.rateFactor() != 1) {
+      line.add("rate=" + Formats.exact(progress.rateFactor()));
+    }
+    Optional<String> note =
+        progress.hasCurrentData()
+            ? progress.invalid().stream().findFirst()
+            : Optional.of("no current data");
+    note.ifPresent(text -> line.add("note=" + quoted(text)));
+    return line.toString();
+  }
+
+  private static void addIfAny(StringJoiner line, String key, long count) {
+    if (count > 0) {
+      line.add(key + "=" + count);
+    }
   }
 
   private static String load(ProgressSummary now) {
@@ -159,33 +168,19 @@ public final class ProgressLog implements ResultSink {
                   ? "waiting_for=last_requests"
                   : "max_wait=%ss".formatted(left.toSeconds()));
     }
-    return "%s started=%s"
-        .formatted(
-            progress.hasOnlyUsers()
-                ? "users=" + (isCurrent ? now.users() : "-")
-                : "target=" + (isCurrent ? rate(now.target()) : "-"),
-            isCurrent ? rate(now.started()) : "-");
-  }
-
-  /** Validity is unknown without current data, e.g. if Redis is down. */
-  private static String valid(Progress progress) {
-    if (!progress.invalid().isEmpty()) {
-      return "no";
+    if (progress.hasOnlyUsers()) {
+      return "users=" + (isCurrent ? now.users() : "-");
     }
-    return progress.hasCurrentData() ? "yes" : "unknown";
+    return "planned=%s started=%s"
+        .formatted(isCurrent ? rate(now.target()) : "-", isCurrent ? rate(now.started()) : "-");
   }
 
-  /** Describes the load change; empty if none. */
-  private static String steered(double factor) {
-    return factor == 1 ? "" : " rate=" + Formats.exact(factor);
+  private static String quoted(String text) {
+    return '"' + TerminalText.harmless(text).replace('"', '\'') + '"';
   }
 
   private static String rate(double perSecond) {
     return Formats.ungrouped(Formats.number(perSecond)) + "/s";
-  }
-
-  private static String millis(Distribution distribution, double percent) {
-    return millis(distribution.percentile(percent));
   }
 
   private static String millis(OptionalLong micros) {

@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
@@ -11,6 +12,7 @@ import io.orcastrike.report.internal.text.TextPage;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The result of a run, a comparison or a capacity search as text, as the command line prints it.
@@ -27,7 +29,7 @@ public final class TextSummary {
   private boolean color;
   private boolean unicode;
   private boolean truncate;
-  private boolean repeatOutcome;
+  private boolean outcomeLast;
   private List<String> warnings = List.of();
   private List<Path> files = List.of();
   private String explanation = "";
@@ -37,7 +39,7 @@ public final class TextSummary {
     this.subject = subject;
   }
 
-  /** Returns the summary of a run: verdict, thresholds, load, latency and errors. */
+  /** Returns the summary of a run: the load, the verdict and its causes, and then the figures. */
   public static TextSummary of(RunReport report) {
     return new TextSummary(new RunText(report));
   }
@@ -75,10 +77,13 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets whether the outcome also ends the text, since a terminal shows only the last lines. */
+  /**
+   * Sets whether the sections are in reverse order, the outcome last, since a terminal shows only
+   * the last lines.
+   */
   @Experimental
-  public TextSummary repeatOutcome(boolean enabled) {
-    repeatOutcome = enabled;
+  public TextSummary outcomeLast(boolean enabled) {
+    outcomeLast = enabled;
     return this;
   }
 
@@ -103,7 +108,7 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets the suggestion for what to do next, which is the last section. */
+  /** Sets the command that the reader may want to run next. */
   @Experimental
   public TextSummary next(String suggestion) {
     next = suggestion;
@@ -113,19 +118,41 @@ public final class TextSummary {
   /** Returns the whole summary, ending with a line break. */
   public String text() {
     TextPage page = outcome();
+    page.labelled("Command", next.isEmpty() ? List.of() : List.of(next));
+    page.labelled("Files", fileLines());
     subject.addDetails(page, warnings);
     if (!explanation.isEmpty()) {
       List<String> lines = explanation.lines().toList();
       page.title(lines.getFirst());
       page.add(lines.subList(1, lines.size()));
     }
-    page.section("files", files.stream().map(file -> "  " + file).toList());
-    page.section("next", next.isEmpty() ? List.of() : List.of("  " + next));
-    if (repeatOutcome) {
-      page.add(List.of(""));
-      subject.addOutcome(page);
+    if (outcomeLast) {
+      page.reverse();
     }
     return page.text();
+  }
+
+  /** Returns the path of the page, or else of the first file, and the names of those beside it. */
+  private List<String> fileLines() {
+    if (files.size() < 2) {
+      return files.stream().map(Path::toString).toList();
+    }
+    Path main =
+        files.stream()
+            .filter(file -> file.endsWith(ReportPage.NAME))
+            .findFirst()
+            .orElse(files.getFirst());
+    return List.of(
+        main.toString(),
+        files.stream()
+            .filter(file -> !file.equals(main))
+            .map(
+                file ->
+                    main.resolveSibling(file.getFileName()).equals(file)
+                        ? file.getFileName()
+                        : file)
+            .map(Path::toString)
+            .collect(Collectors.joining(", ", "and ", "")));
   }
 
   /** Returns only the outcome, such as a run's verdict with its reasons, and the files. */

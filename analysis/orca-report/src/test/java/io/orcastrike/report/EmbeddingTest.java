@@ -131,7 +131,7 @@ class EmbeddingTest {
     assertThat(TextSummary.of(SampleReports.failed()).text())
         .startsWith("FAILED")
         .contains("thresholds")
-        .doesNotContain("\u001b", "next");
+        .doesNotContain("\u001b", "Command");
   }
 
   @Test
@@ -141,10 +141,8 @@ class EmbeddingTest {
     TextSummary summary =
         TextSummary.of(before, after, RunComparer.runs(before, after, CompareSettings.DEFAULT));
 
-    assertThat(summary.brief()).startsWith("WORSE").hasLineCount(1);
-    assertThat(summary.text())
-        .startsWith(summary.brief())
-        .containsSubsequence("browse is slower", "p95 before");
+    assertThat(summary.brief()).startsWith("WORSE").contains("browse is slower");
+    assertThat(summary.text()).startsWith(summary.brief()).contains("too few runs");
   }
 
   @Test

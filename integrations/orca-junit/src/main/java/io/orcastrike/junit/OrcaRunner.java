@@ -7,7 +7,6 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
@@ -28,7 +27,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
@@ -112,6 +110,9 @@ public final class OrcaRunner {
       link = publish(folder, before);
     }
     beforeAssertion.accept(report);
+    if (expected == Verdict.PASSED && report.verdict() != expected && !isSmoke()) {
+      throw new AssertionError(summary(report)); // withPlaces adds the link
+    }
     assertVerdict(report, expected);
     System.out.println(summary(report) + link);
     return report;
@@ -140,7 +141,8 @@ public final class OrcaRunner {
       String text =
           result
               .comparison()
-              .map(OrcaRunner::summary)
+              .map(changes -> TextSummary.of(result.reference().orElseThrow(), report, changes))
+              .map(summary -> "compared with the baseline: " + summary.text().stripTrailing())
               .orElse(
                   "no baseline yet for this plan, load and parameters; if every run prints this,"
                       + " leave out a changing parameter with Baseline.ignoring");
@@ -268,38 +270,22 @@ public final class OrcaRunner {
     }
   }
 
-  private static String summary(Comparison comparison) {
-    return lines(
-        "compared with the baseline: "
-            + comparison.outcome()
-            + (comparison.unjudged().isEmpty()
-                ? ""
-                : "; could not judge " + String.join(", ", comparison.unjudged())),
-        Stream.concat(comparison.reasons().stream(), comparison.notes().stream()).toList());
-  }
-
   private String summary(RunReport report) {
-    String head =
-        isSmoke()
-            ? "smoke run of %s: thresholds are not checked".formatted(report.info().plan())
-            : TextSummary.of(report).brief().stripTrailing();
     List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "iterations: %,d succeeded, %,d failed%s",
-            report.totals().succeeded(),
-            report.totals().failed(),
-            report.warmUp().iterations().count() > 0 ? ", including the warm-up" : ""));
-    if (!isSmoke()) {
-      report
-          .thresholds()
-          .forEach(each -> lines.add(each.expression() + ": " + each.observedText()));
-    }
-    // Unless it is a smoke run, the head has those that belong beside the verdict.
+    // Unless it is a smoke run, the head has the warnings that belong beside the verdict.
     List<Notice> warnings = isSmoke() ? report.warnings() : report.otherWarnings();
     warnings.forEach(warning -> lines.add("warning: " + warning));
-    return lines(head, lines);
+    if (!isSmoke()) {
+      return lines(TextSummary.of(report).brief().stripTrailing(), lines);
+    }
+    lines.addFirst(
+        String.format(
+            Locale.ROOT,
+            "iterations: %,d succeeded, %,d failed",
+            report.totals().succeeded(),
+            report.totals().failed()));
+    return lines(
+        "smoke run of %s: thresholds are not checked".formatted(report.info().plan()), lines);
   }
 
   private static String lines(String head, List<String> details) {

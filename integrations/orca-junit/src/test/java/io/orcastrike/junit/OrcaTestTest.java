@@ -94,7 +94,7 @@ class OrcaTestTest {
     }
 
     assertThat(printed.toString(UTF_8))
-        .contains("PASSED  shop", "iterations: 30 succeeded, 0 failed", "p95(scenario checkout) < ")
+        .contains("PASSED  shop", "30 iterations by ", "30 requests, none failed")
         .contains("report: " + published.getFirst().get("orca.report"));
     Path folder = reports.resolve(Examples.Good.class.getName());
     assertThat(published)
@@ -122,13 +122,27 @@ class OrcaTestTest {
         .hasMessageMatching("(?s).*\n  report: file:///.*/breaksItsOwnRule/report.html");
     assertThat(failure(results, "breaksItsOwnRule").getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(Examples.Bad.class.getName()));
-    assertThat(failure(results, "fails"))
-        .hasMessageContaining("expected the verdict to be PASSED")
-        .hasMessageContaining("card refused")
-        .hasMessageContaining("/fails/report.html");
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageContaining("threshold: p95(scenario checkout) < ")
+        .hasMessageContaining("threshold failed: p95(scenario checkout) was ")
         .hasMessageContaining("/breaksItsThreshold/report.html");
+  }
+
+  @Test
+  void failureHasTheAnswerAndOneLinkToTheReport() {
+    Path page = reports.resolve(Examples.Bad.class.getName()).resolve("fails/report.html");
+
+    assertThat(failure(run(Examples.Bad.class), "fails"))
+        .isInstanceOf(AssertionError.class)
+        .message()
+        .startsWith("FAILED  shop")
+        .containsSubsequence(
+            "Load     20 iterations by ",
+            "Result   20 requests, 20 failed (100%)",
+            "Why      \"pay\" failed 20 of 20 times: IOException: card refused",
+            "Next     ")
+        .containsOnlyOnce("card refused")
+        .containsOnlyOnce("report.html")
+        .endsWith("report: " + page.toAbsolutePath().toUri());
   }
 
   @Test
@@ -211,8 +225,8 @@ class OrcaTestTest {
     EngineExecutionResults results = run(Examples.Own.class);
 
     assertThat(failure(results, "runsTwice"))
-        .hasMessageContaining("expected the verdict to be PASSED")
-        .hasMessageContaining("observed 100%")
+        .hasMessageStartingWith("FAILED  shop")
+        .hasMessageContaining("20 failed (100%)")
         .hasMessageContaining("/runsTwice/report.html")
         .hasMessageContaining("/runsTwice-2/report.html");
     Path folder = reports.resolve(Examples.Own.class.getName());

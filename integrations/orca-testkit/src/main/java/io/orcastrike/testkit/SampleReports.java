@@ -197,6 +197,7 @@ public final class SampleReports {
       return RunInfoData.builder("20260101-000000-7f3a", name)
           .targets(List.of(name))
           .test(name)
+          .load(List.of("10 users for %s seconds".formatted(seconds)))
           .lock(List.of(new LockedFile(name, "ab".repeat(32))))
           .startedAt(Instant.parse("2026-01-01T00:00:00Z"))
           .planned(Duration.ofSeconds(seconds))

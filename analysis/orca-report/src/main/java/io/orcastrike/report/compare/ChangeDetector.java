@@ -30,7 +30,7 @@ final class ChangeDetector {
   private static final double FALSE_ALARMS = 0.05;
 
   /** The figure that stands for all latencies in a summary. */
-  private static final String HEADLINE = "p95";
+  static final String HEADLINE = "p95";
 
   private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
   private static final List<Integer> OF_STEP = List.of(50, 95);

@@ -1,65 +1,74 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.api.internal.Formats.number;
-import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.api.internal.Formats.threeDigits;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
 
 import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.ThresholdResult;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Describes the changes in plain words. */
 final class ChangeSummary {
-  private static final int MAX_SENTENCES = 10;
-
-  /**
-   * Worse before better, failures before times, requests before steps before iterations, and the
-   * largest first.
-   */
-  private static final Comparator<Change> ORDER =
-      Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
-          .thenComparing(ChangeSummary::isTime)
-          .thenComparing(change -> change.key().scope())
-          .thenComparingDouble(change -> isTime(change) ? -factor(change) : 0);
+  private static final List<Change.Kind> KINDS =
+      List.of(
+          Change.Kind.ERRORS,
+          Change.Kind.CHECK,
+          Change.Kind.LATENCY,
+          Change.Kind.GROWTH,
+          Change.Kind.THROUGHPUT);
 
   private ChangeSummary() {}
 
-  static List<String> of(List<Change> changes) {
-    Map<String, String> found =
-        changes.stream()
-            .filter(change -> change.outcome() != Outcome.NOISE)
-            .sorted(ORDER)
-            .collect(
-                groupingBy(
-                    ChangeSummary::subject,
-                    LinkedHashMap::new,
-                    mapping(ChangeSummary::amount, joining(", "))));
-    List<String> sentences = new ArrayList<>();
-    found.forEach((subject, amounts) -> sentences.add(subject + ": " + amounts));
-    if (sentences.size() > MAX_SENTENCES) {
-      int more = sentences.size() - MAX_SENTENCES + 1;
-      sentences.subList(MAX_SENTENCES - 1, sentences.size()).clear();
-      sentences.add("and %s more changes".formatted(more));
+  /** Implements {@link Comparison#largestChanges}. */
+  static List<Change> largest(List<Change> changes) {
+    Map<List<?>, Change> found = new LinkedHashMap<>();
+    Map<List<?>, Integer> narrowest = new HashMap<>();
+    for (Change change : changes) {
+      if (change.outcome() != Outcome.NOISE) {
+        String figure = change.kind() == Change.Kind.LATENCY ? "" : change.figure();
+        found.merge(
+            List.of(change.key(), figure, change.outcome()),
+            change,
+            (first, next) -> next.figure().equals(ChangeDetector.HEADLINE) ? next : first);
+        narrowest.merge(topic(change), breadth(change), Math::min);
+      }
     }
-    return sentences;
+    return found.values().stream()
+        .sorted(
+            Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
+                .thenComparing(change -> breadth(change) > narrowest.getOrDefault(topic(change), 0))
+                .thenComparingInt(change -> KINDS.indexOf(change.kind()))
+                .thenComparingInt(ChangeSummary::breadth)
+                .thenComparingDouble(change -> -Math.abs(change.after() - change.before())))
+        .toList();
   }
 
-  private static double factor(Change change) {
-    return Math.max(change.after() / change.before(), change.before() / change.after());
+  /** A step is part of a scenario's requests, which are part of its iterations. */
+  private static int breadth(Change change) {
+    if (change.key().step().isPresent()) {
+      return 0;
+    }
+    return change.key().scope() == Scope.ITERATIONS ? 2 : 1;
   }
 
-  private static boolean isTime(Change change) {
-    return change.kind() == Change.Kind.LATENCY;
+  private static List<?> topic(Change change) {
+    return List.of(change.key().scenario(), change.kind(), change.outcome());
+  }
+
+  /** Describes those of the largest changes that went one way. */
+  static List<String> of(List<Change> changes, Outcome way) {
+    return largest(changes).stream()
+        .limit(Comparison.DESCRIBED_CHANGES)
+        .filter(change -> change.outcome() == way)
+        .map(change -> subject(change) + ": " + amount(change))
+        .toList();
   }
 
   private static String subject(Change change) {
@@ -101,23 +110,6 @@ final class ChangeSummary {
   static String ofBroken(ThresholdResult was, ThresholdResult is) {
     return "threshold %s now fails: from %s to %s"
         .formatted(is.expression(), was.observedText(), is.observedText());
-  }
-
-  /** Returns the smallest changes that would have been seen in every scenario. */
-  static String smallest(List<Change> changes) {
-    Map<String, Double> smallest = new LinkedHashMap<>();
-    for (Change change : changes) {
-      if (change.key().step().isEmpty() && !Double.isNaN(change.smallest())) {
-        smallest.merge(change.figure(), change.smallest(), Math::max);
-      }
-    }
-    return smallest.entrySet().stream()
-        .map(
-            each ->
-                each.getKey()
-                    + " "
-                    + (each.getValue().isInfinite() ? "not detectable" : percent(each.getValue())))
-        .collect(joining(", "));
   }
 
   private static String time(double millis) {

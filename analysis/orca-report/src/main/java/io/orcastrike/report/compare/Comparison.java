@@ -4,7 +4,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Selector;
 import io.orcastrike.result.CostResult;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * Whether a run is worse than another, and what changed.
@@ -13,20 +12,30 @@ import java.util.function.UnaryOperator;
  */
 @Experimental
 public interface Comparison {
+  /** How many of the {@link #largestChanges} the {@link #reasons} describe. */
+  int DESCRIBED_CHANGES = 3;
+
   /** Returns the outcome of all figures together. */
   Outcome outcome();
 
-  /** Returns the reasons for the outcome, in plain words, the most important first. */
+  /**
+   * Returns the reasons for the outcome, in plain words, the most important first. They describe
+   * the three largest changes, each cost that changed, up to three thresholds that now fail, and
+   * whatever makes the runs hard to compare.
+   */
   List<String> reasons();
-
-  /** Returns the reasons without those that {@linkplain CostChange#describe describe} a cost. */
-  List<String> otherReasons();
-
-  /** Returns the smallest detectable changes, as text; may be empty. */
-  String smallest();
 
   /** Returns the changes figure by figure, each scenario followed by its steps. */
   List<Change> changes();
+
+  /**
+   * Returns the changes that count, worse before better, failures before times, and the largest
+   * first. A change that a step or the requests of the scenario already show comes last. Of several
+   * percentiles that moved together, only one is included: p95 if it is among them.
+   */
+  default List<Change> largestChanges() {
+    return ChangeSummary.largest(changes());
+  }
 
   /** Returns the costs per iteration that both sides have, whether or not they changed. */
   List<CostChange> costs();
@@ -106,14 +115,6 @@ public interface Comparison {
      * largest first.
      */
     List<StatementChange> statements();
-
-    /**
-     * Returns the change as a sentence.
-     *
-     * @param quote formats the names that come from the target: methods, statements, and counters
-     *     that are not well known
-     */
-    String describe(UnaryOperator<String> quote);
   }
 
   /** How an SQL statement became more expensive. */

@@ -8,8 +8,6 @@ import java.util.List;
 record ComparisonData(
     Outcome outcome,
     List<String> reasons,
-    List<String> otherReasons,
-    String smallest,
     List<Change> changes,
     List<CostChange> costs,
     List<String> unjudged,
@@ -20,7 +18,6 @@ record ComparisonData(
     implements Comparison {
   ComparisonData {
     reasons = List.copyOf(reasons);
-    otherReasons = List.copyOf(otherReasons);
     changes = List.copyOf(changes);
     costs = List.copyOf(costs);
     unjudged = List.copyOf(unjudged);

@@ -1,7 +1,6 @@
 package io.orcastrike.report.compare;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** The implementation of {@link Comparison.CostChange}. */
 record CostChangeData(
@@ -13,9 +12,4 @@ record CostChangeData(
     List<String> methods,
     double explained,
     List<Comparison.StatementChange> statements)
-    implements Comparison.CostChange {
-  @Override
-  public String describe(UnaryOperator<String> quote) {
-    return CostSummary.change(this, quote);
-  }
-}
+    implements Comparison.CostChange {}

@@ -110,7 +110,7 @@ final class CostComparer {
   Optional<String> heavierCalls() {
     return heavierCalls.isEmpty()
         ? Optional.empty()
-        : Optional.of("in the database, " + CostSummary.statements(heavierCalls, text -> text));
+        : Optional.of("in the database, " + CostSummary.statements(heavierCalls));
   }
 
   /** Tells whether those statements count as a regression, which takes sound runs. */
@@ -271,7 +271,7 @@ final class CostComparer {
       // The stalls that a lost index causes widen the margin of the very run that lost it.
       List<StatementChange> heavier = grown(earlier, later).readingPerCall();
       if (!heavier.isEmpty()) {
-        notes.add("In the database, " + CostSummary.statements(heavier, text -> text) + ".");
+        notes.add("In the database, " + CostSummary.statements(heavier) + ".");
       }
     }
     // A busier database slows down all code that shares its processors or waits for it.

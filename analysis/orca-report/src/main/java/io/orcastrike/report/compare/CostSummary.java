@@ -1,6 +1,5 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.api.Cost;
 import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -12,37 +11,35 @@ import io.orcastrike.report.internal.format.CostFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleFunction;
-import java.util.function.UnaryOperator;
 
-/** Describes changes of costs, and those that would not have been noticed, in whole sentences. */
+/** Describes changes of costs, and those that would not have been noticed. */
 final class CostSummary {
   private static final int MAX_STATEMENT = 200;
 
   private CostSummary() {}
 
-  static String change(CostChange change, UnaryOperator<String> quote) {
+  /** Describes the costs that went one way. */
+  static List<String> of(List<CostChange> costs, Outcome way) {
+    return costs.stream().filter(cost -> cost.outcome() == way).map(CostSummary::change).toList();
+  }
+
+  private static String change(CostChange change) {
     CostFormat cost = new CostFormat(change.name());
     double was = change.before();
     double is = change.after();
-    String title = cost.title();
-    String subject =
-        Cost.withId(cost.name()).isPresent()
-            ? title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1)
-            : quote.apply(title);
     String verb = is > was ? "rose" : "fell";
     if (cost.isCounter()) {
       DoubleFunction<String> amount =
           cost.amount(was).equals(cost.amount(is)) ? Formats::number : cost::amount;
-      return "%s %s from %s to %s per iteration%s."
+      return "%s %s from %s to %s per iteration%s"
           .formatted(
-              subject,
+              cost.title(),
               verb,
               amount.apply(was),
               amount.apply(is),
-              change.statements().isEmpty() ? "" : ": " + statements(change.statements(), quote));
+              change.statements().isEmpty() ? "" : ": " + statements(change.statements()));
     }
     String where =
         change.methods().isEmpty()
@@ -50,10 +47,10 @@ final class CostSummary {
             : ", %s in %s"
                 .formatted(
                     change.explained() > 0.5 ? "mostly" : "partly",
-                    listed(change.methods().stream().map(quote).toList(), "and"));
-    return "%s per iteration %s by %s (%s to %s)%s."
+                    listed(change.methods(), "and"));
+    return "%s per iteration %s by %s (%s to %s)%s"
         .formatted(
-            subject,
+            cost.title(),
             verb,
             percent(Math.abs(is / was - 1)),
             cost.amount(was),
@@ -62,10 +59,10 @@ final class CostSummary {
   }
 
   /** Returns a clause for each statement. */
-  static String statements(List<StatementChange> changes, UnaryOperator<String> quote) {
+  static String statements(List<StatementChange> changes) {
     List<String> clauses = new ArrayList<>();
     for (StatementChange change : changes) {
-      String text = quote.apply(TextClipper.statement(change.text(), MAX_STATEMENT));
+      String text = '"' + TextClipper.statement(change.text(), MAX_STATEMENT) + '"';
       String was = Formats.number(change.before());
       String is = Formats.number(change.after());
       clauses.add(
@@ -105,7 +102,7 @@ final class CostSummary {
     List<String> blind = new ArrayList<>();
     smallest.forEach(
         (figure, share) -> {
-          if (Double.isFinite(share)) {
+          if (share <= 1) {
             limits.add("in %s below %s".formatted(figure, percent(share)));
           } else {
             blind.add(figure);
@@ -117,7 +114,8 @@ final class CostSummary {
     }
     if (!blind.isEmpty()) {
       sentences.add(
-          "Even a large change in %s would not have been noticed.".formatted(listed(blind, "or")));
+          "There was too little data to notice even a doubling of %s."
+              .formatted(listed(blind, "or")));
     }
     return sentences;
   }

@@ -13,7 +13,6 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -124,8 +123,6 @@ public final class RunComparer {
       return comparison
           .outcome(Outcome.NOT_COMPARABLE)
           .reasons(mismatches)
-          .otherReasons(mismatches)
-          .smallest("")
           .changes(List.of())
           .costs(List.of())
           .unjudged(List.of())
@@ -154,22 +151,18 @@ public final class RunComparer {
     }
     CostComparer costs = new CostComparer(earlier, later, history, load, settings);
 
-    List<String> reasons = broken(before, after);
-    Set<Outcome> outcomes = EnumSet.of(reasons.isEmpty() ? Outcome.NOISE : Outcome.WORSE);
-    changes.forEach(change -> outcomes.add(change.outcome()));
-    costs.changes().forEach(change -> outcomes.add(change.outcome()));
-    int firstCost = reasons.size();
-    List<String> ofCosts =
-        costs.changes().stream()
-            .filter(change -> change.outcome() != Outcome.NOISE)
-            .sorted(Comparator.comparing(change -> change.outcome() == Outcome.BETTER))
-            .map(change -> change.describe(name -> name))
-            .toList();
+    List<String> broken = broken(before, after);
+    List<String> reasons = new ArrayList<>(ChangeSummary.of(changes, Outcome.WORSE));
+    reasons.addAll(CostSummary.of(costs.changes(), Outcome.WORSE));
+    boolean isWorse = !reasons.isEmpty() || !broken.isEmpty() || costs.isWorsePerCall();
     costs.heavierCalls().ifPresent(reasons::add);
-    if (costs.isWorsePerCall()) {
-      outcomes.add(Outcome.WORSE);
+    broken.stream().limit(Comparison.DESCRIBED_CHANGES).forEach(reasons::add);
+    if (broken.size() > Comparison.DESCRIBED_CHANGES) {
+      reasons.add("in all, %s thresholds now fail".formatted(broken.size()));
     }
-    reasons.addAll(ChangeSummary.of(changes));
+    List<String> gains = new ArrayList<>(ChangeSummary.of(changes, Outcome.BETTER));
+    gains.addAll(CostSummary.of(costs.changes(), Outcome.BETTER));
+    reasons.addAll(gains);
 
     List<String> doubts =
         new ArrayList<>(all.stream().flatMap(RunComparer::validityProblems).distinct().toList());
@@ -189,15 +182,14 @@ public final class RunComparer {
     doubts.addAll(costs.doubts());
 
     Outcome outcome;
-    if (outcomes.contains(Outcome.WORSE)) {
+    if (isWorse) {
       reasons.addAll(doubts);
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
       reasons.addAll(0, doubts);
-      firstCost += doubts.size();
       outcome = Outcome.NOT_COMPARABLE;
     } else {
-      outcome = outcomes.contains(Outcome.BETTER) ? Outcome.BETTER : Outcome.NOISE;
+      outcome = gains.isEmpty() ? Outcome.NOISE : Outcome.BETTER;
     }
     List<String> unjudged = new ArrayList<>(costs.unjudged());
     changes.stream()
@@ -218,12 +210,9 @@ public final class RunComparer {
     }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
-    comparison.otherReasons(List.copyOf(reasons));
-    reasons.addAll(firstCost, ofCosts);
     return comparison
         .outcome(outcome)
         .reasons(reasons)
-        .smallest(ChangeSummary.smallest(changes))
         .changes(changes)
         .costs(costs.changes())
         .unjudged(unjudged)
@@ -272,7 +261,7 @@ public final class RunComparer {
         }
       }
     }
-    return after.verdict() == Verdict.FAILED ? broken : new ArrayList<>();
+    return after.verdict() == Verdict.FAILED ? broken : List.of();
   }
 
   /** Returns the reasons to doubt a run's results. */

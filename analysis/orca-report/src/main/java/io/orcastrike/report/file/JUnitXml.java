@@ -2,9 +2,8 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.report.internal.format.Notices;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -102,8 +101,8 @@ public final class JUnitXml implements ResultSink {
       case PASSED ->
           report.reasons().isEmpty()
               ? ""
-              : "<system-out>%s</system-out>".formatted(Xml.escape(reasons(report)));
-      case FAILED -> element("failure", "verdict", reasons(report));
+              : "<system-out>%s</system-out>".formatted(Xml.escape(answer(report)));
+      case FAILED -> element("failure", "verdict", answer(report));
       case INTERNAL_ERROR,
           USAGE,
           NO_QUORUM,
@@ -114,7 +113,7 @@ public final class JUnitXml implements ResultSink {
           INTERRUPTED,
           TERMINATED,
           UNKNOWN ->
-          element("error", "verdict", reasons(report));
+          element("error", "verdict", answer(report));
     };
   }
 
@@ -136,10 +135,8 @@ public final class JUnitXml implements ResultSink {
     return "    <property name=\"%s\" value=\"%s\"/>\n".formatted(name, Xml.escape(value));
   }
 
-  private static String reasons(RunReport report) {
-    return report.verdict()
-        + ": "
-        + String.join("; ", Notices.reasons(report).stream().map(Notice::toString).toList());
+  private static String answer(RunReport report) {
+    return String.join("\n", new Answer(report).lines());
   }
 
   private static String element(String name, String type, String message) {

@@ -10,8 +10,7 @@ import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
-import io.orcastrike.report.internal.table.RunTables;
-import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.ThresholdList;
@@ -24,8 +23,8 @@ import java.util.List;
 /** The tables of {@code summary.md}. A table without data is an empty string. */
 record MarkdownTables(RunReport report) {
   private static final int MAX_ERRORS = 10;
-  private static final int MAX_STEPS = 200;
-  private static final int MAX_SLOWEST = 5;
+  private static final int MAX_STEPS = 30;
+  private static final int MAX_STATEMENTS = 5;
   private static final int MAX_STATEMENT = 200;
   private static final int MAX_CONNECTIONS = 10;
 
@@ -58,17 +57,26 @@ record MarkdownTables(RunReport report) {
     return table.toString();
   }
 
+  String places() {
+    StringBuilder text = new StringBuilder();
+    for (PlaceTable places : PlaceTable.of(report)) {
+      text.append("\n**%s**\n".formatted(plain(places.title()))).append(table(places.table()));
+      text.append("\n%s\n".formatted(places.note()));
+    }
+    return text.toString();
+  }
+
   String ledgers() {
     return table(LedgerTable.brief(report.ledgers(), MarkdownTables::nameAndNote));
   }
 
   String costs() {
     return table(CostTables.of(report.costs()))
-        + table(CostTables.statements(report.statements(), MAX_SLOWEST, MAX_STATEMENT));
+        + table(CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
   }
 
-  String slowest() {
-    return table(StepTable.slowest(report.measured(), MAX_SLOWEST));
+  String requests() {
+    return table(StepTable.brief(report.measured(), MAX_STEPS));
   }
 
   String errors() {
@@ -78,18 +86,6 @@ record MarkdownTables(RunReport report) {
   String connections() {
     return table(ConnectionTables.counts(report.connections(), MAX_CONNECTIONS))
         + table(ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS));
-  }
-
-  String load() {
-    return table(RunTables.load(report.totals()));
-  }
-
-  String steps() {
-    List<StepRow> rows = StepRow.of(report.measured());
-    return table(StepTable.steps(rows, MAX_STEPS))
-        + table(StepTable.phases(rows, MAX_STEPS))
-        + table(StepTable.failures(rows, MAX_STEPS))
-        + table(StepTable.responses(rows, MAX_STEPS));
   }
 
   private static String nameAndNote(LedgerResult ledger) {
@@ -116,7 +112,8 @@ record MarkdownTables(RunReport report) {
     if (cell instanceof Cell.Code) {
       return MarkdownFormatter.inlineCode(cell.text()).replace("|", "\\|");
     }
-    String text = plain(cell.text());
+    // Markdown drops an indent of spaces, but keeps an em space.
+    String text = plain(cell.text()).replaceFirst("^  ", "\u2003");
     return cell instanceof Cell.Share share && share.isHigh() ? "**" + text + "**" : text;
   }
 }

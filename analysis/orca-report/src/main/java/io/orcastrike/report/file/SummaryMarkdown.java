@@ -1,43 +1,36 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
-import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code summary.md}, a readable summary of the result. Key results come first; details are
- * collapsed.
+ * Writes {@code summary.md}, a readable summary of the result. The verdict and its causes come
+ * first.
  */
 @Experimental
 public final class SummaryMarkdown implements ResultSink {
+  private static final int MAX_FIGURES = 100;
   private static final int MAX_TEXTS = 10;
-  private static final int MAX_SHARES = 5;
 
   private final Path folder;
 
@@ -56,76 +49,58 @@ public final class SummaryMarkdown implements ResultSink {
     AtomicFile.write(folder.resolve("summary.md"), text(report));
   }
 
-  /** Writes {@link #text(RunReport, Comparison)} to a file, creating its folder if needed. */
-  public static void write(Path file, RunReport report, Comparison comparison) throws IOException {
-    AtomicFile.write(file, text(report, comparison));
+  /** Writes the comment for a pull request to a file, creating its folder if needed. */
+  public static void write(Path file, RunReport before, RunReport after, Comparison comparison)
+      throws IOException {
+    AtomicFile.write(file, text(before, after, comparison));
   }
 
   /**
-   * Returns a comment for a pull request. It begins with what changed, and has the run's summary
-   * collapsed below. If the run did not pass, its summary is not collapsed, and comes first unless
-   * the run is worse.
+   * Returns a comment for a pull request. It begins with what changed. The later run's summary
+   * follows, collapsed if the run passed.
    */
-  public static String text(RunReport report, Comparison comparison) {
-    return text(report, comparison, false, "");
+  public static String text(RunReport before, RunReport after, Comparison comparison) {
+    return text(before, after, comparison, false, "");
   }
 
   /**
-   * Like {@link #text(RunReport, Comparison)}, with advice below the changes.
+   * Like {@link #text(RunReport, RunReport, Comparison)}, with advice below the largest changes.
    *
    * @param accepted whether the run passes even if it is worse
    * @param advice a paragraph in Markdown; may be empty
    */
   public static String text(
-      RunReport report, Comparison comparison, boolean accepted, String advice) {
-    String changes =
-        changes(report, comparison, accepted) + (advice.isEmpty() ? "" : "\n" + advice + "\n");
-    if (report.verdict() == Verdict.PASSED) {
-      StringBuilder visible = new StringBuilder(changes);
-      addTexts(visible, "", Notices.ofDefaults(report));
-      return "%s\n<details><summary>The run</summary>\n\n%s\n</details>\n"
-          .formatted(visible, text(report));
+      RunReport before, RunReport after, Comparison comparison, boolean accepted, String advice) {
+    ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
+    String heading =
+        accepted && comparison.outcome() == Comparison.Outcome.WORSE
+            ? "✅ Orca: accepted, though "
+            : mark(answer.style()) + " Orca: ";
+    StringBuilder document = new StringBuilder("## " + heading + answer.headline("→") + "\n\n");
+    addParts(document, answer.parts());
+    document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
+    document.append(MarkdownTables.table(ComparisonTables.otherChanges(comparison)));
+    addParagraph(document, answer.notes().stream().map(MarkdownFormatter::plain).toList());
+    document.append(
+        folded(
+            "All figures, changed or not",
+            MarkdownTables.table(ComparisonTables.all(comparison, MAX_FIGURES))));
+    if (after.verdict() != Verdict.PASSED) {
+      return document + "\n" + text(after);
     }
-    return comparison.outcome() == Comparison.Outcome.WORSE
-        ? changes + "\n" + text(report)
-        : text(report) + "\n" + changes;
+    addTexts(
+        document, "", new Answer(after).warnings().stream().map(Answer.Part::toString).toList());
+    return document + folded("The run", "\n" + text(after));
   }
 
-  private static String changes(RunReport report, Comparison comparison, boolean accepted) {
-    boolean isJudged = comparison.unjudged().isEmpty();
-    String heading =
-        switch (comparison.outcome()) {
-          case BETTER -> (isJudged ? "✅" : "⚠️") + " Orca: %s: BETTER than %s";
-          case NOISE ->
-              isJudged
-                  ? "✅ Orca: %s: no change against %s"
-                  : "⚠️ Orca: %s: partly compared with %s";
-          case WORSE ->
-              accepted ? "✅ Orca: %s: accepted, though worse than %s" : "❌ Orca: %s: WORSE than %s";
-          case NOT_COMPARABLE -> "⚠️ Orca: %s: NOT COMPARABLE with %s";
-        };
-    StringBuilder document = new StringBuilder("## ");
-    document
-        .append(
-            heading.formatted(
-                plain(report.info().plan()),
-                Formats.plural(comparison.runsBefore(), "earlier run")))
-        .append(plain(ComparisonTables.unjudged(comparison)))
-        .append('\n');
+  private static void addParts(StringBuilder to, List<Answer.Part> parts) {
+    parts.forEach(part -> to.append("- **%s:** %s\n".formatted(part.label(), lines(part.texts()))));
+  }
 
-    List<String> costs = new ArrayList<>();
-    for (Comparison.Outcome outcome :
-        List.of(Comparison.Outcome.WORSE, Comparison.Outcome.BETTER)) {
-      for (Comparison.CostChange cost : comparison.costs()) {
-        if (cost.outcome() == outcome) {
-          costs.add(cost.describe(MarkdownFormatter::inlineCode));
-        }
-      }
-    }
-    addParagraph(document, costs);
-    addTexts(document, "", comparison.otherReasons());
-    addParagraph(document, comparison.notes().stream().map(MarkdownFormatter::plain).toList());
-    return document.append(MarkdownTables.table(CostTables.changes(comparison.costs()))).toString();
+  private static String folded(String title, String body) {
+    return body.isEmpty()
+        ? ""
+        : "\n<details><summary>%s</summary>\n%s\n</details>\n".formatted(title, body);
   }
 
   private static void addParagraph(StringBuilder to, List<String> sentences) {
@@ -138,22 +113,30 @@ public final class SummaryMarkdown implements ResultSink {
   public static String text(RunReport report) {
     MarkdownTables tables = new MarkdownTables(report);
     StringBuilder document = new StringBuilder();
-    document.append("## %s %s\n\n".formatted(mark(report.verdict()), title(report)));
-    document.append(facts(report)).append("\n");
-    addTexts(document, "", Notices.reasons(report).stream().map(Notice::toString).toList());
-    addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
-    document.append(tables.thresholds());
-    document.append(tables.ledgers()).append(tables.costs());
-    document.append(timeBreakdown(report));
-    document.append(tables.slowest());
-    addParagraph(document, StepTable.notes(report));
-    document.append(tables.errors());
-    document.append(tables.connections());
+    Answer answer = new Answer(report);
+    document.append(
+        "## %s Orca: %s: %s\n\n%s\n\n"
+            .formatted(
+                mark(StatusStyle.of(report.verdict())),
+                plain(report.info().plan()),
+                answer.verdict(),
+                answer.meaning()));
+    addParts(document, answer.parts());
     addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
+    document
+        .append(tables.places())
+        .append(tables.thresholds())
+        .append(tables.ledgers())
+        .append(tables.requests());
+    addParagraph(document, StepTable.notes(report));
+    document.append(tables.errors()).append(tables.connections()).append(tables.costs());
     addTexts(
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
-    document.append("\n<details><summary>Load and all steps</summary>\n");
-    document.append(tables.load()).append(tables.steps()).append("\n</details>\n");
+    if (!report.drones().isEmpty()) {
+      document.append(
+          "\nValidity: %s; %s.\n"
+              .formatted(Validity.of(report), RunTables.generators(report.drones())));
+    }
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"
             .formatted(
@@ -164,70 +147,18 @@ public final class SummaryMarkdown implements ResultSink {
     return document.toString();
   }
 
-  private static String title(RunReport report) {
-    return "Orca: %s: %s"
-        .formatted(plain(report.info().plan()), report.verdict().name().replace('_', ' '));
+  /** Joins texts within one item of a list. */
+  private static String lines(List<String> texts) {
+    return texts.stream().map(MarkdownFormatter::plain).collect(Collectors.joining("\\\n  "));
   }
 
-  /** Returns the verdict's icon. Icons differ in shape as well as colour. */
-  private static String mark(Verdict verdict) {
-    return switch (StatusStyle.of(verdict)) {
+  /** Returns a status's icon. Icons differ in shape as well as colour. */
+  private static String mark(StatusStyle style) {
+    return switch (style) {
       case GOOD -> "✅";
       case BAD -> "❌";
       case DOUBTFUL -> "⚠️";
     };
-  }
-
-  /** Returns one line with thresholds, validity and totals. */
-  private static String facts(RunReport report) {
-    long kept =
-        report.thresholds().stream()
-            .filter(each -> each.state() == ThresholdResult.State.PASSED)
-            .count();
-    String lag = RunTables.worstLag(report.drones());
-    int drones = report.info().drones().size();
-    // A run that never began has no thresholds either, whatever its plan says.
-    String none = report.verdict() == Verdict.PASSED ? "in the plan" : "judged";
-    return String.join(
-        " · ",
-        report.thresholds().isEmpty()
-            ? "**no thresholds %s**".formatted(none)
-            : "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
-        "**%s** (%s)".formatted(Validity.of(report), lag),
-        counts(report.measured(), "request"),
-        "%s, %s dropped"
-            .formatted(
-                counts(report.measured().iterations(), "iteration"),
-                Formats.count(report.totals().dropped().total())),
-        Formats.threeDigits(report.elapsed().toNanos() / 1e9) + " s",
-        Formats.plural(drones, "drone"));
-  }
-
-  private static String counts(Stats of, String noun) {
-    return of.succeeded() + of.failed() == 0
-        ? "no %s finished".formatted(noun)
-        : "%s, %s failed"
-            .formatted(Formats.plural(of.count(), noun), percent(of.errorRate().orElseThrow()));
-  }
-
-  private static String timeBreakdown(RunReport report) {
-    List<TimeShare> shares = TimeShare.of(report.measured(), report.warmUp());
-    if (shares.isEmpty()) {
-      return "";
-    }
-    return "\nWhere the time went: %s\n"
-        .formatted(
-            shares.stream()
-                .limit(MAX_SHARES)
-                .map(
-                    each ->
-                        "%s %s"
-                            .formatted(
-                                each.step().isEmpty()
-                                    ? plain(each.scenario()) + ", outside of steps"
-                                    : plain(StepTable.place(each.scenario(), each.step())),
-                                percent(each.share())))
-                .collect(Collectors.joining(" · ")));
   }
 
   private static String delivery(Delivery delivery) {

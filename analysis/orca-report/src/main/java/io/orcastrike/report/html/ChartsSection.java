@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,10 @@ final class ChartsSection {
   }
 
   private void write(RunReport report, @Nullable RunReport earlier) {
-    html.section("charts", "Over time");
     if (report.timeline().isEmpty()) {
-      html.element("p", "Nothing was measured.", "class", "quiet").end();
       return;
     }
+    html.section("charts", "Over time");
     ChartTimeline timeline = ChartTimeline.of(report);
     StaticCharts charts = new StaticCharts(timeline);
     HeatMap map = HeatMap.of(timeline.moments());
@@ -44,15 +44,17 @@ final class ChartsSection {
     figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
     figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
     figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
-    String load =
-        "In all, with any warm-up: %s.%s"
-            .formatted(
-                LoadSection.sums(report.totals()),
-                RunTables.rates(report, ", ").map(" On average: %s."::formatted).orElse(""));
-    figure(Chart.LOAD, load, charts.load());
+    figure(Chart.LOAD, Chart.LOAD.text() + " " + counts(report.totals()), charts.load());
     html.end();
     marks(timeline.marks());
     html.end();
+  }
+
+  private static String counts(Totals totals) {
+    List<String> counts = new ArrayList<>(RunTables.unfinished(totals));
+    counts.addFirst("failed " + Formats.count(totals.failed()));
+    counts.addFirst("started " + Formats.count(totals.started()));
+    return "Including any warm-up: %s.".formatted(String.join(", ", counts));
   }
 
   /** Writes placeholders for the charts that scripts draw during the run. */
@@ -112,7 +114,7 @@ final class ChartsSection {
     if (marks.isEmpty()) {
       return;
     }
-    html.begin("details", "id", "marks", "open", marks.size() <= 8 ? "open" : "");
+    html.begin("details", "id", "marks");
     html.element("summary", "Chart markers: " + Formats.plural(marks.size(), "event"));
     html.begin("ul");
     for (ChartTimeline.Mark mark : marks.subList(0, Math.min(200, marks.size()))) {

@@ -6,30 +6,30 @@ import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The section on the drones and their health. */
+/** The section on the drones and their health, which is folded while all is well. */
 final class DronesSection {
   private static final int MAX_DRONES = 200;
 
   private DronesSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
-    html.section("drones", "Drones and validity");
-    if (report.drones().isEmpty()) {
-      html.element("p", "No drone took part.", "class", "quiet");
-    } else {
-      HtmlTable.write(
-          html, "drones-table", "Drones", RunTables.drones(report.drones(), MAX_DRONES));
+    if (report.drones().isEmpty() && report.deliveries().isEmpty()) {
+      return;
     }
+    boolean isWell =
+        Validity.of(report) == Validity.AS_PLANNED
+            && report.deliveries().stream().allMatch(Delivery::complete);
+    begin(html, !isWell);
+    HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report.drones(), MAX_DRONES));
     List<String> notes = new ArrayList<>();
-    for (DroneLoss loss : report.losses()) {
-      String at = Formats.clock(loss.second());
-      notes.add("%s was lost at %s: %s".formatted(loss.drone(), at, loss.reason()));
-    }
+    report.losses().forEach(loss -> notes.add(text(loss)));
     for (DroneResult drone : report.drones()) {
       new TreeMap<>(drone.setup())
           .forEach(
@@ -42,13 +42,26 @@ final class DronesSection {
     for (Delivery delivery : report.deliveries()) {
       notes.add("%s: %s".formatted(delivery.sink(), delivery.text()));
     }
-    if (!notes.isEmpty()) {
-      html.begin("ul");
-      notes.stream()
-          .limit(2L * MAX_DRONES)
-          .forEach(text -> html.element("li", text, "dir", "auto"));
-      html.end();
-    }
-    html.end();
+    TextList.write(html, notes);
+    html.end().end();
+  }
+
+  /** Writes the drones of a run that is in progress. */
+  static void write(HtmlWriter html, Progress progress) {
+    begin(html, false);
+    List<Progress.DroneStatus> shown = progress.drones().stream().limit(MAX_DRONES).toList();
+    HtmlTable.write(html, "drones-table", "Drones", RunTables.liveDrones(shown));
+    html.end().end();
+  }
+
+  static String text(DroneLoss loss) {
+    return "%s was lost at %s: %s"
+        .formatted(loss.drone(), Formats.clock(loss.second()), loss.reason());
+  }
+
+  private static void begin(HtmlWriter html, boolean isOpen) {
+    html.section("drones", "Drones");
+    html.begin("details", "open", isOpen ? "open" : "");
+    html.element("summary", "Lag, CPU and garbage collection of Orca's own load generators");
   }
 }

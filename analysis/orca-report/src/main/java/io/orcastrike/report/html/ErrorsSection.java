@@ -13,12 +13,11 @@ final class ErrorsSection {
   private ErrorsSection() {}
 
   static void write(HtmlWriter html, List<ErrorGroup> errors, RunInfo info) {
-    html.section("errors", "Errors");
     if (errors.isEmpty()) {
-      html.element("p", "None.", "class", "quiet").end();
       return;
     }
-    html.element("p", "These counts include any warm-up.", "class", "quiet");
+    html.section("errors", "Errors");
+    html.element("p", "Counted over the whole run, including any warm-up.", "class", "quiet");
     HtmlTable.write(
         html,
         "errors-table",

@@ -1,34 +1,27 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.Notices;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult.State;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** The top of the page: verdict, validity, time breakdown and run details. */
+/** The top of the page: the answer, findings, validity, time breakdown and run details. */
 final class HeaderSection {
 
   private final HtmlWriter html;
   private final RunReport report;
-  private final @Nullable Comparison comparison;
 
-  HeaderSection(HtmlWriter html, RunReport report, @Nullable Comparison comparison) {
-    this.comparison = comparison;
+  HeaderSection(HtmlWriter html, RunReport report) {
     this.html = html;
     this.report = report;
   }
@@ -37,20 +30,21 @@ final class HeaderSection {
     html.begin("header").begin("div", "class", "title");
     html.element("h1", report.info().plan(), "dir", "auto");
     html.element("p", subtitle(), "class", "quiet", "dir", "auto");
-    html.end().begin("div", "class", "answers");
+    html.end();
     verdict();
-    ValiditySummary.of(report).write(html, ValiditySummary.machines(report));
+    findings();
+    TargetSection.writeEvidence(html, report);
+    html.begin("div", "class", "answers");
+    ValiditySummary.write(html, report);
     TimeBreakdownSection.write(html, TimeBreakdown.of(report.measured(), report.warmUp()));
     html.end();
-    totals();
-    findings();
     facts(report.info());
     html.end();
   }
 
   private String subtitle() {
     RunInfo info = report.info();
-    return "Run %s · %s UTC · took %s · %s"
+    return "Run %s · %s UTC · took %s"
         .formatted(
             info.runId(),
             info.startedAt()
@@ -58,8 +52,7 @@ final class HeaderSection {
                 .toString()
                 .replaceAll("[TZ]", " ")
                 .trim(),
-            Formats.clock(report.elapsed().toSeconds()),
-            Formats.plural(info.drones().size(), "drone"));
+            Formats.clock(report.elapsed().toSeconds()));
   }
 
   private void verdict() {
@@ -67,46 +60,13 @@ final class HeaderSection {
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
     html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
-    html.element("strong", report.verdict().name().replace('_', ' ')).end();
-    html.element("p", verdictText());
-    TextList.write(html, Notices.reasons(report).stream().map(Notice::toString).toList());
-    if (comparison != null && comparison.outcome().exitCode() != 0) {
-      ComparisonSection.writeOutcome(html, "Comparison: ", comparison, "");
+    Answer answer = new Answer(report);
+    html.element("strong", answer.verdict()).end();
+    html.element("p", answer.meaning()).begin("dl");
+    for (Answer.Part part : answer.parts()) {
+      fact(part.label(), part.label().equals(Answer.FINDING) ? List.of() : part.texts());
     }
-    html.end();
-  }
-
-  /** Writes the totals of the measured load. */
-  private void totals() {
-    Stats all = report.measured();
-    html.begin("p", "id", "totals");
-    total(all, "request");
-    all.times().percentile(95).ifPresent(p95 -> total(Formats.millis(p95) + " ms", "at p95"));
-    all.throughput()
-        .ifPresent(rate -> total(Formats.number(rate), "successful requests per second"));
-    total(all.iterations(), "iteration");
-    Long requests = report.counters().get(Traffic.REQUESTS.counter());
-    if (requests != null && requests != all.count()) {
-      total(Formats.count(requests), "HTTP requests with redirects, retries and page resources");
-    }
-    if (all.sentBytes() + all.receivedBytes() > 0) {
-      total(Formats.bytes(all.sentBytes()), "sent");
-      total(Formats.bytes(all.receivedBytes()), "received");
-    }
-    if (report.warmUp().count() > 0) {
-      // HTTP requests count from the end of the shortest warm-up, so they may include a longer one.
-      html.element("span", "requests and iterations without the warm-up");
-    }
-    html.end();
-  }
-
-  private void total(Stats of, String noun) {
-    String what = of.count() == 1 ? noun : noun + "s";
-    total(Formats.count(of.count()), "%s, %s failed".formatted(what, Formats.count(of.failed())));
-  }
-
-  private void total(String figure, String what) {
-    html.begin("span").element("strong", figure).text(" " + what).end();
+    html.end().end();
   }
 
   private void findings() {
@@ -123,10 +83,12 @@ final class HeaderSection {
     html.element("h2", "What stood out in the target?", "class", "asked");
     html.begin("ol");
     for (Finding finding : report.findings()) {
-      html.begin("li", "dir", "auto").text(finding.text() + " ");
+      List<String> lines = List.of(finding.text().split("\n", -1));
+      html.begin("li", "dir", "auto").text(lines.getFirst() + " ");
       lanes
           .find(finding.metric())
           .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
+      lines.stream().skip(1).forEach(line -> html.element("div", line, "dir", "auto"));
       html.end();
     }
     html.end();
@@ -167,32 +129,5 @@ final class HeaderSection {
     List<String> pairs = new ArrayList<>();
     new TreeMap<>(map).forEach((name, value) -> pairs.add(name + " = " + value));
     return pairs.stream().limit(100).toList();
-  }
-
-  /** Returns the sentence that the reasons follow. */
-  private String verdictText() {
-    long failed = report.thresholds().stream().filter(each -> each.state() == State.FAILED).count();
-    return switch (report.verdict()) {
-      case PASSED -> {
-        if (report.thresholds().isEmpty()) {
-          yield "The plan has no thresholds, and no default threshold failed.";
-        }
-        yield Notices.ofDefaults(report).isEmpty()
-            ? "All thresholds passed."
-            : "The plan's thresholds passed, with a warning:";
-      }
-      case FAILED ->
-          failed > 0 ? Formats.plural(failed, "threshold") + " failed:" : "Why it failed:";
-      case INVALID -> "The drones had trouble, so the target cannot be judged:";
-      case INCONCLUSIVE -> "Missing data could change the verdict.";
-      case INTERNAL_ERROR -> "Orca had an internal error.";
-      case USAGE -> "The test, or the way it was started, has a mistake:";
-      case NO_QUORUM -> "The swarm could not be formed:";
-      case NOT_PREPARED -> "The test could not be prepared.";
-      case NOT_COMPLETED -> "The run ended early.";
-      case INTERRUPTED -> "Stopped by the user; the result is partial.";
-      case TERMINATED -> "Stopped by the system; the result is partial.";
-      case UNKNOWN -> "Only a later version of Orca can tell the verdict.";
-    };
   }
 }

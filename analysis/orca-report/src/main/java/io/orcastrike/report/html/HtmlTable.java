@@ -19,7 +19,7 @@ final class HtmlTable {
   }
 
   /**
-   * Writes a table.
+   * Writes a table, unless it is empty.
    *
    * @param caption a description for screen readers
    * @param attributes of a row: names and values in turn
@@ -30,6 +30,9 @@ final class HtmlTable {
       String caption,
       Table<R> table,
       Function<R, String[]> attributes) {
+    if (table.rows().isEmpty()) {
+      return;
+    }
     List<Column<R>> columns = table.columns();
     html.begin("div", "class", "wide", "tabindex", "0", "role", "region", "aria-label", caption);
     html.begin("table", "id", id, "class", "sortable", "cellpadding", "4");
@@ -81,9 +84,9 @@ final class HtmlTable {
         }
         html.end();
       }
-      case Cell.Repeatable(String id, long number, String command) -> {
-        html.begin("td", "align", side, "data-v", Long.toString(number));
-        html.begin("details", "class", "repeat").element("summary", id, "dir", "auto");
+      case Cell.Repeatable(String id, String command) -> {
+        html.begin("td", "align", side);
+        html.begin("details", "class", "repeat").element("summary", "command");
         html.element("pre", command, "dir", "ltr").end().end();
       }
     }

@@ -8,8 +8,10 @@ import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.StatsData;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Renders a run's current state, in the same sections as its report. */
@@ -35,27 +37,29 @@ final class LiveSections {
 
   private void write(List<StepRow> rows) {
     html.begin("header").begin("div", "class", "title").element("h1", info.plan(), "dir", "auto");
-    String drones = Formats.plural(info.drones().size(), "drone");
-    html.element("p", "Run %s · %s".formatted(info.runId(), drones), "class", "quiet").end();
+    html.element("p", String.join("; ", info.load()), "class", "quiet", "dir", "auto").end();
     html.begin("div", "class", "answers");
     writeStatus();
-    trust().write(html, machines());
+    writeTrouble();
     TimeBreakdownSection.write(html, TimeBreakdown.of(progress.measured(), StatsData.NONE));
     html.end().end();
-    ThresholdSection.write(html, progress.thresholds());
-    StepsSection.write(html, rows, List.of());
+    ThresholdSection.write(
+        html,
+        progress.thresholds().stream().filter(each -> each.state() != State.NO_DATA).toList());
     ChartsSection.writePlaces(html);
+    StepsSection.write(html, rows, List.of());
     ErrorsSection.write(html, progress.errors(), info);
-    drones();
+    DronesSection.write(html, progress);
   }
 
   private void writeStatus() {
-    long broken = progress.thresholds().stream().filter(LiveSections::isBroken).count();
+    long broken = thresholds(State.FAILED);
     StatusStyle tone = broken > 0 ? StatusStyle.BAD : StatusStyle.GOOD;
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
     html.element("h2", "Status", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
-    html.element("strong", progress.state().name(), "id", "state").end();
+    boolean isWarmUp = progress.isWarmingUp();
+    html.element("strong", isWarmUp ? "WARMING UP" : progress.state().name(), "id", "state").end();
     String at =
         "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
@@ -74,13 +78,33 @@ final class LiveSections {
     if (broken > 0) {
       html.element("p", Formats.plural(broken, "threshold") + " failed");
     }
-    html.element("p", LoadSection.sums(progress.totals()), "class", "quiet");
+    if (isWarmUp) {
+      String end = Formats.clock(Math.round(progress.rates().warmUpEnd().orElse(0)));
+      html.element("p", "Requests are counted and judged from %s on.".formatted(end));
+    } else {
+      writeCounts();
+    }
     if (progress.rateFactor() != 1) {
       String factor = Formats.threeDigits(progress.rateFactor());
       html.element(
           "p", "Rate changed to %s times the planned rate".formatted(factor), "id", "steered");
     }
     html.end();
+  }
+
+  private void writeCounts() {
+    Stats all = progress.measured();
+    html.element(
+        "p",
+        "%s, %s failed"
+            .formatted(Formats.plural(all.count(), "request"), Formats.count(all.failed())));
+    RunTables.unfinished(progress.totals())
+        .forEach(count -> html.element("p", "Iterations " + count));
+    long waiting = thresholds(State.NO_DATA);
+    if (waiting > 0) {
+      html.element(
+          "p", "No data yet for " + Formats.plural(waiting, "threshold"), "class", "quiet");
+    }
   }
 
   private String clockOfPlan() {
@@ -91,38 +115,22 @@ final class LiveSections {
     return progress.state() == Progress.State.VERIFYING;
   }
 
-  private static boolean isBroken(ThresholdResult threshold) {
-    return threshold.state() == ThresholdResult.State.FAILED;
+  private long thresholds(State state) {
+    return progress.thresholds().stream().filter(each -> each.state() == state).count();
   }
 
-  private ValiditySummary trust() {
-    if (progress.invalid().isEmpty() && !progress.hasCurrentData()) {
-      return new ValiditySummary(StatusStyle.DOUBTFUL, "Unknown: no current data", List.of());
+  /** Says what is wrong with the drones or the load, if anything is. */
+  private void writeTrouble() {
+    List<String> trouble = new ArrayList<>(progress.invalid());
+    progress.losses().forEach(loss -> trouble.add(DronesSection.text(loss)));
+    if (!progress.hasCurrentData()) {
+      trouble.add("the figures are not current, because drones are late or silent");
     }
-    return progress.invalid().isEmpty()
-        ? new ValiditySummary(StatusStyle.GOOD, "So far: load generated as planned", List.of())
-        : new ValiditySummary(
-            StatusStyle.BAD, "So far: load not generated as planned", progress.invalid());
-  }
-
-  private String machines() {
-    ProgressSummary now = new ProgressSummary(progress);
-    return "%s had lag p99 %s ms and CPU %s. Drones late: %s, lost: %s."
-        .formatted(
-            ValiditySummary.subject(progress.drones().size()),
-            Formats.millis(now.lagP99()),
-            Formats.percent(RunTables.cpuShare(now.worstHealth())),
-            progress.drones().stream().filter(Progress.DroneStatus::late).count(),
-            progress.losses().size());
-  }
-
-  private void drones() {
-    html.section("drones", "Drones");
-    HtmlTable.write(
-        html,
-        "drones-table",
-        "Drones",
-        RunTables.liveDrones(progress.drones().stream().limit(200).toList()));
-    html.end();
+    if (!trouble.isEmpty()) {
+      html.begin("section", "class", "answer doubtful", "id", "trust");
+      html.element("h2", "Orca has trouble generating the load", "class", "asked");
+      TextList.write(html, trouble);
+      html.end();
+    }
   }
 }

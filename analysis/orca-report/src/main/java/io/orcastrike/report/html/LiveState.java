@@ -158,7 +158,8 @@ final class LiveState {
             rows,
             PackedTimeSeries.whole(rows, progress.elapsed()),
             history.moments(),
-            ChartTimeline.marks(progress.losses(), progress.thresholds()),
+            ChartTimeline.marks(
+                progress.rates(), progress.elapsed(), progress.losses(), progress.thresholds()),
             Lanes.of(target.series(), List.of(), progress.thresholds()),
             List.of());
     double factor = progress.rateFactor();

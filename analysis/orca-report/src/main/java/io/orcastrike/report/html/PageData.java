@@ -98,9 +98,8 @@ final class PageData {
       json.writeStartObject();
       json.writeStringField("scenario", HtmlWriter.brief(row.scenario()));
       json.writeStringField("kind", row.stats().kind().name());
-      json.writeStringField("parent", HtmlWriter.brief(row.parent()));
       json.writeStringField("step", HtmlWriter.brief(row.name()));
-      json.writeBooleanField("isPhase", row.isCallPhase());
+      json.writeBooleanField("isRequests", row.isRequests());
       json.writeEndObject();
     }
     json.writeEndArray();

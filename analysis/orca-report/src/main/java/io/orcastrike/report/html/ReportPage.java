@@ -5,6 +5,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.RunReport;
@@ -72,7 +73,10 @@ public final class ReportPage {
 
   /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
-    new HeaderSection(html, report, comparison).write();
+    if (comparison != null && earlier != null) {
+      ComparisonSection.write(html, new ComparisonAnswer(earlier, report, comparison));
+    }
+    new HeaderSection(html, report).write();
     HtmlWriter details = details();
     html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
     details.sections().forEach((id, heading) -> html.element("a", heading, "href", "#" + id));
@@ -81,19 +85,16 @@ public final class ReportPage {
 
   private HtmlWriter details() {
     HtmlWriter html = new HtmlWriter();
-    if (comparison != null && earlier != null) {
-      ComparisonSection.write(html, earlier, comparison);
-    }
     if (capacity != null) {
       CapacitySection.write(html, capacity);
     }
-    TargetSection.write(html, report);
     ThresholdSection.write(html, report.thresholds());
-    LedgersSection.write(html, report.ledgers());
-    StepsSection.write(html, StepRow.of(report.measured()), StepTable.notes(report));
     ChartsSection.write(html, report, earlier);
-    SlowestSection.write(html, report);
+    StepsSection.write(html, StepRow.of(report.measured()), StepTable.notes(report));
     ErrorsSection.write(html, report.errors(), report.info());
+    LedgersSection.write(html, report.ledgers());
+    TargetSection.write(html, report);
+    SlowestSection.write(html, report);
     ConnectionsSection.write(html, report.connections());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);

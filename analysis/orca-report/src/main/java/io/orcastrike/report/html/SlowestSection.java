@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.report.internal.chart.Chart;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.SlowIterationTable;
 import io.orcastrike.result.RunReport;
@@ -15,6 +16,7 @@ final class SlowestSection {
       return;
     }
     html.section("slowest", "Slowest iterations");
+    html.element("p", Chart.LOAD.text(), "class", "quiet");
     HtmlTable.write(
         html,
         "slowest-table",

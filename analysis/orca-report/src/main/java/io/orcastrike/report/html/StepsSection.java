@@ -8,7 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/** The table of scenarios and their steps. */
+/** The table of requests, with other times and the statuses folded below it. */
 final class StepsSection {
   private static final int MAX_ROWS = 500;
 
@@ -16,41 +16,65 @@ final class StepsSection {
 
   /** Writes the tables, with notes on their counts. */
   static void write(HtmlWriter html, List<StepRow> rows, List<String> notes) {
-    html.section("steps", "Scenarios and steps");
+    if (rows.isEmpty()) {
+      return;
+    }
+    html.section("steps", "Requests");
     html.element(
         "p",
-        "Whole run, to three significant digits. A scenario's row is the sum of its requests. Times"
-            + " cover successes, without pauses and warm-up; ok/s counts successes during the"
-            + " load.",
-        "id",
-        "covered",
+        "A scenario's row is the sum of its requests. ok/s is the successful requests per second,"
+            + " and 95% of those took no longer than p95.",
         "class",
         "quiet");
+    html.element("p", "", "id", "covered");
     IdentityHashMap<StepRow, Integer> indexes = new IdentityHashMap<>();
     rows.forEach(row -> indexes.put(row, indexes.size()));
     Function<StepRow, String[]> attributes =
         row ->
             new String[] {
-              "data-row", String.valueOf(indexes.get(row)), "class", row.depth() == 0 ? "whole" : ""
+              "data-row", String.valueOf(indexes.get(row)), "class", row.isTotal() ? "whole" : ""
             };
     Table<StepRow> steps = StepTable.steps(rows, MAX_ROWS);
-    HtmlTable.write(html, "steps-table", "Latency by scenario and step", steps, attributes);
-    notes.forEach(note -> html.element("p", note, "class", "quiet"));
-    Table<StepRow> phases = StepTable.phases(rows, MAX_ROWS);
-    if (!phases.rows().isEmpty()) {
-      html.begin("details", "id", "phases");
-      html.element("summary", "Phases of the steps, such as connect and first byte");
-      HtmlTable.write(html, "phases-table", "Latency by phase", phases, attributes);
-      html.end();
-    }
-    Table<StepRow> responses = StepTable.responses(rows, MAX_ROWS);
-    if (!responses.rows().isEmpty()) {
-      boolean isNotable = !StepTable.notableStatuses(rows, 1).rows().isEmpty();
-      html.begin("details", "id", "statuses", "open", isNotable ? "open" : "");
-      html.element("summary", "Statuses and sizes of the bodies, for the whole run");
-      HtmlTable.write(html, "statuses-table", "Statuses and bytes by request", responses);
-      html.end();
-    }
+    HtmlTable.write(html, "steps-table", "Requests by scenario and name", steps, attributes);
+    notes.forEach(note -> html.element("p", note, "class", "quiet unzoomed"));
+    fold(
+        html,
+        "groups",
+        "Times of whole iterations, groups, polls and streams",
+        StepTable.groups(rows, MAX_ROWS),
+        attributes);
+    fold(
+        html,
+        "phases",
+        "Phases of the requests, such as connect and first byte",
+        StepTable.phases(rows, MAX_ROWS),
+        attributes);
+    Function<StepRow, String[]> unzoomed = row -> new String[0];
+    fold(
+        html,
+        "failures",
+        "Times of the failures, for the whole run",
+        StepTable.failures(rows, MAX_ROWS),
+        unzoomed);
+    fold(
+        html,
+        "statuses",
+        "Statuses and sizes of the bodies, for the whole run",
+        StepTable.responses(rows, MAX_ROWS),
+        unzoomed);
     html.end();
+  }
+
+  private static void fold(
+      HtmlWriter html,
+      String id,
+      String summary,
+      Table<StepRow> table,
+      Function<StepRow, String[]> attributes) {
+    if (!table.rows().isEmpty()) {
+      html.begin("details", "id", id).element("summary", summary);
+      HtmlTable.write(html, id + "-table", summary, table, attributes);
+      html.end();
+    }
   }
 }

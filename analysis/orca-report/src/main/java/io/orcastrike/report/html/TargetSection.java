@@ -1,18 +1,20 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.CostTables;
+import io.orcastrike.report.internal.table.PlaceTable;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 
 /**
- * What the probes saw in the target: its costs, its series as lanes, and its profiles as flame
- * graphs.
+ * What the probes saw in the target: its series as lanes, its profiles as flame graphs, and its
+ * costs.
  */
 final class TargetSection {
   private static final String HEADING = "Inside the target";
@@ -23,21 +25,14 @@ final class TargetSection {
 
   static void write(HtmlWriter html, RunReport report) {
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
-    if (lanes.all().isEmpty() && report.profiles().isEmpty() && report.costs().isEmpty()) {
+    Table<CostResult> costs = CostTables.of(report.costs());
+    if (lanes.all().isEmpty()
+        && report.profiles().isEmpty()
+        && costs.rows().isEmpty()
+        && report.statements().isEmpty()) {
       return;
     }
     html.section("target", HEADING);
-    if (!report.costs().isEmpty()) {
-      HtmlTable.write(
-          html, "costs-table", "The target's cost per iteration", CostTables.of(report.costs()));
-    }
-    if (!report.statements().isEmpty()) {
-      HtmlTable.write(
-          html,
-          "statements-table",
-          "The heaviest statements",
-          CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
-    }
     if (!lanes.all().isEmpty()) {
       StaticCharts charts = new StaticCharts(ChartTimeline.of(report));
       beginLanes(html);
@@ -46,8 +41,33 @@ final class TargetSection {
       }
       html.end();
     }
-    report.profiles().forEach(profile -> profile(html, profile));
+    report.profiles().forEach(profile -> profile(html, profile, flamesId(report, profile)));
+    if (!costs.rows().isEmpty()) {
+      HtmlTable.write(html, "costs-table", "The target's cost per iteration", costs);
+    }
+    if (!report.statements().isEmpty()) {
+      HtmlTable.write(
+          html,
+          "statements-table",
+          "The heaviest statements",
+          CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
+    }
     html.end();
+  }
+
+  /** Writes the evidence for the findings, with a link to each flame graph. */
+  static void writeEvidence(HtmlWriter html, RunReport report) {
+    for (PlaceTable places : PlaceTable.of(report)) {
+      String flames = flamesId(report, places.profile());
+      html.begin("div", "class", "places").element("h3", places.title(), "dir", "auto");
+      HtmlTable.write(html, flames + "-places", places.title(), places.table());
+      html.begin("p", "class", "quiet").text(places.note() + " ");
+      html.element("a", "Show the flame graph", "href", "#" + flames).end().end();
+    }
+  }
+
+  private static String flamesId(RunReport report, Profile profile) {
+    return "flames-" + report.profiles().indexOf(profile);
   }
 
   /** Writes the place for the lanes of a run in progress, which is hidden until there are some. */
@@ -74,17 +94,13 @@ final class TargetSection {
     html.add(drawn).end();
   }
 
-  private static void profile(HtmlWriter html, Profile profile) {
-    html.begin("div", "class", "profile");
+  private static void profile(HtmlWriter html, Profile profile, String id) {
+    html.begin("div", "class", "profile", "id", id, "tabindex", "-1");
     html.element(
         "h3", "Where the request threads of %s spent their time".formatted(profile.source()));
-    String cost =
-        "From %s. Sampling paused the JVM for %s of the time. The longest pause was %s ms; the highest percentiles may include it."
-            .formatted(
-                Formats.plural((long) profile.slowDumps() + profile.fastDumps(), "thread dump"),
-                Formats.percent(profile.pausedShare()),
-                Formats.millis(profile.longestPause().toNanos() / 1e3));
-    html.element("p", cost, "class", "quiet");
+    if (profile.places().isEmpty()) { // or else the note is below their table
+      html.element("p", new PlaceTable(profile).note(), "class", "quiet");
+    }
     html.begin("div", "class", "toolbar scripted", "hidden", "hidden");
     html.single("input", "type", "search", "placeholder", "Search", "aria-label", "Search frames");
     html.element("span", "application", "class", "key application");

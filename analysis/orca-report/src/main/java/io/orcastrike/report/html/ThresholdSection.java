@@ -10,27 +10,29 @@ import java.util.Locale;
 
 /** A card for each threshold: whether it was met, and by how much. */
 final class ThresholdSection {
+  private static final int MAX_CARDS = 200;
   private static final int WIDTH = 200;
 
   private ThresholdSection() {}
 
   static void write(HtmlWriter html, List<ThresholdResult> thresholds) {
-    html.section("thresholds", "Thresholds");
     if (thresholds.isEmpty()) {
-      html.element(
-          "p",
-          "No threshold of the plan was judged. A default threshold is listed only if it did not"
-              + " pass.",
-          "class",
-          "quiet");
+      return;
     }
-    html.begin("div", "class", "cards");
+    html.section("thresholds", "Thresholds");
     ThresholdList list = new ThresholdList(thresholds);
-    list.shown().stream().limit(200).forEach(threshold -> card(html, new ThresholdRow(threshold)));
-    html.end();
+    cards(html, list.shown());
     if (!list.folded().isEmpty()) {
-      html.element("p", list.foldedText(), "class", "quiet");
+      html.begin("details").element("summary", list.foldedText());
+      cards(html, list.folded());
+      html.end();
     }
+    html.end();
+  }
+
+  private static void cards(HtmlWriter html, List<ThresholdResult> thresholds) {
+    html.begin("div", "class", "cards");
+    thresholds.stream().limit(MAX_CARDS).forEach(each -> card(html, new ThresholdRow(each)));
     html.end();
   }
 

@@ -1,64 +1,98 @@
 package io.orcastrike.report.html;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.TimeShare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A scenario's {@linkplain TimeShare shares of the time}, as parts of a bar.
+ * The shares of a scenario's steps in its time, failures included. A group stands for the steps
+ * inside it.
  *
+ * @param micros the total time. It exceeds that of the iterations if steps run in parallel
  * @param parts whose shares add up to 1
  */
-record TimeBreakdown(Stats scenario, List<Part> parts) {
+record TimeBreakdown(Stats scenario, double micros, List<Part> parts) {
   private static final int MAX_STEPS = 6;
 
-  private static final List<ChartColor> STEPS =
-      List.of(ChartColor.BLUE, ChartColor.GREEN, ChartColor.SKY, ChartColor.PURPLE);
+  private static final List<ChartColor> COLORS =
+      List.of(
+          ChartColor.BLUE, ChartColor.GREEN, ChartColor.PURPLE, ChartColor.SKY, ChartColor.ORANGE);
 
   /** A part of the time. */
   record Part(String name, ChartColor ink, double share) {}
 
-  /** Returns a breakdown for each scenario, largest total time first. */
+  /**
+   * Returns a breakdown for each scenario that took any time, largest total first. The run's
+   * longest steps have a colour of their own, in every scenario. The others are grey.
+   *
+   * @param warmUp has the first steps of the iterations that began in it
+   */
   static List<TimeBreakdown> of(Stats run, Stats warmUp) {
-    Map<String, List<TimeShare>> scenarios =
-        TimeShare.of(run, warmUp).stream()
-            .collect(
-                Collectors.groupingBy(
-                    TimeShare::scenario, LinkedHashMap::new, Collectors.toList()));
-    return scenarios.values().stream()
-        .sorted(Comparator.comparingDouble(shares -> -sum(shares)))
-        .map(shares -> new TimeBreakdown(run.scenario(shares.getFirst().scenario()), parts(shares)))
+    Map<String, Double> all = byName(run.children().stream().flatMap(TimeBreakdown::steps));
+    // In the order of the journeys, so that a live page keeps its colours when steps swap ranks.
+    List<String> colored = new ArrayList<>(all.keySet());
+    colored.retainAll(
+        longestFirst(all).stream().limit(COLORS.size()).map(Map.Entry::getKey).toList());
+    return run.children().stream()
+        .map(each -> of(each, warmUp.scenario(each.name()), colored))
+        .filter(each -> each.micros > 0)
+        .sorted(Comparator.comparingDouble(each -> -each.micros))
         .toList();
   }
 
-  private static List<Part> parts(List<TimeShare> shares) {
-    double all = sum(shares);
+  private static TimeBreakdown of(Stats scenario, Stats warmUp, List<String> colored) {
+    double outside = Math.max(0, outside(scenario) + Math.min(0, outside(warmUp)));
+    double all = inSteps(scenario) + outside;
     List<Part> parts = new ArrayList<>();
     double others = 0;
-    double outside = 0;
-    for (TimeShare each : shares) {
-      if (each.step().isEmpty()) {
-        outside = each.share();
-      } else if (parts.size() < MAX_STEPS) {
-        parts.add(
-            new Part(each.step(), STEPS.get(parts.size() % STEPS.size()), each.share() / all));
+    for (Map.Entry<String, Double> step : longestFirst(byName(steps(scenario)))) {
+      if (parts.size() < MAX_STEPS) {
+        int color = colored.indexOf(step.getKey());
+        ChartColor ink = color < 0 ? ChartColor.GREY : COLORS.get(color);
+        parts.add(new Part(step.getKey(), ink, step.getValue() / all));
       } else {
-        others += each.share();
+        others += step.getValue();
       }
     }
     parts.add(new Part("other steps", ChartColor.GREY, others / all));
     parts.add(new Part("outside of steps", ChartColor.GREY, outside / all));
-    return parts.stream().filter(part -> part.share > 0).toList();
+    return new TimeBreakdown(scenario, all, parts.stream().filter(part -> part.share > 0).toList());
   }
 
-  private static double sum(List<TimeShare> shares) {
-    return shares.stream().mapToDouble(TimeShare::share).sum();
+  private static Map<String, Double> byName(Stream<Stats> steps) {
+    return steps.collect(toMap(Stats::name, TimeBreakdown::total, Double::sum, LinkedHashMap::new));
+  }
+
+  private static List<Map.Entry<String, Double>> longestFirst(Map<String, Double> micros) {
+    return micros.entrySet().stream()
+        .sorted(Comparator.comparingDouble(each -> -each.getValue()))
+        .toList();
+  }
+
+  private static double outside(Stats scenario) {
+    return total(scenario.iterations()) - inSteps(scenario);
+  }
+
+  private static double inSteps(Stats parent) {
+    return steps(parent).mapToDouble(TimeBreakdown::total).sum();
+  }
+
+  /** A group that never succeeded, such as an endless loop, has at least the time of its steps. */
+  private static double total(Stats node) {
+    double own = node.times().sum() + node.failureTimes().sum();
+    return node.succeeded() > 0 ? own : Math.max(own, inSteps(node));
+  }
+
+  private static Stream<Stats> steps(Stats parent) {
+    return parent.children().stream()
+        .filter(each -> each.kind() == Stats.Kind.REQUEST || each.kind() == Stats.Kind.GROUP);
   }
 
   Part largest() {

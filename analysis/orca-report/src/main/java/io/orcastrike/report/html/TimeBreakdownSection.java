@@ -74,12 +74,11 @@ final class TimeBreakdownSection {
   }
 
   static void write(HtmlWriter html, List<TimeBreakdown> scenarios) {
-    html.begin("section", "class", "answer", "id", "spent");
-    html.element("h2", "Where did the time go?", "class", "asked");
     if (scenarios.isEmpty()) {
-      html.element("p", "No request or iteration finished.").end();
       return;
     }
+    html.begin("section", "class", "answer", "id", "spent");
+    html.element("h2", "Where did the time go?", "class", "asked");
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
@@ -88,14 +87,14 @@ final class TimeBreakdownSection {
       html.text(
           mean.isEmpty()
               ? " %s of the time in ".formatted(share)
-              : " %s ms per iteration, %s of it "
+              : " %s ms on average without pauses, %s of it "
                   .formatted(Formats.millis(mean.getAsDouble()), share));
       html.element("bdi", largest.name()).end();
       html.add(TimeBreakdownSection.svg(spent));
     }
     if (scenarios.size() > MAX_SCENARIOS) {
       String more = Formats.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
-      html.element("p", more + " with less total time in the table below", "class", "quiet");
+      html.element("p", more + " took less time", "class", "quiet");
     }
     html.end();
   }

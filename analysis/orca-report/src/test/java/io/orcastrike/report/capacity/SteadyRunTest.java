@@ -97,8 +97,8 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold failed: errorRate was 50% (limit 10%); 50 of 100 requests"
-                + " failed, most often in scenario \"scenario\": required: every other");
+            "scenario \"scenario\" failed 50 of 100 times: required: every other;"
+                + " threshold failed: errorRate was 50% (limit 10%)");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
   }

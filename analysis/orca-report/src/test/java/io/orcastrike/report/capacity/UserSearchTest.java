@@ -130,8 +130,8 @@ class UserSearchTest {
 
     Trial trial = result.capacity().trials().getFirst();
     assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
-    assertThat(trial.reason()).startsWith("slowdown");
-    assertThat(result.warnings()).singleElement().asString().startsWith("slowdown");
+    assertThat(trial.reason()).contains("became slower");
+    assertThat(result.warnings()).singleElement().asString().contains("became slower");
   }
 
   @Test

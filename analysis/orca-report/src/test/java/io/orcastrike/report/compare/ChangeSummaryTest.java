@@ -2,6 +2,7 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
@@ -21,7 +22,46 @@ class ChangeSummaryTest {
             0.002,
             Outcome.WORSE);
 
-    assertThat(ChangeSummary.of(List.of(change)))
+    assertThat(ChangeSummary.of(List.of(change), Outcome.WORSE))
         .containsExactly("browse fails more often: from 10% to 10.4%");
+  }
+
+  @Test
+  void namesTheThreeRequestsThatGainedMostTime() {
+    List<Change> changes =
+        List.of(
+            better(Subjects.iterations("buy"), Change.Kind.THROUGHPUT, "throughput", 5, 9),
+            faster(Subjects.iterations("buy"), "p95", 22_000, 3_000),
+            faster(Subjects.step("buy", "logo"), "p95", 50, 1),
+            faster(Subjects.step("buy", "cart"), "p50", 900, 100),
+            faster(Subjects.step("buy", "search"), "p95", 500, 100),
+            faster(Subjects.step("buy", "pay"), "p50", 7_000, 1_000),
+            faster(Subjects.step("buy", "pay"), "p95", 9_000, 2_000));
+
+    assertThat(ChangeSummary.of(changes, Outcome.BETTER))
+        .containsExactly(
+            "buy / pay is faster: p95 from 9.00 s to 2.00 s",
+            "buy / cart is faster: p50 from 900 ms to 100 ms",
+            "buy / search is faster: p95 from 500 ms to 100 ms");
+    assertThat(ChangeSummary.largest(changes)).hasSize(6);
+  }
+
+  @Test
+  void putsSmallRegressionBeforeLargeGain() {
+    Change gain = faster(Subjects.step("buy", "pay"), "p95", 9_000, 2_000);
+    Change loss =
+        new ChangeData(
+            Subjects.requests("look"), Change.Kind.LATENCY, "p99", 10, 20, 0.1, Outcome.WORSE);
+
+    assertThat(ChangeSummary.largest(List.of(gain, loss))).containsExactly(loss, gain);
+  }
+
+  private static Change faster(Selector key, String figure, double before, double after) {
+    return better(key, Change.Kind.LATENCY, figure, before, after);
+  }
+
+  private static Change better(
+      Selector key, Change.Kind kind, String figure, double before, double after) {
+    return new ChangeData(key, kind, figure, before, after, 0.1, Outcome.BETTER);
   }
 }

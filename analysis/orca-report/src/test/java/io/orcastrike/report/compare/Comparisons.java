@@ -25,8 +25,6 @@ public final class Comparisons {
     return new ComparisonData(
         Comparison.Outcome.BETTER,
         List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
-        List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
-        "p95 20%",
         List.of(
             new ChangeData(
                 Subjects.requests(scenario),

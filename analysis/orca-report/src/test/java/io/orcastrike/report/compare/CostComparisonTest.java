@@ -41,32 +41,30 @@ class CostComparisonTest {
     Comparison comparison = judged(history, change);
 
     String allocation =
-        "Allocation per iteration rose by 14% (758 kB to 865 kB), mostly in Owners.show.";
-    String statements = "SQL statements rose from 9 to 20 per iteration.";
+        "allocation per iteration rose by 14% (758 kB to 865 kB), mostly in Owners.show";
+    String statements = "SQL statements rose from 9 to 20 per iteration";
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons()).containsExactly(allocation, statements);
     assertThat(comparison.notes())
         .singleElement()
         .asString()
         .matches("A change in request p95 below \\d+% would not have been noticed.");
-    assertThat(SummaryMarkdown.text(change, comparison))
-        .startsWith(
-            "## ❌ Orca: shop: WORSE than 3 earlier runs\n\n%s %s\n\nA change in"
-                .formatted(allocation.replace("Owners.show", "`Owners.show`"), statements));
+    assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
+        .startsWith("## ❌ Orca: WORSE than 3 earlier runs\n")
+        .containsSubsequence(allocation, statements, "A change in");
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
         .contains(allocation, statements, "A change in request p95");
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("Comparison: worse", allocation, statements, "A change in request p95");
+        .contains("WORSE than 3 earlier runs", allocation, statements, "A change in request p95");
   }
 
   @Test
-  void keepsWhatWasNotJudgedOutOfThePagesVerdict() {
-    RunReport change = run(sql(20));
+  void givesNoFigureForChangeThatOnlyFarMoreDataCouldShow() {
+    RunReport run = run(new CostResultData("sqlStatements", 6, 400, 1, List.of()));
 
-    Comparison comparison = judged(List.of(run(sql(9))), change);
-
-    assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains(">Comparison: worse<", ">worse; could not judge");
+    assertThat(String.join(" ", judged(List.of(run), run).notes()))
+        .contains("too little data to notice even a doubling of SQL statements")
+        .doesNotContain("SQL statements below");
   }
 
   @Test
@@ -74,7 +72,7 @@ class CostComparisonTest {
     Comparison comparison = judged(List.of(run(bytes(758, 200, 0.1))), run(bytes(865, 307, 0.1)));
 
     assertThat(comparison.reasons())
-        .containsExactly("Allocation per iteration rose by 14% (758 kB to 865 kB).");
+        .containsExactly("allocation per iteration rose by 14% (758 kB to 865 kB)");
   }
 
   @ParameterizedTest
@@ -121,7 +119,7 @@ class CostComparisonTest {
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
     assertThat(String.join(" ", comparison.notes()))
-        .contains("Even a large change in processor time", "too few runs");
+        .contains("even a doubling of processor time", "too few runs");
   }
 
   @Test
@@ -176,9 +174,9 @@ class CostComparisonTest {
 
     Comparison comparison = judged(history("allocatedBytes", 950, 1050, 1000), change);
 
-    assertThat(SummaryMarkdown.text(change, comparison))
-        .startsWith(
-            "## ⚠️ Orca: shop: partly compared with 3 earlier runs; could not judge allocation\n");
+    assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
+        .startsWith("## ⚠️ Orca: NO CLEAR CHANGE from 3 earlier runs\n")
+        .contains("could not judge allocation\n");
   }
 
   @Test
@@ -217,8 +215,8 @@ class CostComparisonTest {
   void beginsSummaryOfFailedRunWithRegression() {
     RunReport failed = RunReportData.toBuilder(run(sql(20))).verdict(Verdict.FAILED).build();
 
-    assertThat(SummaryMarkdown.text(failed, judged(List.of(run(sql(9))), failed)))
-        .containsSubsequence("WORSE", "SQL statements rose", "Orca: shop: FAILED")
+    assertThat(SummaryMarkdown.text(PLAIN, failed, judged(List.of(run(sql(9))), failed)))
+        .containsSubsequence("WORSE", "PASSED → FAILED", "SQL statements rose", "## ❌", "FAILED")
         .doesNotContain("<summary>The run");
   }
 
@@ -239,7 +237,7 @@ class CostComparisonTest {
         judged(List.of(run(sql(9))), run(sql(9), cost("httpCalls", 1), cost("orders_total", 1)));
 
     assertThat(comparison.reasons())
-        .containsExactly("Outgoing HTTP calls rose from 0 to 1 per iteration.");
+        .containsExactly("outgoing HTTP calls rose from 0 to 1 per iteration");
     assertThat(comparison.notes()).contains("Only one side has a figure for orders_total.");
   }
 
@@ -281,7 +279,7 @@ class CostComparisonTest {
   @Test
   void showsSmallChangeOfCounterWithMoreDigits() {
     assertThat(judged(List.of(run(sql(1.16))), run(sql(1.24))).reasons())
-        .containsExactly("SQL statements rose from 1.16 to 1.24 per iteration.");
+        .containsExactly("SQL statements rose from 1.16 to 1.24 per iteration");
   }
 
   @Test

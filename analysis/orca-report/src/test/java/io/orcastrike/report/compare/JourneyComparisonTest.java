@@ -1,10 +1,12 @@
 package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,11 @@ class JourneyComparisonTest {
     assertThat(slower.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(slower.reasons())
         .anyMatch(reason -> reason.startsWith("fewer requests of visit succeed"))
-        .anyMatch(reason -> reason.startsWith("visit is slower"))
         .anyMatch(reason -> reason.startsWith("visit / buy is slower"))
         .noneMatch(reason -> reason.contains("reached"));
+    assertThat(slower.largestChanges())
+        .extracting(Change::key, Change::kind, Change::outcome)
+        .contains(tuple(Subjects.requests("visit"), Change.Kind.LATENCY, Outcome.WORSE));
   }
 
   @Test

@@ -106,7 +106,7 @@ class RunComparerTest {
     assertThat(worse.reasons())
         .singleElement()
         .asString()
-        .matches("browse is slower: p\\d\\d from [\\d.]+ ms to [\\d.]+ ms, p.*");
+        .matches("browse is slower: p95 from [\\d.]+ ms to [\\d.]+ ms");
     Comparison better = compare(slow, usual);
     assertThat(better.outcome()).isEqualTo(Outcome.BETTER);
     assertThat(better.reasons()).singleElement().asString().startsWith("browse is faster: p");
@@ -117,10 +117,10 @@ class RunComparerTest {
     Comparison comparison =
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).capacity(0.5).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.reasons().get(0))
+    assertThat(comparison.reasons().get(2))
         .isEqualTo("fewer requests of browse succeed: from 50.0 to 25.0 per second");
     assertThat(comparison.reasons().get(1)).startsWith("browse keeps getting slower: p50 is ");
-    assertThat(comparison.reasons().get(2)).startsWith("browse is slower: ");
+    assertThat(comparison.reasons().get(0)).startsWith("browse is slower: ");
   }
 
   @Test
@@ -227,8 +227,8 @@ class RunComparerTest {
   @Test
   void reportsSmallestDetectableChange() {
     RunReport run = new SimulatedRun(1).rate(5).report();
-    assertThat(compare(run, run).smallest())
-        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d%, p50 .*, p95 .*, p99 .*");
+    assertThat(change(compare(run, run), "errors").smallest()).isBetween(0.001, 0.01);
+    assertThat(change(compare(run, run), "throughput").smallest()).isBetween(0.1, 0.2);
     Change p50 = change(compare(run, run), "p50");
     double more = 1 + p50.smallest();
     assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
@@ -315,7 +315,7 @@ class RunComparerTest {
 
     assertThat(compare(before, after).setUp())
         .containsExactly(new Difference("TLS", "BoringSSL", "BoringSSL; JDK"));
-    assertThat(TextSummary.of(after).text()).contains("  setup   TLS: BoringSSL; JDK");
+    assertThat(TextSummary.of(after).text()).contains("  TLS: BoringSSL; JDK");
   }
 
   private static RunReport withTls(RunReport report, String... providers) {

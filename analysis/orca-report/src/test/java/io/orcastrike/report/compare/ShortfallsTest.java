@@ -1,8 +1,11 @@
 package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import java.util.ArrayList;
@@ -132,9 +135,10 @@ class ShortfallsTest {
     RunReport slow =
         new ModelledRun(2).with(run -> run.stepSeconds = 3).users("a", 10, 20).report();
     assertThat(compare(fast, slow).outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(compare(fast, slow).reasons())
-        .anyMatch(reason -> reason.startsWith("fewer iterations of visit succeed"))
-        .noneMatch(reason -> reason.contains("less load"));
+    assertThat(compare(fast, slow).largestChanges())
+        .extracting(Change::key, Change::kind, Change::outcome)
+        .contains(tuple(Subjects.iterations("visit"), Change.Kind.THROUGHPUT, Outcome.WORSE));
+    assertThat(compare(fast, slow).reasons()).noneMatch(reason -> reason.contains("less load"));
     assertThat(compare(slow, fast).outcome()).isEqualTo(Outcome.BETTER);
   }
 

@@ -38,20 +38,20 @@ class StatementComparisonTest {
 
     assertThat(comparison.reasons())
         .containsExactly(
-            "Database blocks rose from 10 to 766 per iteration: select a from pets reads more"
-                + " (blocks per call: 3 to 381).",
-            "Processor time per iteration rose by 100% (2 ms to 4 ms).");
-    assertThat(SummaryMarkdown.text(after, comparison))
-        .contains(": `select a from pets` reads more");
+            "database blocks rose from 10 to 766 per iteration: \"select a from pets\" reads more"
+                + " (blocks per call: 3 to 381)",
+            "processor time per iteration rose by 100% (2 ms to 4 ms)");
+    assertThat(SummaryMarkdown.text(before, after, comparison))
+        .contains(": \"select a from pets\" reads more");
   }
 
   @Test
   void blamesMethodForTimeOnlyIfItsShareGrew() {
     RunReport before = withTime(run(), 2, 0.6);
 
-    assertThat(judged(before, withTime(run(), 4, 0.6)).reasons().getFirst()).endsWith("4 ms).");
+    assertThat(judged(before, withTime(run(), 4, 0.6)).reasons().getFirst()).endsWith("4 ms)");
     assertThat(judged(before, withTime(run(), 4, 0.8)).reasons().getFirst())
-        .endsWith("mostly in org.thymeleaf.");
+        .endsWith("mostly in org.thymeleaf");
   }
 
   @Test
@@ -60,7 +60,7 @@ class StatementComparisonTest {
         RunReportData.toBuilder(run(statement(PETS, 2, 381, 50_000))).complete(false).build();
 
     assertThat(judged(run(statement(PETS, 2, 3, 50_000)), after).reasons())
-        .contains("in the database, select a from pets reads more (blocks per call: 3 to 381)");
+        .contains("in the database, \"select a from pets\" reads more (blocks per call: 3 to 381)");
   }
 
   @Test
@@ -72,7 +72,8 @@ class StatementComparisonTest {
     List<RunReport> history = List.of(run(statement(PETS, 1, 3, 30_000)));
 
     assertThat(RunComparer.history(history, Set.of(), after, CompareSettings.DEFAULT).notes())
-        .contains("In the database, select a from pets reads more (blocks per call: 3 to 487).");
+        .contains(
+            "In the database, \"select a from pets\" reads more (blocks per call: 3 to 487).");
   }
 
   @Test
@@ -81,10 +82,10 @@ class StatementComparisonTest {
 
     assertThat(judged(run(OWNERS), after).reasons())
         .startsWith(
-            "Database statements rose from 1 to 15 per iteration: select a from pets is new"
-                + " (calls: 14).");
+            "database statements rose from 1 to 15 per iteration: \"select a from pets\" is new"
+                + " (calls: 14)");
     assertThat(judged(run(OWNERS, statement(PETS, 2, 3, 100)), after).reasons().getFirst())
-        .endsWith("select a from pets runs more often (calls: 2 to 14).");
+        .endsWith("\"select a from pets\" runs more often (calls: 2 to 14)");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -157,11 +158,12 @@ class StatementComparisonTest {
 
     Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
 
-    String named = "select a from pets reads more (blocks per call: 5 to 842)";
+    String named = "\"select a from pets\" reads more (blocks per call: 5 to 842)";
     assertThat(comparison.reasons()).containsExactly("in the database, " + named);
     assertThat(TextSummary.of(before, after, comparison).text()).contains(named);
-    assertThat(SummaryMarkdown.text(after, comparison)).contains(named);
-    assertThat(ReportPage.of(after).against(before, comparison).html()).contains(named);
+    assertThat(SummaryMarkdown.text(before, after, comparison)).contains(named);
+    assertThat(ReportPage.of(after).against(before, comparison).html())
+        .contains(named.replace("\"", "&quot;"));
     assertThat(List.of(comparison, judged(known, after), judged(before, scan)))
         .allMatch(each -> each.outcome() == Outcome.WORSE)
         .allMatch(each -> each.reasons().getFirst().endsWith(named));

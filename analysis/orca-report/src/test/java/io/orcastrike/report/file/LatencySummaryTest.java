@@ -2,7 +2,6 @@ package io.orcastrike.report.file;
 
 import static io.orcastrike.report.internal.table.Nodes.iterations;
 import static io.orcastrike.report.internal.table.Nodes.node;
-import static io.orcastrike.report.internal.table.Nodes.openGroup;
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
@@ -22,27 +22,42 @@ import org.junit.jupiter.api.Test;
 
 class LatencySummaryTest {
   @Test
-  void showsTheRequestsOfAScenarioAndItsIterationsInRowsOfTheirOwn() {
+  void showsOneRowForEachRequestAndScenarioAndOneTotal() {
     Stats run =
         run(
             scenario(
                 "buy",
                 iterations(40),
                 node(Kind.UNNAMED, "", 1),
+                request("send", 1),
                 node(Kind.GROUP, "log in", 3, request("form", 1), request("send", 1))),
             scenario("ping", iterations(1), node(Kind.UNNAMED, "", 1)));
 
     assertThat(summary(run).lines().map(line -> line.replaceAll("(\\S) {2,}(\\d+) .*", "$1 $2")))
         .containsSequence(
-            "  all requests 40",
-            "  buy 30",
-            "    log in 10",
-            "      form 10",
-            "      send 10",
+            "  all requests 50",
+            "  buy 40",
+            "    send 20",
+            "    form 10",
             "    (unnamed requests) 10",
-            "    (iterations) 10",
-            "  ping 10",
-            "    (iterations) 10");
+            "  ping 10");
+    assertThat(summary(run)).doesNotContain("log in", "    (iterations)");
+  }
+
+  @Test
+  void showsTheTotalOfASingleScenarioOnce() {
+    assertThat(StepTable.brief(run(scenario("buy", iterations(9), request("pay", 5))), 20).rows())
+        .extracting(row -> row.stats().name())
+        .containsExactly("buy", "pay");
+  }
+
+  @Test
+  void keepsARequestThatAlwaysFailedInAShortenedTable() {
+    Stats failing = StatsData.builder(Kind.REQUEST, "pay").failed(15).build();
+
+    assertThat(StepTable.brief(run(scenario("buy", request("slow", 900), failing)), 1).rows())
+        .extracting(row -> row.stats().name())
+        .containsExactly("buy", "pay");
   }
 
   @Test
@@ -50,35 +65,22 @@ class LatencySummaryTest {
     Stats[] pages =
         IntStream.range(0, 20).mapToObj(i -> request("page-" + i, 100 + i)).toArray(Stats[]::new);
     Stats run =
-        run(
-            scenario("browse", pages),
-            scenario("pay", iterations(1), node(Kind.GROUP, "card", 500, request("pin", 1))));
+        run(scenario("browse", pages), scenario("pay", iterations(1), request("card", 500)));
 
     assertThat(summary(run))
         .containsPattern("page-19 .*\\R  pay .*\\R    card ")
-        .contains("and 4 more in result.json");
+        .contains("and 3 more in result.json");
   }
 
   @Test
-  void showsNoFiguresForAGroupThatNeverEnded() {
-    assertThat(summary(run(scenario("watch", openGroup("play", request("segment", 5))))))
-        .containsPattern("\\R    play +0 +- +- .*\\R      segment +10 ");
-  }
+  void pointsToTheReportForTheTimesOfAStream() {
+    Stats stream = request("chat", 5, node(Kind.PHASE, "chat > first message", 700));
+    Stats call = request("chat", 5, node(Kind.PHASE, "chat > first byte", 4));
 
-  @Test
-  void keepsTheMethodOfAGrpcCallInTheTimeLine() {
-    Stats run =
-        run(
-            scenario("a", request("grpc.health.v1.Health/Check", 9)),
-            scenario(
-                "b",
-                request(
-                    "grpc.health.v1.Health/Check",
-                    5,
-                    node(Kind.PHASE, "grpc.health.v1.Health/Check > first message", 5))));
-
-    assertThat(summary(run))
-        .contains("time    a / grpc...h.v1.Health/Check 64% | b / grpc...h.v1.Health/Check 36%");
+    assertThat(summary(run(scenario("s", stream)))).contains("a stream's messages");
+    assertThat(summary(run(scenario("s", call)))).doesNotContain("a stream's messages");
+    assertThat(ReportPage.of(report(run(scenario("s", stream)))).html())
+        .containsPattern("id=\"groups-table\".*chat &gt; first message");
   }
 
   @Test
@@ -89,7 +91,7 @@ class LatencySummaryTest {
 
     assertThat(summary(run(scenario("s", home)))).doesNotContain("statuses");
     assertThat(TextSummary.of(report).text())
-        .contains("s / item  200 (7), 404 (3)", "bodies sent 600 bytes  received 5 kB")
+        .contains("s / item  200 (7), 404 (3)")
         .doesNotContain("200 (10)");
     assertThat(ReportPage.of(report).html()).contains("200 (10)", "200 (7), 404 (3)", "2.5 kB");
   }
@@ -106,8 +108,8 @@ class LatencySummaryTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .contains("Left out: 20 requests and 10 iterations of the warm-up")
-                    .contains("3 requests and 0 iterations that ended after the load"));
+                    .contains("Not counted: 20 requests of the warm-up, of which 0 failed")
+                    .contains("3 requests that ended after the load"));
     assertThat(summary(run(scenario("s", request("pay", 5)))))
         .doesNotContain("warm-up", "after the load");
   }

@@ -31,13 +31,11 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
         .startsWith("## ")
         .contains("Orca: ")
         .contains(report.verdict().name().replace('_', ' '))
-        .contains(report.info().runId())
-        .contains(
-            String.format(
-                Locale.ROOT,
-                "| %,d | %,d |",
-                report.totals().planned(),
-                report.totals().started()));
+        .contains(report.info().runId());
+    long requests = report.measured().count();
+    if (requests > 0) {
+      assertThat(text).contains(String.format(Locale.ROOT, "**Result:** %,d request", requests));
+    }
     assertThat(text.lines().filter(line -> !line.startsWith("Run `"))) // code shows markup as it is
         .noneMatch(line -> line.contains("<script"));
     assertThat(text.lines().filter(line -> line.startsWith("|")))

@@ -24,7 +24,7 @@ class SummaryMarkdownTest {
   @TempDir Path folder;
 
   @Test
-  void ranksEachRequestOnceAndListsPhases() {
+  void listsEachRequestOnceWithoutGroupsAndPhases() {
     String text =
         SummaryMarkdown.text(
             SampleReports.builder("shop")
@@ -34,35 +34,36 @@ class SummaryMarkdownTest {
                 .phase("buy", "price", "first byte", 12, Duration.ofMillis(5))
                 .build());
 
-    assertThat(text.substring(text.indexOf("slowest steps"), text.indexOf("<details>")))
+    assertThat(text)
         .containsOnlyOnce("price")
-        .contains("| buy / price | 12 |")
-        .doesNotContain("cart");
-    assertThat(text).contains("first byte", "no iteration finished, 0 dropped");
+        .contains("price | 12 |")
+        .doesNotContain("cart", "first byte");
   }
 
   @Test
-  void startsWithVerdictAndThresholds() throws Exception {
+  void startsWithTheAnswerAndHidesNothingInFolds() throws Exception {
     new SummaryMarkdown(folder).ended(Reports.full());
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
-"""
-## ❌ Orca: shop: FAILED
+            """
+            ## ❌ Orca: shop: FAILED
 
-**1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.12 ms) · 1 request, 100% failed · 3 iterations, 0% failed, 1 dropped · 20.0 s · 3 drones
-""")
+            The service did not stay within the thresholds (the limits on time and errors).
+
+            - **Load:** 10 users for 20 seconds\\
+              sent to shop\\
+            """)
         .containsSubsequence(
-            "| ❌ **FAILED** | p95(scenario pay) &lt; 5 ms | 9 ms | 00:03 |",
-            "Where the time went: pay, outside of steps 86% · pay / card 14%",
-            "| errors |",
+            "- **Result:** 1 request, 1 failed (100%)",
+            "- **Why:** p95(scenario pay) &lt; 5 ms was 9 ms",
+            "- **Next:** ",
             "- nothing to worry about",
+            "| ❌ **FAILED** | p95(scenario pay) &lt; 5 ms | 9 ms | 00:03 |",
+            "| request | count | ok/s | errors |",
             "Sinks",
-            "<details>",
-            "| 10 | 8 | 6 | 2 | 0 | 1 | 1 | 0 |",
-            "| scenario | step | count | ok/s | errors | mean ms |",
-            "| scenario | step | failed |",
-            "</details>",
-            "Run `20260101-000000-7f3a` of `shop`");
+            "Validity: load not generated as planned; 3 drones",
+            "Run `20260101-000000-7f3a` of `shop`")
+        .doesNotContain("<details>");
   }
 
   @Test
@@ -85,12 +86,11 @@ class SummaryMarkdownTest {
   }
 
   @Test
-  void listsSlowestStepsWithErrorRates() {
+  void listsAScenarioWithoutSteps() {
     Stats run = Nodes.run(Nodes.scenario("ping", Nodes.node(Stats.Kind.UNNAMED, "", 1)));
 
     assertThat(SummaryMarkdown.text(RunReportData.toBuilder(Reports.full()).measured(run).build()))
-        .contains("| slowest scenarios | count |")
-        .contains("| ping | 10 | 0% | 1.00 | 1.00 | 1.00 | 1.00 | 1.00 |");
+        .contains("| ping | 10 | - | 0% | 1.00 | 1.00 | 1.00 | 1.00 |");
   }
 
   @Test

@@ -24,32 +24,24 @@ class ThresholdSummaryTest {
   private final List<ThresholdResult> thresholds = new ArrayList<>();
 
   @Test
-  void countsFailedDefaultsThatRepeatAKind() {
-    failed(Origin.DEFAULT, "lostConnections < 5%");
-    for (int i = 1; i <= 6; i++) {
+  void shortensManyFailuresInTheTextButNotInTheFiles() {
+    for (int i = 1; i <= 14; i++) {
       failed(Origin.DEFAULT, "errorRate(scenario s" + i + ") < 5%");
     }
-    for (int i = 1; i <= 6; i++) {
-      failed(Origin.DEFAULT, "failedTime(w" + i + ") < 20%");
-    }
 
-    String text = TextSummary.of(report()).text();
-
-    assertThat(text.lines().skip(1).limit(5))
-        .containsExactly(
-            "  failed: lostConnections",
-            "  failed: errorRate(scenario s1)",
-            "  failed: errorRate(scenario s2)",
-            "  failed: failedTime(w1)",
-            "  and 9 more in result.json");
-    assertThat(text)
-        .contains("failedTime(w1) < 20% by default", "FAILED  9 more default thresholds failed")
-        .doesNotContain("s3)", "(w2)");
-    assertThat(ReportPage.of(report()).html()).contains("errorRate(scenario s6)", "failedTime(w6)");
+    assertThat(TextSummary.of(report()).text())
+        .containsSubsequence(
+            "Why      failed: errorRate(scenario s5)",
+            "Why      and 9 more in result.json",
+            "errorRate(scenario s12) < 5% by default",
+            "and 2 more in result.json")
+        .doesNotContain("failed: errorRate(scenario s6)", "s13)");
+    assertThat(List.of(ReportPage.of(report()).html(), SummaryMarkdown.text(report())))
+        .allSatisfy(text -> assertThat(text).contains("errorRate(scenario s14)"));
   }
 
   @Test
-  void listsAllThresholdsOfThePlanAndOfLedgers() {
+  void listsTheFailedThresholdsOfThePlanAndOfLedgers() {
     for (int i = 1; i <= 5; i++) {
       failed(Origin.PLAN, "errorRate(scenario s" + i + ") < 1%");
     }
@@ -58,8 +50,7 @@ class ThresholdSummaryTest {
     }
 
     assertThat(TextSummary.of(report()).text())
-        .contains("failed: errorRate(scenario s5)", "failed: lost(l5)", "lost(l5) <= 0 by default")
-        .doesNotContain(" more ");
+        .contains("errorRate(scenario s5) < 1%", "lost(l5) <= 0 by default");
   }
 
   @Test
@@ -70,18 +61,22 @@ class ThresholdSummaryTest {
             .reasons(List.of(warning))
             .warnings(List.of(warning))
             .build();
-    String expected = "warning: many failed; add a limit";
 
-    assertThat(TextSummary.of(report).brief()).contains(expected);
+    assertThat(TextSummary.of(report).brief())
+        .containsSubsequence("Warning  many failed", "add a limit");
     assertThat(TextSummary.of(report).text()).containsOnlyOnce("many failed");
     assertThat(ReportPage.of(report).html())
-        .containsSubsequence("Did it pass?", expected, "Is it valid?");
+        .containsSubsequence(
+            "Did it pass?", "Warning", "many failed", "add a limit", "Is it valid?");
     assertThat(SummaryMarkdown.text(report))
-        .containsSubsequence("PASSED", expected, "| threshold |");
+        .containsSubsequence("PASSED", "**Warning:** many failed", "add a limit", "| threshold |");
+    String expected = "Warning: many failed; add a limit";
     assertThat(
-            SummaryMarkdown.text(report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
+            SummaryMarkdown.text(
+                report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
         .containsSubsequence(expected, "<summary>The run");
-    assertThat(JUnitXml.text(report)).contains("failures=\"0\"", "<system-out>PASSED: " + expected);
+    assertThat(JUnitXml.text(report))
+        .containsSubsequence("failures=\"0\"", "<system-out>PASSED: ", expected, "</system-out>");
   }
 
   @Test
@@ -89,13 +84,17 @@ class ThresholdSummaryTest {
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed()).thresholds(List.of()).build();
 
-    assertThat(TextSummary.of(report).text())
-        .contains("none in the plan, and no default threshold failed");
-    assertThat(SummaryMarkdown.text(report)).contains("**no thresholds in the plan**");
-    assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).contains("no thresholds judged");
-    assertThat(ReportPage.of(report).html())
-        .contains("The plan has no thresholds")
-        .doesNotContain("All thresholds passed");
+    assertThat(
+            List.of(
+                TextSummary.of(report).text(),
+                SummaryMarkdown.text(report),
+                ReportPage.of(report).html()))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("The plan has no thresholds")
+                    .doesNotContain("stayed within"));
+    assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("threshold");
   }
 
   private void failed(Origin origin, String rule) {

@@ -92,7 +92,7 @@ class ChartsInBrowserTest {
         .release()
         .perform();
     assertThat(browser.text("#range")).isEqualTo("00:15 to 00:30");
-    assertThat(browser.text("#covered")).startsWith("Showing 00:15 to 00:30, in blocks of 1 s");
+    assertThat(browser.text("#covered")).startsWith("Zoomed:").contains("from 00:15 to 00:30");
     assertThat(browser.isShown("html.zoomed")).isTrue();
     browser.run(
         "document.dispatchEvent(new KeyboardEvent('keydown', {key: 'Escape', bubbles: true}))");
@@ -104,11 +104,11 @@ class ChartsInBrowserTest {
     String exact = browser.text("#steps-table tbody tr:nth-child(2) td:nth-child(9)");
     type("from", 10);
     type("to", 33);
-    assertThat(browser.text("#covered")).startsWith("Showing 00:10 to 00:33, in blocks of 1 s");
+    assertThat(browser.text("#covered")).startsWith("Zoomed:").contains("from 00:10 to 00:33");
     Stats browse = REPORT.measured().scenario("browse");
-    assertRow(2, timesFrom10To33(browse));
-    assertRow(6, timesFrom10To33(browse.iterations()));
-    assertThat(browser.text("#steps-table tbody tr:nth-child(6) td:nth-child(3)"))
+    assertRow("#steps-table tbody tr:nth-child(2)", timesFrom10To33(browse));
+    assertRow("#groups-table tbody tr:nth-child(1)", timesFrom10To33(browse.iterations()));
+    assertThat(browser.text("#groups-table tbody tr:nth-child(1) td:nth-child(3)"))
         .isEqualTo(Formats.count(23 * 60 + 23)); // one failed in each second
 
     browser.click("#whole");
@@ -139,15 +139,13 @@ class ChartsInBrowserTest {
         second);
   }
 
-  private void assertRow(int row, Distribution expected) {
+  private void assertRow(String row, Distribution expected) {
     double[] percents = {50, 90, 95, 99, 99.9, 100};
     for (int i = 0; i < percents.length; i++) {
       int index = BucketScale.FINE.index(expected.percentile(percents[i]).orElseThrow());
       long lower = BucketScale.FINE.lower(index);
       long middle = lower + (BucketScale.FINE.upper(index) - lower) / 2;
-      assertThat(
-              browser.text(
-                  "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 7 + i)))
+      assertThat(browser.text("%s td:nth-child(%s)".formatted(row, 7 + i)))
           .as("p" + percents[i])
           .isEqualTo(Formats.millis(middle));
     }

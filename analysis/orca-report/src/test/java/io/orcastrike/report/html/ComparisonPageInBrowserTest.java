@@ -47,13 +47,12 @@ class ComparisonPageInBrowserTest {
                     "return [...document.querySelectorAll('h2')].map((one) =>"
                         + " one.textContent).join()")
                 .toString())
-        .containsOnlyOnce("Compared with");
+        .containsOnlyOnce("What changed?");
     assertThat(browser.complaints()).isEmpty();
-    assertThat(browser.text("#comparison"))
-        .contains("better")
-        .contains("browse is faster: p95 from 20.0 ms to 10.0 ms")
-        .contains("-50")
-        .contains("detectable changes: p95 20%")
-        .contains("parameter rate");
+    assertThat(browser.text("main > :first-child"))
+        .contains("BETTER than the earlier run", "browse is faster: p95 from 20.0 ms to 10.0 ms");
+    browser.run("document.querySelectorAll('#comparison details').forEach((d) => d.open = true)");
+    assertThat(browser.text("#figures-table")).contains("20.0 ms", "10.0 ms", "better");
+    assertThat(browser.text("#set-up-table")).contains("parameter rate");
   }
 }

@@ -84,7 +84,7 @@ class DiagnosisInBrowserTest {
     open();
     assertThat(browser.text("#steps-table")).doesNotContain("connect");
     assertThat(browser.text("#phases:not([open])")).contains("browse 0", "connect");
-    assertThat(browser.text("#steps-table td.high")).isEqualTo("1.64");
+    assertThat(browser.text("#groups-table td.high")).isEqualTo("1.64");
     assertThat(browser.isShown("#steps-table tr:nth-child(5) td.high")).isFalse();
   }
 

@@ -6,13 +6,51 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.RatesDataBuilder;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class LiveSectionsTest {
+  @Test
+  void showsTheWarmUpAsSuchWithoutEmptyThresholdsOrTables() {
+    RunReport report = SampleReports.passed();
+    Progress warmingUp =
+        ProgressData.toBuilder(SampleReports.progress(report, 4))
+            .rates(RatesDataBuilder.builder().warmUpEnd(OptionalDouble.of(10)).build())
+            .measured(StatsData.NONE)
+            .thresholds(
+                MadeUpRun.of(10).thresholds().stream()
+                    .filter(each -> each.observed().isEmpty())
+                    .toList())
+            .build();
+    HtmlWriter html = new HtmlWriter();
+
+    LiveSections.write(html, report.info(), warmingUp, List.of());
+
+    assertThat(html.toString())
+        .contains("WARMING UP", "counted and judged from 00:10 on")
+        .doesNotContain("doubtful", "no data", "steps-table", "Where did the time go?");
+  }
+
+  @Test
+  void showsTroubleWithTheLoadAtTheTop() {
+    RunReport report = SampleReports.passed();
+    Progress invalid =
+        ProgressData.toBuilder(SampleReports.progress(report, 20))
+            .invalid(List.of("too few started"))
+            .build();
+    HtmlWriter html = new HtmlWriter();
+
+    LiveSections.write(html, report.info(), invalid, List.of());
+
+    assertThat(html.toString()).containsSubsequence("too few started", "</header>");
+  }
+
   @Test
   void saysWhatTheRunWaitsForAfterTheLoad() {
     RunReport report = SampleReports.passed();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ProfileReportTest {
   private static final RunReport REPORT = ProfiledRun.of();
 
+  private static final String NOTE =
+      "Average of 40 thread dumps in slow seconds and 170 in fast ones; dumps paused the JVM 0.3%"
+          + " of the time, max 12.0 ms.";
+
   @TempDir Path folder;
 
   @Test
@@ -36,12 +41,14 @@ class ProfileReportTest {
     assertThat(ReportPage.of(REPORT).html())
         .containsSubsequence(
             "id=\"findings\"",
+            "Places with the most threads in shop:9010",
+            "Mail.send (line 7) in &lt;mail&gt;",
+            "href=\"#flames-0\"",
             "id=\"lanes\"",
-            "From 210 thread dumps. Sampling paused the JVM for 0.3% of the time. The longest pause"
-                + " was 12.0 ms",
+            "id=\"flames-0\"",
             "profile-slow.collapsed",
-            "profile-fast.collapsed",
-            "id=\"thresholds\"");
+            "profile-fast.collapsed")
+        .containsOnlyOnce(NOTE);
     assertThat(Lanes.of(REPORT).all())
         .extracting(Lanes.Lane::title)
         .startsWith("threads waiting for a connection", "threads waiting for PostgreSQL")
@@ -84,14 +91,32 @@ class ProfileReportTest {
   }
 
   @Test
-  void wrapsFindingsOnTerminalAndGivesTheCost() {
-    assertThat(TextSummary.of(REPORT).truncate(true).text().lines())
+  void showsPlacesOnTerminalAndInMarkdown() {
+    assertThat(
+            TextSummary.of(REPORT).text().lines().map(line -> line.strip().replaceAll(" +", " ")))
         .containsSequence(
-            "  target  while p95 was above 2 s, 23 threads were waiting for a connection",
-            "          from HikariPool-1 (size 10); its connections were held in",
-            "          Billing.reserve (line 88), waiting for PostgreSQL",
-            "  profile from 210 dumps; sampling paused shop:9010 for 0.3% of the time, max 12.0"
-                + " ms");
+            "Places with the most threads in shop:9010",
+            "place activity held up by when slow when fast",
+            "Orders.place (line 40) waiting for a connection Billing.reserve (line 88) 23 0",
+            "Billing.reserve (line 88) waiting for PostgreSQL 9.5 0.35",
+            "Mail.send (line 7) in <mail> running 2 2",
+            NOTE);
+    assertThat(SummaryMarkdown.text(REPORT))
+        .containsSubsequence(
+            "held the database connections",
+            "| place | activity | held up by |",
+            "| 9.5 | 0.35 |",
+            NOTE);
+  }
+
+  @Test
+  void givesOnlyTheCostOfDumpsIfTheRunWasNotSlow() {
+    RunReport fast = ProfiledRun.of(List.of(ProfiledRun.profile("shop", 0, ProfiledRun.STACKS)));
+
+    assertThat(TextSummary.of(fast).text()).doesNotContain("Places");
+    assertThat(ReportPage.of(fast).html())
+        .contains("Average of 170 thread dumps; dumps paused the JVM 0.3%")
+        .doesNotContain("Places with", "costs-table");
   }
 
   @Test

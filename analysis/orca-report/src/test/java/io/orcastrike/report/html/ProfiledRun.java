@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
+import io.orcastrike.result.Profile.Place;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric.Kind;
@@ -12,13 +13,18 @@ import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A made-up run of a Spring application whose pool runs empty. */
 final class ProfiledRun {
   static final String FINDING =
-      "while p95 was above 2 s, 23 threads were waiting for a connection from HikariPool-1 (size"
-          + " 10); its connections were held in Billing.reserve (line 88), waiting for PostgreSQL";
+      """
+      Billing.reserve (line 88) held the database connections while waiting for PostgreSQL
+      called from Orders.place (line 41), from OrderController.checkout (line 54)
+      23 threads were waiting for a connection from HikariPool-1 (size 10)
+      while p95 was above 2 s\
+      """;
 
   private static final String POOL = "waiting for a connection";
   private static final String DATABASE = "waiting for PostgreSQL";
@@ -57,10 +63,19 @@ final class ProfiledRun {
               100),
           stack(WEB + "org.thymeleaf.TemplateEngine.process", "running", 30, 70));
 
+  private static final Optional<String> NONE = Optional.empty();
+  private static final String HOLDER = "Billing.reserve (line 88)";
+  private static final List<Place> PLACES =
+      List.of(
+          new Place("Orders.place (line 40)", NONE, POOL, Optional.of(HOLDER), 23, 0),
+          new Place(HOLDER, NONE, DATABASE, NONE, 9.5, 0.35),
+          new Place("Mail.send (line 7)", Optional.of("<mail>"), "running", NONE, 2, 2));
+
   private ProfiledRun() {}
 
   static Profile profile(String source, int slowDumps, List<Stack> stacks) {
-    return new ProfileData(source, slowDumps, 170, 0.003, Duration.ofMillis(12), stacks);
+    List<Place> places = slowDumps == 0 ? List.of() : PLACES;
+    return new ProfileData(source, slowDumps, 170, 0.003, Duration.ofMillis(12), places, stacks);
   }
 
   static RunReport of() {

@@ -9,23 +9,19 @@ import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
-import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -48,7 +44,35 @@ class ReportPageTest {
   void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
     assertThat(REPORT.complete()).as("its data arrived later").isTrue();
     assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
-        .contains("Load not generated as planned", "Drones lost: 1");
+        .contains("Load not generated as planned");
+  }
+
+  @Test
+  void shadesAndLabelsTheWarmUp() throws Exception {
+    RatesData rates = RatesDataBuilder.builder().warmUpEnd(OptionalDouble.of(10)).build();
+    RunReport report = RunReportData.toBuilder(REPORT).rates(rates).build();
+
+    assertThat(data(report).path("marks").get(0))
+        .hasToString("{\"at\":0,\"to\":10,\"ink\":\"grey\",\"label\":\"warm-up\"}");
+    assertThat(first(body(report), "chart-latency").getTextContent()).contains("warm-up");
+    assertThat(first(body(REPORT), "chart-latency").getTextContent()).doesNotContain("warm-up");
+  }
+
+  @Test
+  void foldsPassedThresholdsAwayIfOthersDidNotPass() throws Exception {
+    RunReport report =
+        RunReportData.toBuilder(REPORT).thresholds(REPORT.thresholds().reversed()).build();
+    Element section = first(body(report), "thresholds");
+
+    assertThat(section.getElementsByTagName("code").item(0).getTextContent()).startsWith("p99");
+    assertThat(section.getElementsByTagName("details").item(0).getTextContent())
+        .contains("1 other threshold passed", "errorRate < 5%");
+  }
+
+  @Test
+  void foldsTheDronesAwayWhileAllIsWell() {
+    assertThat(ReportPage.of(SampleReports.passed()).html()).contains("Drones</h2><details>");
+    assertThat(ReportPage.of(REPORT).html()).contains("Drones</h2><details open");
   }
 
   @Test
@@ -68,19 +92,19 @@ class ReportPageTest {
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
-        .contains("FAILED", "1 threshold failed:")
+        .contains("FAILED", "The service did not stay within the thresholds")
         .contains("threshold p99(scenario browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
-        .contains("Load generated with some lag")
-        .contains("At worst, Orca's 2 drones had lag p99");
+        .contains("Load generated, but on a busy machine")
+        .contains("2 drones (Orca's load generators) sent the requests");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")
-        .contains("ms per iteration", "of it browse 0");
+        .contains("ms on average", "of it browse 0");
   }
 
   @Test
-  void linksToEverySectionAndPutsTheTableBeforeTheCharts() throws Exception {
+  void linksToEverySectionAndPutsTheChartsBeforeTheTables() throws Exception {
     Document body = body(REPORT);
     NodeList links = ((Element) body.getElementsByTagName("nav").item(0)).getElementsByTagName("a");
     List<String> ids =
@@ -88,43 +112,17 @@ class ReportPageTest {
             .mapToObj(i -> ((Element) links.item(i)).getAttribute("href").substring(1))
             .toList();
 
-    assertThat(ids).containsSubsequence("verdict", "thresholds", "steps", "charts", "again");
+    assertThat(ids)
+        .containsSubsequence("verdict", "thresholds", "charts", "steps", "errors", "again");
     assertThat(ids).allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
   }
 
   @Test
-  void showsTotalsOfRequestsAndBytes() throws Exception {
+  void doesNotListTrafficAsACustomMetric() throws Exception {
     RunReport report =
-        RunReportData.toBuilder(REPORT)
-            .counters(Map.of("http requests", 1_260L))
-            .measured(
-                StatsData.toBuilder(REPORT.measured())
-                    .sentBytes(512)
-                    .receivedBytes(12_345_678)
-                    .build())
-            .build();
+        RunReportData.toBuilder(REPORT).counters(Map.of("http requests", 1_260L)).build();
 
-    assertThat(first(body(report), "totals").getTextContent())
-        .contains(
-            "requests, ",
-            "iterations, ",
-            "1,260 HTTP requests",
-            "512 bytes sent",
-            "12.3 MB received");
     assertThat(body(report).getDocumentElement().getTextContent()).doesNotContain("http requests");
-  }
-
-  @Test
-  void saysThatTotalsLeaveOutTheWarmUpIfThereWasOne() throws Exception {
-
-    for (boolean warmUp : new boolean[] {true, false}) {
-      RunReport report =
-          RunReportData.toBuilder(REPORT)
-              .warmUp(warmUp ? REPORT.measured() : StatsData.NONE)
-              .build();
-      assertThat(first(body(report), "totals").getTextContent().endsWith("without the warm-up"))
-          .isEqualTo(warmUp);
-    }
   }
 
   @Test
@@ -222,28 +220,7 @@ class ReportPageTest {
         .contains("NO QUORUM")
         .contains("0 of 3 drones joined")
         .contains("No load")
-        .contains("Nothing was measured");
-  }
-
-  @Test
-  void computesRatesOverMeasuredLoadOnly() {
-    RunReportDataBuilder steered =
-        RunReportData.toBuilder(SampleReports.passed())
-            .elapsed(Duration.ofSeconds(100))
-            .measured(REPORT.measured())
-            .steering(List.of(new SteeringEvent(5, "rate 1.2", "terminal", true, "")))
-            .rates(
-                RatesDataBuilder.builder()
-                    .seconds(20)
-                    .planned(OptionalDouble.of(120))
-                    .started(OptionalDouble.of(110))
-                    .build());
-
-    assertThat(RunTables.rates(steered.build(), ", "))
-        .contains(
-            "planned 120/s, started 110/s, succeeded 120/s (iterations, over 20.0 s of measured"
-                + " load)");
-    assertThat(RunTables.rates(steered.rates(RatesData.NONE).build(), ", ")).isEmpty();
+        .doesNotContain("Thresholds", "Over time", "Requests", "Drones");
   }
 
   @Test

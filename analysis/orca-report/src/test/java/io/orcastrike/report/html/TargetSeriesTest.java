@@ -29,6 +29,22 @@ class TargetSeriesTest {
   }
 
   @Test
+  void unfoldsOnlyOnceWhatTwoProbesMeasure() {
+    Lanes lanes =
+        Lanes.of(
+            List.of(
+                ProbedRun.series("jfr", Kind.SHARE, "CPU of the machine", 3, second -> 0.9),
+                ProbedRun.series("system", Kind.SHARE, "CPU of the machine", 3, second -> 0.8),
+                ProbedRun.series("heap", Kind.BYTES, "heap used", 3, second -> 9)),
+            List.of(),
+            List.of());
+
+    assertThat(lanes.all().subList(0, lanes.open()))
+        .extracting(Lanes.Lane::title)
+        .containsExactly("CPU of the machine", "heap used");
+  }
+
+  @Test
   void leavesAGapWhereNothingWasMeasured() {
     TargetSeries whole = ProbedRun.series("n", Kind.NUMBER, "", 3, second -> second - 1);
     TargetSeries gap =
@@ -73,13 +89,13 @@ class TargetSeriesTest {
   @Test
   void namesFindingsAndTheLoadAtABreach() {
     assertThat(SummaryMarkdown.text(REPORT))
-        .containsSubsequence("In the target", "a connection from &lt;main>", "| 00:30 (120/s) |");
+        .containsSubsequence("**Finding:**", "a connection from &lt;main>", "| 00:30 (120/s) |");
     assertThat(ReportPage.of(REPORT).html())
         .containsSubsequence(
             "from &lt;main&gt; <a href=\"#chart-lane-4\">",
-            "<figure id=\"chart-lane-4\">",
-            "first failed at 00:30 (120/s)");
+            "first failed at 00:30 (120/s)",
+            "<figure id=\"chart-lane-4\">");
     assertThat(TextSummary.of(REPORT).text())
-        .containsSubsequence("target  " + ProbedRun.FINDING, "first failed at 00:30 (120/s)");
+        .containsSubsequence("Finding  " + ProbedRun.FINDING, "first failed at 00:30 (120/s)");
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.internal.StatsData;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TimeBreakdownTest {
@@ -59,6 +60,46 @@ class TimeBreakdownTest {
                 run(scenario("a", iterations(10)), scenario("b", iterations(20))), StatsData.NONE))
         .extracting(each -> each.scenario().name())
         .containsExactly("b", "a");
+  }
+
+  @Test
+  void givesAStepTheSameColourInEveryScenario() {
+    List<TimeBreakdown> bars =
+        TimeBreakdown.of(
+            run(
+                scenario("buy", request("pay", 90), request("search", 10)),
+                scenario("look", request("search", 10))),
+            StatsData.NONE);
+
+    assertThat(bars.getLast().largest().ink())
+        .isEqualTo(bars.getFirst().parts().getLast().ink())
+        .isNotEqualTo(bars.getFirst().largest().ink());
+  }
+
+  @Test
+  void includesTheTimeOfFailures() {
+    Stats failed =
+        StatsData.builder(Kind.REQUEST, "pay")
+            .failed(10)
+            .failureTimes(request("pay", 40).times())
+            .build();
+
+    assertThat(bar(failed, request("list", 10))).contains("\"pay: 80%; list: 20%\"");
+  }
+
+  @Test
+  void doesNotTakeStepsOfTheWarmUpForTimeOutsideOfSteps() {
+    Stats measured = run(scenario("s", iterations(100), request("second", 40)));
+    Stats warmUp = run(scenario("s", request("first", 60)));
+
+    assertThat(TimeBreakdown.of(measured, warmUp).getFirst().parts())
+        .extracting(TimeBreakdown.Part::name)
+        .containsExactly("second");
+  }
+
+  @Test
+  void isEmptyWithoutMeasurements() {
+    assertThat(TimeBreakdown.of(run(scenario("s")), StatsData.NONE)).isEmpty();
   }
 
   private static String bar(Stats... parts) {

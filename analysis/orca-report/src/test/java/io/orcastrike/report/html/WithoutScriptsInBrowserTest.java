@@ -48,7 +48,7 @@ class WithoutScriptsInBrowserTest {
         assertThat(height(drawn.get(0))).as(chart).isGreaterThan(100);
       }
       assertThat(find(root, "canvas")).isEmpty();
-      assertThat(find(root, "#steps-table tbody tr")).hasSize(11);
+      assertThat(find(root, "#steps-table tbody tr")).hasSize(9);
       assertThat(height(find(root, "#verdict").get(0))).isGreaterThan(20);
       assertThat(find(root, "th button")).isEmpty();
       assertThat(isRendered(find(root, ".bar").get(0))).isFalse();

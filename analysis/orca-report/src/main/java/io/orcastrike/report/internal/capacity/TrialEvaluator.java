@@ -12,7 +12,6 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -212,7 +211,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   private static List<String> diagnosis(RunReport report) {
     if (!report.findings().isEmpty()) {
-      return report.findings().stream().map(Finding::text).toList();
+      return report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList();
     }
     return report.warnings().stream()
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)

@@ -4,23 +4,21 @@ import java.util.Locale;
 
 /** A chart on the page. The scripts use the same names. */
 public enum Chart {
-  REQUESTS(
-      "Requests per second",
-      "Counted when they end. In a scenario without steps, each iteration is a request."),
+  REQUESTS("Requests per second", "Counted when they end."),
   ERRORS("Errors per second", "Failed requests, and iterations that failed or were dropped."),
   LATENCY(
-      "Latency, ms",
-      "Successful requests. An iteration's first request counts from when it was due."),
+      "Response time, ms",
+      "Of the successful requests, 50% took no longer than p50, and 95% no longer than p95."),
   USERS(
       "Active users",
       "Users who were working, pausing or still leaving. Each arrival in progress is a user."),
-  HEAT("Latency heatmap, ms", "Times of successful requests."),
-  CURVE("Percentile curve, ms", "Successes only."),
+  HEAT("Response time heatmap, ms", "How many successful requests took how long."),
+  CURVE("Percentile curve, ms", "The time within which a share of the successful requests ended."),
   THROUGHPUT(
-      "Throughput vs. latency",
+      "Response time vs. requests per second",
       "Successes only, one dot per interval. Dots that rise on the right show where the target"
           + " saturates."),
-  LOAD("Iterations per second", "Planned, started and dropped iterations.");
+  LOAD("Iterations per second", "An iteration is one pass through a scenario.");
 
   private final String title;
   private final String text;

@@ -7,9 +7,11 @@ import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import java.util.stream.Stream;
 public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
   /** Limits the size of the page, where each chart repeats the marks. */
   private static final int MAX_PERIODS = 100;
+
+  static final String WARM_UP = "warm-up";
 
   /**
    * An event or a period that is marked in the charts.
@@ -40,7 +44,8 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
   }
 
   public static ChartTimeline of(RunReport report) {
-    List<Mark> marks = marks(report.losses(), report.thresholds());
+    List<Mark> marks =
+        marks(report.rates(), report.elapsed(), report.losses(), report.thresholds());
     for (Map.Entry<String, Double> late : report.rates().workloadStarts().entrySet()) {
       String text = "workload %s started".formatted(late.getKey());
       marks.add(new Mark(Math.round(late.getValue()), ChartColor.GREY, text, text));
@@ -85,8 +90,14 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     return marks;
   }
 
-  public static List<Mark> marks(List<DroneLoss> losses, List<ThresholdResult> thresholds) {
+  /** Returns the marks that a run already has while it is in progress. */
+  public static List<Mark> marks(
+      Rates rates, Duration elapsed, List<DroneLoss> losses, List<ThresholdResult> thresholds) {
     List<Mark> marks = new ArrayList<>();
+    long warmUp = Math.min(Math.round(rates.warmUpEnd().orElse(0)), elapsed.toSeconds());
+    if (warmUp > 0) {
+      marks.add(new Mark(0, warmUp, ChartColor.GREY, "warm-up, which is not judged", WARM_UP));
+    }
     for (DroneLoss loss : losses) {
       String text = "drone %s lost: %s".formatted(loss.drone(), loss.reason());
       marks.add(new Mark(loss.second(), ChartColor.RED, text, ""));

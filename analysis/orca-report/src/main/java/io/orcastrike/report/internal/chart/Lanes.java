@@ -9,6 +9,7 @@ import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -144,9 +145,10 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
     first.addAll(some(lanes, lane -> thresholds.stream().anyMatch(lane::isIn)));
     List<Lane> largestFirst =
         lanes.stream().sorted(Comparator.comparingDouble(lane -> -lane.sum)).toList();
-    first.addAll(some(largestFirst, lane -> lane.metric().kind().isDelay()));
-    first.addAll(some(largestFirst, lane -> lane.metric().kind() == Kind.SHARE));
-    int open = Math.max(first.size(), Math.min(OPEN_EACH, lanes.size()));
+    addNew(first, largestFirst, lane -> lane.metric().kind().isDelay());
+    addNew(first, largestFirst, lane -> lane.metric().kind() == Kind.SHARE);
+    addNew(first, lanes, lane -> first.size() < OPEN_EACH);
+    int open = first.size();
     first.addAll(lanes);
     List<Lane> kept = first.stream().limit(MAX_LANES).toList();
     int end =
@@ -157,6 +159,17 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
 
   private static List<Lane> some(List<Lane> lanes, Predicate<Lane> selected) {
     return lanes.stream().filter(selected).limit(OPEN_EACH).toList();
+  }
+
+  /** Two probes may measure the same thing, so a title is added only once. */
+  private static void addNew(Set<Lane> open, List<Lane> lanes, Predicate<Lane> selected) {
+    Set<String> titles = new HashSet<>();
+    for (Lane lane : lanes) {
+      boolean isNew = open.stream().map(Lane::title).noneMatch(lane.title()::equals);
+      if (titles.size() < OPEN_EACH && selected.test(lane) && titles.add(lane.title()) && isNew) {
+        open.add(lane);
+      }
+    }
   }
 
   /** Returns the lane that shows a metric. */

@@ -38,15 +38,15 @@ public final class StaticCharts {
   }
 
   public HtmlWriter load() {
-    double[] target = timeline.perSecond(Interval::due);
+    double[] due = timeline.perSecond(Interval::due);
     double[] started = timeline.perSecond(Interval::started);
     double[] dropped = timeline.perSecond(Interval::dropped);
     SvgChart plot =
         new SvgChart(
-                "Load over time: target, started and dropped iterations per second",
+                "Load over time: due, started and dropped iterations per second",
                 time,
-                Axis.upTo(max(target, started, dropped)))
-            .line("target /s", ChartColor.ORANGE, true, timeline.middles(), target)
+                Axis.upTo(max(due, started, dropped)))
+            .line("due /s", ChartColor.ORANGE, true, timeline.middles(), due)
             .line("started /s", ChartColor.BLUE, false, timeline.middles(), started);
     if (max(dropped) > 0) {
       plot.line("dropped /s", ChartColor.RED, false, timeline.middles(), dropped);
@@ -154,6 +154,9 @@ public final class StaticCharts {
     for (ChartTimeline.Mark mark : timeline.marks()) {
       if (mark.isPeriod()) {
         plot.band(mark.ink(), (double) mark.second(), (double) mark.toSecond(), mark.text());
+        if (mark.label().equals(ChartTimeline.WARM_UP)) {
+          plot.above(mark.toSecond() / 2.0, mark.label());
+        }
       } else {
         plot.mark(mark.ink(), (double) mark.second(), mark.text());
       }

@@ -37,5 +37,5 @@ public sealed interface Cell {
       implements Cell {}
 
   /** The id of an iteration, and the command that repeats it. */
-  record Repeatable(String text, long number, String command) implements Cell {}
+  record Repeatable(String text, String command) implements Cell {}
 }

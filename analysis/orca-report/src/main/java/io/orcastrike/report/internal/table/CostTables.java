@@ -2,7 +2,6 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.CostResult;
@@ -16,19 +15,15 @@ public final class CostTables {
 
   private CostTables() {}
 
-  /** Returns the costs of one run. */
+  /** Returns the costs of one run that are known. */
   public static Table<CostResult> of(List<CostResult> costs) {
-    return Table.first(MAX_ROWS, costs, "more costs")
+    return Table.first(
+            MAX_ROWS, costs.stream().filter(CostResultData::coversRun).toList(), "more costs")
         .name("target's cost", cost -> new CostFormat(cost.name()).title())
         .column(
             "per iteration",
             Kind.NUMBER,
-            cost ->
-                amount(
-                    cost.name(),
-                    CostResultData.coversRun(cost)
-                        ? cost.perIteration().orElseThrow()
-                        : Double.NaN));
+            cost -> amount(cost.name(), cost.perIteration().orElseThrow()));
   }
 
   /**
@@ -52,19 +47,6 @@ public final class CostTables {
                 : "in total without warm-up, of the statement",
             Kind.TEXT,
             each -> new Cell.Code(TextClipper.statement(each.text(), maxText)));
-  }
-
-  /** Returns how each cost changed. */
-  public static Table<CostChange> changes(List<CostChange> costs) {
-    return Table.of(costs)
-        .name("per iteration", cost -> new CostFormat(cost.name()).title())
-        .column("before", Kind.NUMBER, cost -> amount(cost.name(), cost.before()))
-        .column("after", Kind.NUMBER, cost -> amount(cost.name(), cost.after()))
-        .column(
-            "worse above",
-            Kind.NUMBER,
-            cost -> amount(cost.name(), cost.before() + cost.smallest()))
-        .text("is", cost -> ComparisonTables.words(cost.outcome()));
   }
 
   private static Cell amount(String cost, double value) {

@@ -26,7 +26,7 @@ public final class ErrorTable {
         .column("message and response", Kind.TEXT, ErrorTable::message)
         .clock("first seen", ErrorGroup::firstSecond)
         .clock("last seen", ErrorGroup::lastSecond)
-        .column("iteration", Kind.NUMBER, group -> example(group, command));
+        .column("repeat it", Kind.TEXT, group -> example(group, command));
   }
 
   /** Returns how often, when and where; the messages are left for lines of their own. */
@@ -37,7 +37,8 @@ public final class ErrorTable {
             "seen",
             group -> Formats.clock(group.firstSecond()) + "-" + Formats.clock(group.lastSecond()))
         .text("where", group -> where(group.key()))
-        .column(hasExamples ? "iteration" : "", Kind.TEXT, group -> example(group, id -> ""));
+        .column(
+            hasExamples ? "iteration to repeat" : "", Kind.TEXT, group -> example(group, id -> ""));
   }
 
   /** Returns how often and where, with the first message. */
@@ -69,6 +70,6 @@ public final class ErrorTable {
       return Cell.BLANK;
     }
     ErrorGroup.Example first = group.examples().getFirst();
-    return new Cell.Repeatable(first.id(), first.number(), command.apply(first.id()));
+    return new Cell.Repeatable(first.id(), command.apply(first.id()));
   }
 }

@@ -9,7 +9,6 @@ import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
@@ -17,12 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The smaller tables of a run: load, checks, custom metrics and drones. */
+/** The smaller tables of a run: checks, custom metrics and drones. */
 public final class RunTables {
   private static final List<Double> PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
 
@@ -64,50 +61,12 @@ public final class RunTables {
 
   private RunTables() {}
 
-  /** Returns what became of the planned iterations, as one row. */
-  public static Table<Totals> load(Totals run) {
-    return Table.of(List.of(run))
-        .count("planned", Totals::planned)
-        .count("started", Totals::started)
-        .count("succeeded", Totals::succeeded)
-        .count("failed", Totals::failed)
-        .count("interrupted", Totals::interrupted)
-        .count("dropped", totals -> totals.dropped().total())
-        .count("not reached", Totals::notReached)
-        .count("undelivered", Totals::undelivered);
-  }
-
-  /** Returns the mean rates of iterations as text; empty without measured load. */
-  public static Optional<String> rates(RunReport report, String separator) {
-    Rates rates = report.rates();
-    if (rates.seconds() == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        String.join(
-                separator,
-                rate("planned", rates.planned()),
-                rate("started", rates.started()),
-                rate("succeeded", report.measured().iterations().throughput()))
-            + " (iterations, %s)".formatted(period(rates)));
-  }
-
-  private static String period(Rates rates) {
-    return rates.workloadSeconds().values().stream().allMatch(each -> each == rates.seconds())
-        ? "over %s s of measured load".formatted(Formats.threeDigits(rates.seconds()))
-        : "each workload's own rate, added up";
-  }
-
-  private static String rate(String what, OptionalDouble perSecond) {
-    return "%s %s/s".formatted(what, Formats.number(perSecond.orElse(Double.NaN)));
-  }
-
   /** Lists why iterations did not finish, such as {@code interrupted 12}. */
   public static List<String> unfinished(Totals totals) {
     return Stream.of(
             Map.entry("interrupted", totals.interrupted()),
             Map.entry("dropped by the in-flight limit", totals.dropped().limit()),
-            Map.entry("dropped by generator lag", totals.dropped().generator()),
+            Map.entry("dropped by a busy drone", totals.dropped().generator()),
             Map.entry("dropped by late commands", totals.dropped().late()),
             Map.entry("not reached", totals.notReached()),
             Map.entry("undelivered (no results received)", totals.undelivered()))
@@ -183,15 +142,18 @@ public final class RunTables {
         .detail();
   }
 
-  /** Returns the lag of the worst drone, such as {@code lag p99 0.99 ms}. */
-  public static String worstLag(List<DroneResult> drones) {
-    OptionalLong micros =
-        drones.stream().flatMapToLong(drone -> drone.lagMicros(99).stream()).max();
-    return "lag p99 %s ms".formatted(Formats.millis(micros));
+  /** Says how many drones generated the load, and how busy the busiest was. */
+  public static String generators(List<DroneResult> drones) {
+    double cpu = cpuShare(worstHealth(drones));
+    return "%s (Orca's load generator%s) sent the requests%s"
+        .formatted(
+            Formats.plural(drones.size(), "drone"),
+            drones.size() == 1 ? "" : "s",
+            Double.isNaN(cpu) ? "" : ", using up to %s CPU".formatted(Formats.percent(cpu)));
   }
 
   /** Returns the worst health of the drones that reported any. */
-  public static Optional<DroneHealth> worstHealth(List<DroneResult> drones) {
+  private static Optional<DroneHealth> worstHealth(List<DroneResult> drones) {
     return drones.stream().flatMap(drone -> drone.health().stream()).reduce(DroneHealth::worst);
   }
 

@@ -29,17 +29,17 @@ public final class SlowIterationTable {
         .millis("time ms", SlowIteration::tookMicros)
         .word("outcome", SlowIteration::outcome)
         .clock("started at", slow -> slow.beganMicros() / 1_000_000)
-        .column(
-            "iteration",
-            Kind.NUMBER,
-            slow -> new Cell.Repeatable(slow.id(), slow.number(), command.apply(slow.id())))
-        .count("user", SlowIteration::user)
+        .count("user no.", SlowIteration::user)
         .text("drone", slow -> drone(report.drones(), slow.drone()))
         .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps)
         .text(
             "trace",
             slow ->
-                slow.trace().isEmpty() ? longest(slow).map(Step::trace).orElse("") : slow.trace());
+                slow.trace().isEmpty() ? longest(slow).map(Step::trace).orElse("") : slow.trace())
+        .column(
+            "repeat it",
+            Kind.TEXT,
+            slow -> new Cell.Repeatable(slow.id(), command.apply(slow.id())));
   }
 
   private static String drone(List<DroneResult> drones, int number) {

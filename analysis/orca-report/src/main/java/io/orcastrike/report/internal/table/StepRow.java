@@ -1,70 +1,61 @@
 package io.orcastrike.report.internal.table;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * A node of a run's figures, with its place in a table.
+ * The figures of a run, of a scenario, or of all its parts that have one kind and name.
  *
  * @param scenario empty for the run
- * @param parent the name of the step around it; may be empty
- * @param depth 0 for the run and for a scenario, 1 for a step outside of groups
  */
-public record StepRow(String scenario, String parent, int depth, Stats stats) {
-  /** Requests come directly below their sum, and whole iterations last. */
-  private static final Comparator<Stats> ORDER =
-      Comparator.comparingInt(
-          node ->
-              switch (node.kind()) {
-                case RUN, SCENARIO, GROUP, REQUEST -> 0;
-                case UNNAMED -> 1;
-                case PHASE -> 2;
-                case ITERATIONS -> 3;
-              });
+public record StepRow(String scenario, Stats stats) {
+  private static final List<Kind> ORDER =
+      List.of(Kind.SCENARIO, Kind.REQUEST, Kind.UNNAMED, Kind.ITERATIONS, Kind.GROUP, Kind.PHASE);
 
-  /** Returns the run, then each scenario followed by its parts; nothing if it has no scenario. */
+  /**
+   * Returns the run, then each scenario followed by its parts. A single scenario stands for the
+   * run, so the first row always has all requests.
+   */
   public static List<StepRow> of(Stats run) {
     List<StepRow> rows = new ArrayList<>();
-    if (!run.children().isEmpty()) {
-      rows.add(new StepRow("", "", 0, run));
+    if (run.children().size() > 1) {
+      rows.add(new StepRow("", run));
     }
-    run.children().forEach(scenario -> new StepRow(scenario.name(), "", 0, scenario).addTo(rows));
+    for (Stats scenario : run.children()) {
+      // Without any named request, the scenario's own row already stands for the unnamed ones.
+      boolean hasNamed = StatsData.nodes(scenario).anyMatch(node -> node.kind() == Kind.REQUEST);
+      StatsData.nodes(scenario)
+          .filter(node -> hasNamed || node.kind() != Kind.UNNAMED)
+          .sorted(Comparator.comparingInt(node -> ORDER.indexOf(node.kind())))
+          .collect(
+              groupingBy(node -> List.of(node.kind(), node.name()), LinkedHashMap::new, toList()))
+          .values()
+          .forEach(same -> rows.add(new StepRow(scenario.name(), sum(same))));
+    }
     return rows;
   }
 
-  private void addTo(List<StepRow> rows) {
-    rows.add(this);
-    // Without any step, the scenario's own row already stands for the unnamed requests.
-    boolean hasSteps = stats.children().stream().anyMatch(StepRow::isStep);
-    stats.children().stream()
-        .filter(child -> hasSteps || child.kind() != Kind.UNNAMED)
-        .sorted(ORDER)
-        .forEach(
-            child ->
-                new StepRow(scenario, isStep(stats) ? stats.name() : "", depth + 1, child)
-                    .addTo(rows));
-  }
-
-  private static boolean isStep(Stats node) {
-    return node.kind() == Kind.REQUEST || node.kind() == Kind.GROUP;
+  private static Stats sum(List<Stats> same) {
+    Stats first = same.getFirst();
+    return same.size() == 1 ? first : StatsData.sum(first.kind(), first.name(), same).build();
   }
 
   /** Returns the requests with the longest p99. A scenario without steps stands for its own. */
   public static List<StepRow> slowest(Stats run, int max) {
-    return run.children().stream()
-        .flatMap(
-            scenario -> {
-              List<Stats> requests = scenario.requests();
-              return requests.isEmpty()
-                  ? Stream.of(new StepRow(scenario.name(), "", 0, scenario))
-                  : requests.stream().map(each -> new StepRow(scenario.name(), "", 1, each));
-            })
+    return of(run).stream()
+        .filter(
+            row ->
+                row.stats.kind() == Kind.REQUEST
+                    || (row.stats.kind() == Kind.SCENARIO && row.stats.requests().isEmpty()))
         .filter(row -> !row.stats.times().isEmpty())
         .sorted(Comparator.comparing((StepRow row) -> row.stats.p99().orElseThrow()).reversed())
         .limit(max)
@@ -82,16 +73,20 @@ public record StepRow(String scenario, String parent, int depth, Stats stats) {
     };
   }
 
-  /** Returns its name below its parent. */
-  String label() {
-    boolean isOfParent = stats.kind() == Kind.PHASE && !parent.isEmpty();
-    String prefix = parent + StatsData.BEFORE_PHASE;
-    return isOfParent && name().startsWith(prefix) ? name().substring(prefix.length()) : name();
+  /** Tells whether this is the sum of the requests of the run or a scenario. */
+  public boolean isTotal() {
+    return stats.kind() == Kind.RUN || stats.kind() == Kind.SCENARIO;
+  }
+
+  /** Tells whether this counts requests, and so belongs in the main table. */
+  public boolean isRequests() {
+    return isTotal() || stats.kind() == Kind.REQUEST || stats.kind() == Kind.UNNAMED;
   }
 
   /** Tells whether this is one of the usual phases of a call, and not, say, a stream's gaps. */
   public boolean isCallPhase() {
-    return stats.kind() == Kind.PHASE && Phase.of(label()).isPresent();
+    String[] names = name().split(StatsData.BEFORE_PHASE, -1);
+    return stats.kind() == Kind.PHASE && Phase.of(names[names.length - 1]).isPresent();
   }
 
   /** Returns the share that failed, 0 to 1; NaN if none ended. */

@@ -9,14 +9,9 @@ import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The counts and latencies of all requests, scenarios and steps. */
 public final class StepTable {
@@ -24,94 +19,77 @@ public final class StepTable {
   private static final List<Double> PERCENTS = List.of(50.0, 90.0, 95.0, 99.0, 99.9, 100.0);
 
   private static final List<Double> MAIN_PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
-  private static final int MAX_INDENT = 6;
-
-  /** An em space, which HTML and Markdown keep. */
-  private static final String WIDE_SPACE = "\u2003";
 
   /** The statuses of HTTP and gRPC that need no mention if a request had no other. */
   private static final Pattern PLAIN_SUCCESS = Pattern.compile("101|2\\d\\d|OK");
 
   private StepTable() {}
 
-  /** Returns all requests, then those of each scenario, followed by its steps and iterations. */
+  /** Returns all requests, then those of each scenario, followed by its requests by name. */
   public static Table<StepRow> steps(List<StepRow> all, int max) {
-    return full(
-        all.stream().filter(row -> !row.isCallPhase()).toList(),
-        row -> indent(WIDE_SPACE, row.depth() - 1) + row.label(),
-        max);
+    return full(all, StepRow::isRequests, "request", max);
   }
 
-  /** Returns the phases of the steps. */
+  /** Returns the whole iterations, the groups and polls, and the times of streams. */
+  public static Table<StepRow> groups(List<StepRow> all, int max) {
+    return full(all, row -> !row.isRequests() && !row.isCallPhase(), "step", max);
+  }
+
+  /** Returns the phases of the requests. */
   public static Table<StepRow> phases(List<StepRow> all, int max) {
-    return full(all.stream().filter(StepRow::isCallPhase).toList(), StepRow::name, max);
+    return full(all, StepRow::isCallPhase, "phase", max);
   }
 
-  private static Table<StepRow> full(List<StepRow> rows, Function<StepRow, String> name, int max) {
+  private static Table<StepRow> full(
+      List<StepRow> all, Predicate<StepRow> isShown, String title, int max) {
     Table<StepRow> table =
-        Table.first(max, rows, "more").name("scenario", StepRow::scenario).name("step", name);
-    return withTimes(withCounts(table), PERCENTS, " ms");
+        Table.first(max, all.stream().filter(isShown).toList(), "more")
+            .name("scenario", StepRow::scenario)
+            .name(title, StepRow::name);
+    return withCounts(table)
+        .number(
+            "mean ms",
+            row -> row.stats().times().mean().orElse(Double.NaN) / 1e3,
+            Formats::threeDigits)
+        .latencies(PERCENTS, " ms", row -> row.stats().times());
   }
 
   /**
-   * Returns a narrower form of {@link #steps}, without units. If there are too many rows, it keeps
-   * the slowest and the rows around them.
+   * Returns a narrower form of {@link #steps}, in which requests are indented below their scenario.
+   * If there are too many rows, it keeps those with the most failures, and then the slowest.
    */
   public static Table<StepRow> brief(Stats run, int max) {
-    List<StepRow> all = StepRow.of(run).stream().filter(row -> !row.isCallPhase()).toList();
-    List<StepRow> shown = slowestInPlace(all, max);
+    List<StepRow> all = StepRow.of(run).stream().filter(StepRow::isRequests).toList();
+    List<StepRow> worst =
+        all.stream()
+            .skip(1)
+            .sorted(
+                Comparator.comparingLong((StepRow row) -> -row.stats().failed())
+                    .thenComparingLong(row -> -row.stats().times().percentile(99).orElse(0)))
+            .limit(max)
+            .toList();
+    Set<String> scenarios = worst.stream().map(StepRow::scenario).collect(toSet());
+    List<StepRow> shown =
+        all.stream()
+            .filter(
+                row ->
+                    row.equals(all.getFirst())
+                        || (row.isTotal()
+                            ? scenarios.contains(row.scenario())
+                            : worst.contains(row)))
+            .toList();
     Table<StepRow> table =
         new Table<>(shown, Table.omitted(all.size() - shown.size(), "more"))
             .name(
-                "",
-                row ->
-                    row.stats().kind() == Stats.Kind.SCENARIO
-                        ? row.scenario()
-                        : indent("  ", row.depth()) + row.label());
-    return withTimes(withCounts(table), PERCENTS, "");
-  }
-
-  /** Returns the run's requests and the slowest rows, each with its groups and its scenario. */
-  private static List<StepRow> slowestInPlace(List<StepRow> all, int max) {
-    Set<Integer> slowest =
-        IntStream.range(1, all.size())
-            .boxed()
-            .sorted(
-                Comparator.comparingLong(i -> -all.get(i).stats().times().percentile(99).orElse(0)))
-            .limit(max)
-            .collect(toSet());
-    List<StepRow> kept = new ArrayList<>();
-    int depthBelow = 0;
-    for (int i = all.size() - 1; i >= 0; i--) {
-      StepRow row = all.get(i);
-      if (i == 0 || slowest.contains(i) || row.depth() < depthBelow) {
-        kept.add(row);
-        depthBelow = row.depth();
-      }
-    }
-    return kept.reversed();
-  }
-
-  private static String indent(String space, int levels) {
-    return space.repeat(Math.clamp(levels, 0, MAX_INDENT));
-  }
-
-  /** Returns all requests, and those with the longest p99. */
-  public static Table<StepRow> slowest(Stats run, int max) {
-    List<StepRow> rows =
-        Stream.concat(StepRow.of(run).stream().limit(1), StepRow.slowest(run, max).stream())
-            .toList();
-    boolean hasSteps = rows.stream().anyMatch(row -> row.depth() > 0);
-    Table<StepRow> table =
-        Table.of(rows).name(hasSteps ? "slowest steps" : "slowest scenarios", StepTable::place);
-    return withTimes(withCounts(table).withoutDetails(), MAIN_PERCENTS, " ms");
+                "request", row -> row.isTotal() ? row.scenario() + row.name() : "  " + row.name());
+    return withCounts(table).latencies(MAIN_PERCENTS, " ms", row -> row.stats().times());
   }
 
   /** Returns the times of the iterations and steps that failed. */
   public static Table<StepRow> failures(List<StepRow> all, int max) {
     List<StepRow> rows =
         all.stream()
-            .filter(row -> row.depth() > 0 && row.stats().kind() != Stats.Kind.PHASE)
+            .filter(row -> !row.isTotal() && row.stats().kind() != Stats.Kind.PHASE)
             .filter(row -> !row.stats().failureTimes().isEmpty())
             .toList();
     return Table.first(max, rows, "more")
@@ -147,7 +125,7 @@ public final class StepTable {
             .filter(row -> row.stats().kind() == Stats.Kind.REQUEST && isShown.test(row.stats()))
             .toList();
     return Table.first(max, rows, "more")
-        .name("request", row -> place(row.scenario(), place(row.parent(), row.name())))
+        .name("request", row -> place(row.scenario(), row.name()))
         .text(
             "status (count)",
             row ->
@@ -160,38 +138,38 @@ public final class StepTable {
     return Formats.bytes((long) count);
   }
 
-  /** Returns sentences that say why the table's counts differ from other counts of the run. */
+  /** Returns a sentence for each thing that the table of requests leaves out or does not name. */
   public static List<String> notes(RunReport report) {
     List<String> notes = new ArrayList<>();
-    counts(report.warmUp(), Stats::count)
-        .map(
-            "Left out: %s of the warm-up. The load and the list of errors include them."::formatted)
-        .ifPresent(notes::add);
-    counts(report.measured(), Stats::afterLoad)
-        .map("Counted, but not in ok/s: %s that ended after the load."::formatted)
-        .ifPresent(notes::add);
-    if (StepRow.of(report.measured()).stream()
-        .anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
+    Stats warmUp = report.warmUp();
+    if (warmUp.count() > 0) {
       notes.add(
-          "Unnamed: an iteration or group that failed without a failed request, or had no measured"
-              + " one.");
+          "Not counted: %s of the warm-up, of which %s failed."
+              .formatted(
+                  Formats.plural(warmUp.count(), "request"), Formats.count(warmUp.failed())));
+    }
+    long late = report.measured().afterLoad();
+    if (late > 0) {
+      notes.add(
+          "ok/s, the successful requests per second, leaves out %s that ended after the load."
+              .formatted(Formats.plural(late, "request")));
+    }
+    List<StepRow> rows = StepRow.of(report.measured());
+    if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
+      notes.add(
+          "Unnamed requests are iterations that failed outside of a request, or only waited.");
+    }
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.stats().kind() == Stats.Kind.PHASE
+                    && !row.isCallPhase()
+                    && !row.name().equals(Stats.WAITING))) {
+      notes.add(
+          "Further times, such as those of a stream's messages, are under details in the HTML"
+              + " report.");
     }
     return notes;
-  }
-
-  private static Optional<String> counts(Stats run, ToLongFunction<Stats> count) {
-    long requests = count.applyAsLong(run);
-    long iterations = count.applyAsLong(run.iterations());
-    return requests + iterations == 0
-        ? Optional.empty()
-        : Optional.of(
-            Formats.plural(requests, "request")
-                + " and "
-                + Formats.plural(iterations, "iteration"));
-  }
-
-  private static String place(StepRow row) {
-    return place(row.scenario(), row.name());
   }
 
   /** Returns the display name of a scenario or step. */
@@ -203,17 +181,6 @@ public final class StepTable {
     return table
         .count("count", row -> row.stats().count())
         .number("ok/s", row -> row.stats().throughput().orElse(Double.NaN), Formats::threeDigits)
-        .detail()
         .errorRate("errors", StepRow::errorRate);
-  }
-
-  private static Table<StepRow> withTimes(
-      Table<StepRow> table, List<Double> percents, String unit) {
-    return table
-        .number(
-            "mean" + unit,
-            row -> row.stats().times().mean().orElse(Double.NaN) / 1e3,
-            Formats::threeDigits)
-        .latencies(percents, unit, row -> row.stats().times());
   }
 }

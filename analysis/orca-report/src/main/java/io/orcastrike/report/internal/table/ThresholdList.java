@@ -1,56 +1,44 @@
 package io.orcastrike.report.internal.table;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
-import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
-/** A run's thresholds for display. Defaults that passed, often hundreds, become one line. */
+/**
+ * A run's thresholds for display. Those that passed become one line if any other did not pass.
+ * Defaults that passed, often hundreds, always do.
+ */
 public record ThresholdList(List<ThresholdResult> all) {
-  private static final int FIRST_FAILURES = 3;
 
-  /** Returns the thresholds that are shown one by one. */
+  /** Returns the thresholds that are shown one by one, those that failed first. */
   public List<ThresholdResult> shown() {
-    return all.stream().filter(threshold -> !isPassedDefault(threshold)).toList();
+    return all.stream()
+        .filter(isFolded().negate())
+        .sorted(Comparator.comparing(each -> each.state() != ThresholdResult.State.FAILED))
+        .toList();
   }
 
   /** Returns the others. */
   public List<ThresholdResult> folded() {
-    return all.stream().filter(ThresholdList::isPassedDefault).toList();
+    return all.stream().filter(isFolded()).toList();
   }
 
   /** Returns the line that stands for the folded thresholds. */
   public String foldedText() {
-    return Formats.plural(folded().size(), "default threshold") + " passed";
+    return Formats.plural(folded().size(), allPassed() ? "default threshold" : "other threshold")
+        + " passed";
   }
 
-  /**
-   * Returns the failed defaults that a short summary only counts, since one cause can fail those of
-   * every scenario and step. It still lists the first few, the first of each kind, and all of
-   * ledgers.
-   */
-  public List<ThresholdResult> furtherFailures() {
-    List<ThresholdResult> further = new ArrayList<>();
-    Set<Threshold.Kind> kinds = EnumSet.noneOf(Threshold.Kind.class);
-    int failures = 0;
-    for (ThresholdResult threshold : all) {
-      if (threshold.state() == ThresholdResult.State.FAILED
-          && threshold.origin() == ThresholdResult.Origin.DEFAULT
-          && threshold.kind() != Threshold.Kind.LEDGER) {
-        failures++;
-        if (!kinds.add(threshold.kind()) && failures > FIRST_FAILURES) {
-          further.add(threshold);
-        }
-      }
-    }
-    return further;
+  private Predicate<ThresholdResult> isFolded() {
+    boolean allPassed = allPassed();
+    return each ->
+        each.state() == ThresholdResult.State.PASSED
+            && (!allPassed || each.origin() == ThresholdResult.Origin.DEFAULT);
   }
 
-  private static boolean isPassedDefault(ThresholdResult threshold) {
-    return threshold.state() == ThresholdResult.State.PASSED
-        && threshold.origin() == ThresholdResult.Origin.DEFAULT;
+  private boolean allPassed() {
+    return all.stream().allMatch(each -> each.state() == ThresholdResult.State.PASSED);
   }
 }

@@ -6,6 +6,7 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.LowestFailure;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;
@@ -43,11 +44,15 @@ public record CapacityText(
   @Override
   public void addDetails(TextPage page, List<String> others) {
     LowestFailure.of(result.capacity())
+        .filter(failure -> !failure.trial().diagnosis().isEmpty())
         .ifPresent(
-            failure ->
-                page.section(
-                    "why " + failure.text(),
-                    SummaryHead.findings(failure.trial().diagnosis(), page.capabilities())));
+            failure -> {
+              page.title("why " + failure.text());
+              failure
+                  .trial()
+                  .diagnosis()
+                  .forEach(each -> SummaryHead.add(new Answer.Part("Seen", List.of(each)), page));
+            });
     page.section("thresholds", page.indented(result.capacity().thresholds(), TextStyle.PLAIN));
     page.section("trials, by load", trials(page.capabilities()));
     List<String> all = Stream.concat(warnings.stream(), others.stream()).toList();

@@ -7,11 +7,11 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
@@ -24,15 +24,10 @@ public record ProgressSummary(Progress progress) {
     return recent.isEmpty() ? 0 : (double) recent.getLast().due() / recent.getLast().seconds();
   }
 
-  /**
-   * Returns the iterations that started per second, in the last interval. A few slow users start
-   * none in most seconds, so for users it is the mean of the last ten.
-   */
+  /** Returns the iterations that started per second in that interval. */
   public double started() {
-    return recent(intervalsPerRate()).stream()
-        .mapToDouble(interval -> (double) interval.started() / Math.max(1, interval.seconds()))
-        .average()
-        .orElse(0);
+    List<Interval> recent = progress.recent();
+    return recent.isEmpty() ? 0 : (double) recent.getLast().started() / recent.getLast().seconds();
   }
 
   /** Returns the users at the end of the last interval. */
@@ -54,13 +49,10 @@ public record ProgressSummary(Progress progress) {
         .toList();
   }
 
-  /** Returns the requests that ended per second, over the same time as {@link #started}. */
+  /** Returns the requests that ended per second; for users, who may be slow, the mean of ten. */
   public double requestRate() {
-    return requestRates(intervalsPerRate()).stream().mapToDouble(rate -> rate).average().orElse(0);
-  }
-
-  private int intervalsPerRate() {
-    return progress.hasOnlyUsers() ? 10 : 1;
+    int intervals = progress.hasOnlyUsers() ? 10 : 1;
+    return requestRates(intervals).stream().mapToDouble(rate -> rate).average().orElse(0);
   }
 
   /** Returns how many measured iterations failed; 0 without steps, where they count as requests. */
@@ -133,11 +125,7 @@ public record ProgressSummary(Progress progress) {
         .reduce(DroneHealth::worst);
   }
 
-  public OptionalLong lagP99() {
-    return progress.drones().stream().flatMapToLong(drone -> drone.lagP99Micros().stream()).max();
-  }
-
-  public long thresholdsPassed() {
-    return progress.thresholds().stream().filter(each -> each.state() == State.PASSED).count();
+  public List<ThresholdResult> failedThresholds() {
+    return progress.thresholds().stream().filter(each -> each.state() == State.FAILED).toList();
   }
 }

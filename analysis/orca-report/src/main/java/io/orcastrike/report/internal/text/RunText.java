@@ -1,17 +1,17 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.table.CostTables;
+import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,29 +19,39 @@ import java.util.List;
 /** A run's result as text. */
 public record RunText(RunReport report) implements Summary {
   private static final int MAX_NAME = 60;
+  private static final int MAX_PLACE = 36;
   private static final int MAX_STATEMENTS = 5;
   private static final int MAX_STATEMENT = 70;
 
+  private static final int MAX_THRESHOLDS = 12;
+
   @Override
   public void addOutcome(TextPage page) {
-    page.add(new SummaryHead(report, page.capabilities()).verdict());
+    SummaryHead.add(new Answer(report), page);
   }
 
   @Override
   public void addDetails(TextPage page, List<String> warnings) {
     TerminalCapabilities capabilities = page.capabilities();
-    SummaryHead head = new SummaryHead(report, capabilities);
-    page.add(head.findings());
-    page.add(head.profiles());
-    page.add(head.requests());
-    page.add(head.drones());
-    page.add(head.setup());
-    page.add(head.timeShares());
     SummaryTables tables = new SummaryTables(report, capabilities);
-    page.section("thresholds", thresholds(head, capabilities));
+    for (PlaceTable places : PlaceTable.of(report)) {
+      page.section(
+          TerminalText.harmless(places.title()),
+          TextTable.layOut(places.table(), capabilities, MAX_PLACE, row -> TextStyle.PLAIN));
+      page.add(page.indented(List.of(places.note()), TextStyle.DIM));
+    }
+    page.section("warnings", warnings(warnings, capabilities));
+    page.section("thresholds", thresholds(capabilities));
     page.section("ledgers", tables.ledgers());
-    page.section("load", load());
-    page.section("latency in ms (successful only)", tables.latency());
+    page.section("requests (times of the successful ones)", tables.latency());
+    page.section(
+        report.warmUp().failed() > 0 ? "errors (including the warm-up)" : "errors",
+        tables.errors());
+    page.section("statuses", tables.statuses());
+    page.section("checks", tables.checks());
+    page.section("connections", tables.connections());
+    page.section("why connections ended", tables.connectionEnds());
+    page.section("custom metrics", tables.customMetrics());
     page.paragraph(
         TextTable.layOut(
             CostTables.of(report.costs()), capabilities, MAX_NAME, row -> TextStyle.PLAIN));
@@ -51,96 +61,62 @@ public record RunText(RunReport report) implements Summary {
             capabilities,
             MAX_STATEMENT,
             row -> TextStyle.PLAIN));
-    page.section("statuses", tables.statuses());
-    page.section(
-        report.warmUp().failed() > 0 ? "errors (including the warm-up)" : "errors",
-        tables.errors());
-    page.section("connections", tables.connections());
-    page.section("why connections ended", tables.connectionEnds());
-    page.section("checks", tables.checks());
-    page.section("custom metrics", tables.customMetrics());
-    page.section("drones", tables.drones());
-    page.section("warnings", warnings(warnings, capabilities));
+    page.section("validity", validity(tables, capabilities));
     page.section("sinks", deliveries(capabilities));
   }
 
-  private List<String> thresholds(SummaryHead head, TerminalCapabilities capabilities) {
-    if (report.thresholds().isEmpty() && report.verdict() == Verdict.PASSED) {
-      return List.of("  none in the plan, and no default threshold failed");
-    }
-    TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
+  private List<String> thresholds(TerminalCapabilities capabilities) {
+    TextTable table = new TextTable(capabilities, "", "", "", "").left(0, 1, 3);
     ThresholdList thresholds = new ThresholdList(report.thresholds());
-    List<ThresholdResult> further = thresholds.furtherFailures();
-    for (ThresholdResult threshold : thresholds.shown()) {
-      if (further.contains(threshold)) {
-        continue;
-      }
+    List<ThresholdResult> shown = thresholds.shown();
+    for (ThresholdResult threshold : shown.stream().limit(MAX_THRESHOLDS).toList()) {
       ThresholdMark mark = new ThresholdMark(threshold);
-      String breach = new ThresholdRow(threshold).breachText();
       table.row(
           style(mark),
           mark.mark(capabilities),
           capabilities.brief(threshold.expression(), 72),
-          threshold.observedText(),
-          joined(threshold.marginText(), breach));
-      if (!head.explains(threshold)) {
-        head.wrapped(threshold.explanation()).forEach(line -> table.row(style(mark), "   " + line));
+          (threshold.observed().isPresent() ? "was " : "") + threshold.observedText(),
+          new ThresholdRow(threshold).breachText());
+      if (threshold.state() == ThresholdResult.State.PASSED && !threshold.explanation().isEmpty()) {
+        SummaryHead.wrapped(threshold.explanation(), capabilities)
+            .forEach(line -> table.row(TextStyle.DIM, "   " + line));
       }
     }
-    String failed = Formats.plural(further.size(), "more default threshold") + " failed";
-    addCount(table, further, failed, capabilities);
-    addCount(table, thresholds.folded(), thresholds.foldedText(), capabilities);
-    return table.lines();
-  }
-
-  /** Adds one row for thresholds of the same state, if there are any. */
-  private void addCount(
-      TextTable table,
-      List<ThresholdResult> alike,
-      String text,
-      TerminalCapabilities capabilities) {
-    if (!alike.isEmpty()) {
-      ThresholdMark mark = new ThresholdMark(alike.getFirst());
-      table.row(style(mark), mark.mark(capabilities), text, "", "");
+    if (shown.size() > MAX_THRESHOLDS) {
+      table.row(
+          TextStyle.PLAIN, "and %s more in result.json".formatted(shown.size() - MAX_THRESHOLDS));
     }
+    if (!thresholds.folded().isEmpty()) {
+      ThresholdMark mark = new ThresholdMark(thresholds.folded().getFirst());
+      table.row(style(mark), mark.mark(capabilities), thresholds.foldedText(), "", "");
+    }
+    return table.lines();
   }
 
   private TextStyle style(ThresholdMark mark) {
     return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
   }
 
-  private List<String> load() {
-    Totals totals = report.totals();
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "  iterations planned %s  started %s  finished %s  dropped %s"
-            .formatted(
-                Formats.count(totals.planned()),
-                Formats.count(totals.started()),
-                Formats.count(totals.succeeded() + totals.failed()),
-                Formats.count(totals.dropped().total())));
-    List<String> rest = new ArrayList<>();
-    if (totals.failed() > 0) {
-      rest.add("failed " + Formats.count(totals.failed()));
+  /** Says whether the load was generated as planned, and has the drones' figures if it was not. */
+  private List<String> validity(SummaryTables tables, TerminalCapabilities capabilities) {
+    if (report.drones().isEmpty()) {
+      return List.of();
     }
-    rest.addAll(RunTables.unfinished(totals));
-    if (!rest.isEmpty()) {
-      lines.add("  " + String.join("  ", rest));
+    List<String> texts =
+        new ArrayList<>(
+            List.of(Validity.of(report) + "; " + RunTables.generators(report.drones())));
+    List<String> unfinished = RunTables.unfinished(report.totals());
+    if (!unfinished.isEmpty()) {
+      texts.add(
+          "iterations: started %s, %s"
+              .formatted(Formats.count(report.totals().started()), String.join(", ", unfinished)));
     }
-    RunTables.rates(report, "  ").ifPresent(rates -> lines.add("  " + rates));
-    Long requests = report.counters().get(Traffic.REQUESTS.counter());
-    if (requests != null) {
-      lines.add(
-          "  HTTP requests %s, including redirects, retries and page resources"
-              .formatted(Formats.count(requests)));
+    report.setup().forEach((name, value) -> texts.add(name + ": " + value));
+    List<String> lines = new ArrayList<>(SummaryHead.texts(texts, TextStyle.PLAIN, capabilities));
+    if (Validity.of(report) != Validity.AS_PLANNED) {
+      lines.addAll(tables.drones());
     }
-    Stats all = report.measured();
-    if (all.sentBytes() + all.receivedBytes() > 0) {
-      lines.add(
-          "  bodies sent %s  received %s"
-              .formatted(Formats.bytes(all.sentBytes()), Formats.bytes(all.receivedBytes())));
-    }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<String> warnings(List<String> others, TerminalCapabilities capabilities) {
@@ -165,9 +141,5 @@ public record RunText(RunReport report) implements Summary {
                   "%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)), capabilities));
     }
     return lines;
-  }
-
-  private static String joined(String... texts) {
-    return String.join("  ", List.of(texts).stream().filter(text -> !text.isEmpty()).toList());
   }
 }

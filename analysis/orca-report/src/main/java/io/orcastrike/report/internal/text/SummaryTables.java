@@ -43,9 +43,12 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     return lines;
   }
 
+  /** Leaves out the requests that always failed, since the errors have all their statuses. */
   List<String> statuses() {
+    List<StepRow> rows =
+        StepRow.of(report.measured()).stream().filter(row -> row.stats().succeeded() > 0).toList();
     return TextTable.layOut(
-        StepTable.notableStatuses(StepRow.of(report.measured()), MAX_STEPS),
+        StepTable.notableStatuses(rows, MAX_STEPS),
         capabilities,
         MAX_COLUMNS / 2,
         row -> TextStyle.PLAIN);

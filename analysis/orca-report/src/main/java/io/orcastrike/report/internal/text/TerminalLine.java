@@ -34,11 +34,6 @@ public final class TerminalLine {
     return add(piece, TextStyle.PLAIN);
   }
 
-  /** Adds blanks up to a column, if there are any to add. */
-  public TerminalLine tab(int column) {
-    return column > used ? add(" ".repeat(column - used)) : this;
-  }
-
   public boolean fits(String piece) {
     return used + TerminalText.columns(piece) <= width;
   }

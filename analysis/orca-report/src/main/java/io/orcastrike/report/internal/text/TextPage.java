@@ -1,7 +1,9 @@
 package io.orcastrike.report.internal.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Lines of text, in sections.
@@ -9,8 +11,10 @@ import java.util.List;
  * <p>Used by one thread at a time.
  */
 public final class TextPage {
+  private static final int LABEL_COLUMNS = 9;
+
   private final TerminalCapabilities capabilities;
-  private final List<String> lines = new ArrayList<>();
+  private final List<List<String>> sections = new ArrayList<>(List.of(new ArrayList<>()));
 
   public TextPage(TerminalCapabilities capabilities) {
     this.capabilities = capabilities;
@@ -21,14 +25,23 @@ public final class TextPage {
   }
 
   public void add(List<String> more) {
-    lines.addAll(more);
+    sections.getLast().addAll(more);
+  }
+
+  /** Adds lines with a label before the first. */
+  public void labelled(String label, List<String> more) {
+    String start =
+        TextStyle.BOLD.on(label, capabilities) + " ".repeat(LABEL_COLUMNS - label.length());
+    for (String line : more) {
+      add(List.of("  " + start + line));
+      start = " ".repeat(LABEL_COLUMNS);
+    }
   }
 
   /** Adds lines after a blank one, unless there are none. */
   void paragraph(List<String> more) {
     if (!more.isEmpty()) {
-      lines.add("");
-      lines.addAll(more);
+      sections.add(new ArrayList<>(more));
     }
   }
 
@@ -40,7 +53,7 @@ public final class TextPage {
   public void section(String title, List<String> more) {
     if (!more.isEmpty()) {
       title(title);
-      lines.addAll(more);
+      add(more);
     }
   }
 
@@ -51,8 +64,16 @@ public final class TextPage {
         .toList();
   }
 
+  /** Puts the sections in the opposite order. */
+  public void reverse() {
+    Collections.reverse(sections);
+  }
+
   /** Returns the text, ending with a line break. */
   public String text() {
-    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+    String end = System.lineSeparator();
+    return sections.stream()
+        .map(lines -> String.join(end, lines) + end)
+        .collect(Collectors.joining(end));
   }
 }

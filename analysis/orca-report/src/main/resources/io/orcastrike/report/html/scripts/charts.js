@@ -151,7 +151,7 @@ function shade(plot, mark) {
 function labelMarks(page, plot) {
   const { ctx, bbox } = plot;
   const line = 14 * devicePixelRatio;
-  const marks = page.data.marks.filter((mark) => mark.label && mark.at >= page.range.from && mark.at <= page.range.to);
+  const marks = page.data.marks.filter((mark) => mark.label && mark.to >= page.range.from && mark.at <= page.range.to);
   const labels = new Map(marks.sort((a, b) => a.at - b.at).map((mark) => [mark.label, mark.at]));
   Object.assign(ctx, {
     font: `600 ${11 * devicePixelRatio}px sans-serif`, textBaseline: 'top', lineJoin: 'round',
@@ -159,7 +159,7 @@ function labelMarks(page, plot) {
   });
   ctx.setLineDash([]);
   [...labels].slice(0, 3).forEach(([label, at], i) => {
-    const x = plot.valToPos(at, 'x', true);
+    const x = plot.valToPos(Math.max(at, page.range.from), 'x', true);
     const fitsLeft = x - line / 3 - ctx.measureText(label).width > bbox.left;
     ctx.textAlign = fitsLeft ? 'right' : 'left';
     const place = [x + (fitsLeft ? -line : line) / 3, bbox.top + line * (i + 0.2)];
@@ -197,7 +197,7 @@ function drawUsers(page) {
 function drawLoad(page) {
   const time = page.data.time;
   return draw(page, 'load', overTime(page, countScale(), [
-    series('target /s', 'orange', threeDigits, { dash: [6, 4] }),
+    series('due /s', 'orange', threeDigits, { dash: [6, 4] }),
     series('started /s', 'blue', threeDigits),
     series('dropped /s', 'red', threeDigits),
   ]), [

@@ -18,11 +18,6 @@ class Courses {
     return { first, last, from: this.grid.from[first], to: this.grid.to[last] };
   }
 
-  /** The longest block, in seconds. */
-  grain() {
-    return Math.max(0, ...this.grid.from.map((from, place) => this.grid.to[place] - from));
-  }
-
   /** What was measured in blocks, row by row. */
   sums(first, last) {
     return this.rows.map((_, row) => {

@@ -4,7 +4,7 @@ const A_DECADE = 20;
 
 /** The row of another run that has the same names. */
 function same(rows, wanted) {
-  const names = ['scenario', 'kind', 'parent', 'step'];
+  const names = ['scenario', 'kind', 'step'];
   return rows.findIndex((row) => names.every((name) => row[name] === wanted[name]));
 }
 

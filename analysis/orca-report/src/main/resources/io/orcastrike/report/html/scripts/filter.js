@@ -15,18 +15,17 @@ function fillFilter(page) {
   const rows = page.data.rows;
   if (!select || select.rows === JSON.stringify(rows)) return;
   select.rows = JSON.stringify(rows);
-  const phases = element('optgroup', '', { label: 'phases' });
+  const others = element('optgroup', '', { label: 'iterations, groups and phases' });
   select.replaceChildren(element('option', 'whole test', { value: '' }));
   rows.forEach((row, i) => {
-    (row.isPhase ? phases : select).append(element('option', rowName(row), { value: i }));
+    (row.isRequests ? select : others).append(element('option', rowName(row), { value: i }));
   });
-  if (phases.children.length) select.append(phases);
+  if (others.children.length) select.append(others);
   select.value = page.row === null ? '' : String(page.row);
 }
 
 function rowName(row) {
-  return [row.scenario, row.kind === 'PHASE' ? '' : row.parent, row.step]
-    .filter((name) => name).join(' › ');
+  return [row.scenario, row.step].filter((name) => name).join(' › ');
 }
 
 /** Says in the charts' titles what they show. */

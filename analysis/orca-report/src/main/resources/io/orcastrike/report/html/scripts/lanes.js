@@ -91,10 +91,10 @@ function drawLane(page, lane, at) {
 
 /** Follows a finding's link without changing the address, which holds a live page's token. */
 function startFindings() {
-  document.querySelectorAll('#findings a').forEach((link) => link.addEventListener('click', (event) => {
+  document.querySelectorAll('#findings a, .places a').forEach((link) => link.addEventListener('click', (event) => {
     event.preventDefault();
-    const lane = document.querySelector(link.hash);
-    lane.scrollIntoView({ block: 'center' });
-    lane.focus();
+    const chart = document.querySelector(link.hash);
+    chart.scrollIntoView({ block: 'center' });
+    chart.focus({ preventScroll: true });
   }));
 }

@@ -49,25 +49,27 @@ async function read(reader, take) {
   }
 }
 
-/** Puts new sections in the place of those that have changed. */
+/** Replaces the sections that have changed, adds new ones, and removes those that are gone. */
 function renew(html) {
   const main = document.querySelector('main');
-  const fresh = [...new DOMParser().parseFromString(html, 'text/html').body.children];
   const named = (one) => one.id || one.localName;
-  for (const one of fresh) {
-    const source = one.outerHTML;
-    const was = [...main.children].find((other) => named(other) === named(one));
-    if (was && (one.id === 'charts' || was.source === source)) continue;
-    one.source = source;
-    startTables(one);
-    if (was) {
-      carry(was, one);
-      was.replaceWith(one);
-      one.focused?.focus();
-    } else {
-      main.append(one);
+  const old = new Map([...main.children].map((one) => [named(one), one]));
+  let previous = null;
+  for (const one of [...new DOMParser().parseFromString(html, 'text/html').body.children]) {
+    const was = old.get(named(one));
+    one.source = one.outerHTML;
+    if (was && (one.id === 'charts' || was.source === one.source)) {
+      old.delete(named(one));
+      previous = was;
+      continue;
     }
+    startTables(one);
+    if (was) carry(was, one);
+    main.insertBefore(one, previous ? previous.nextSibling : main.firstChild);
+    one.focused?.focus();
+    previous = one;
   }
+  old.forEach((one) => one.remove());
 }
 
 /** What a reader has unfolded, scrolled and focused stays so. */
@@ -77,7 +79,7 @@ function carry(was, one) {
     return [...was.querySelectorAll(selector)].map((old, i) => [old, fresh[i]]).filter((pair) => pair[1]);
   };
   pairs('details').forEach(([old, now]) => { now.open = old.open; });
-  pairs('.wide').forEach(([old, now]) => requestAnimationFrame(() => { now.scrollLeft = old.left || 0; }));
+  pairs('.wide').forEach(([{ scrollLeft }, now]) => requestAnimationFrame(() => { now.scrollLeft = scrollLeft; }));
   pairs('button, summary, .wide').forEach(([old, now]) => {
     if (old === document.activeElement) one.focused = now;
   });

@@ -99,16 +99,14 @@ function fillSteps(page) {
   });
 }
 
-/** Says of what part of the run the tables are, and how exact. */
+/** Says which part of the run the charts show, and how the table of requests then differs. */
 function showRange(page) {
-  const label = document.getElementById('covered');
-  if (label.dataset.whole === undefined) label.dataset.whole = label.textContent;
-  label.classList.toggle('part', !page.isWhole());
   const { from, to } = page.covered;
-  label.textContent = page.isWhole() ? label.dataset.whole
-    : page.isTableWhole() ? 'Whole run: this result has no time series to zoom into.'
-      : `Showing ${clock(from)} to ${clock(to)}, in blocks of ${page.courses.grain()} s, accurate to 1%; `
-        + 'errors outside this range are grey. Esc shows the whole run.';
+  document.getElementById('covered')?.replaceChildren(page.isWhole() ? ''
+    : page.isTableWhole() ? 'Only the charts are zoomed. This table shows the whole run.'
+      : `Zoomed: only what succeeded or failed from ${clock(from)} to ${clock(to)}, without any warm-up. `
+        + 'ok/s is the rate in that time, and times are accurate to 1%. Errors of other times are grey. '
+        + 'Esc shows the whole run.');
   document.getElementById('range').textContent = page.isWhole()
     ? `Whole run, ${clock(page.full.from)} to ${clock(page.full.to)}`
     : `${clock(page.range.from)} to ${clock(page.range.to)}`;

@@ -1,0 +1,54 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Profile;
+import io.orcastrike.result.Profile.Place;
+import io.orcastrike.result.RunReport;
+import java.util.List;
+
+/** The places at which a JVM had the most threads while the run was slow. */
+public record PlaceTable(Profile profile) {
+  /** Returns a table for each JVM that has such places. */
+  public static List<PlaceTable> of(RunReport report) {
+    return report.profiles().stream()
+        .filter(profile -> !profile.places().isEmpty())
+        .map(PlaceTable::new)
+        .toList();
+  }
+
+  public String title() {
+    return "Places with the most threads in " + profile.source();
+  }
+
+  /** Returns the table, without columns that would be empty. */
+  public Table<Place> table() {
+    Table<Place> table =
+        Table.of(profile.places())
+            .text("place", at -> at.label() + at.pool().map(pool -> " in " + pool).orElse(""))
+            .text("activity", Place::activity);
+    if (profile.places().stream().anyMatch(at -> at.holder().isPresent())) {
+      table.text("held up by", at -> at.holder().orElse(""));
+    }
+    table.number("when slow", Place::slowThreads, threads -> Formats.number(threads, 2));
+    if (profile.fastDumps() > 0) {
+      table.number("when fast", Place::fastThreads, threads -> Formats.number(threads, 2));
+    }
+    return table;
+  }
+
+  /** Says how many dumps the figures rest on, and what they cost the target. */
+  public String note() {
+    String dumps =
+        profile.slowDumps() == 0
+            ? Formats.plural(profile.fastDumps(), "thread dump")
+            : "%s in slow seconds and %s in fast ones"
+                .formatted(
+                    Formats.plural(profile.slowDumps(), "thread dump"),
+                    Formats.count(profile.fastDumps()));
+    return "Average of %s; dumps paused the JVM %s of the time, max %s ms."
+        .formatted(
+            dumps,
+            Formats.percent(profile.pausedShare()),
+            Formats.millis(profile.longestPause().toNanos() / 1e3));
+  }
+}

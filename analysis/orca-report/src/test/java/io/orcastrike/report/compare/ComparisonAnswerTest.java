@@ -1,0 +1,93 @@
+package io.orcastrike.report.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the terminal, the comment and the page all say of a comparison. */
+class ComparisonAnswerTest {
+  private static final String LOAD = "300 users for 10 minutes";
+
+  @Test
+  void opensWithVerdictsLoadAndLargestDifferences() {
+    RunReport before = run(new SimulatedRun(1).steps(4).slower(5).verdict(Verdict.FAILED), LOAD);
+    RunReport after = run(new SimulatedRun(2).steps(4), LOAD);
+    List<String> reasons = compare(before, after).reasons();
+
+    assertThat(reasons).hasSize(3).allMatch(reason -> reason.startsWith("browse / step"));
+    for (String output : outputs(before, after)) {
+      assertThat(output)
+          .containsSubsequence(
+              "BETTER than the earlier run: FAILED → PASSED",
+              LOAD,
+              reasons.getFirst(),
+              reasons.getLast(),
+              "other changes",
+              "browse (iterations)")
+          .doesNotContain("Next");
+    }
+  }
+
+  @Test
+  void showsNoRowsThatDidNotChangeUntilTheyAreUnfolded() {
+    RunReport run = run(new SimulatedRun(1).steps(1), LOAD);
+
+    for (String output : outputs(run, run)) {
+      assertThat(output.split("<details>", -1)[0])
+          .contains("NO CLEAR CHANGE from the earlier run")
+          .doesNotContain("other changes", "browse / step 0");
+    }
+  }
+
+  @Test
+  void isNotGreenWhileTheRunStillFails() {
+    RunReport before = run(new SimulatedRun(1).slower(2).verdict(Verdict.FAILED), LOAD);
+    RunReport after = run(new SimulatedRun(2).verdict(Verdict.FAILED), LOAD);
+
+    assertThat(SummaryMarkdown.text(before, after, compare(before, after)))
+        .startsWith("## ❌ Orca: BETTER than the earlier run: still FAILED\n")
+        .contains("See the later run's own result");
+  }
+
+  @Test
+  void namesBothLoadsIfTheyDiffer() {
+    RunReport before = run(new SimulatedRun(1), "100 users for 10 minutes");
+
+    assertThat(outputs(before, run(new SimulatedRun(2), LOAD)))
+        .allSatisfy(output -> assertThat(output).containsSubsequence(LOAD, "before: 100 users"));
+  }
+
+  @Test
+  void suggestsProbesIfTheTargetIsSlower() {
+    assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
+        .allMatch(output -> output.contains("the time, run again with --jvm and --database"));
+  }
+
+  private static List<String> outputs(RunReport before, RunReport after) {
+    Comparison comparison = compare(before, after);
+    String page = ReportPage.of(after).against(before, comparison).html();
+    return List.of(
+        TextSummary.of(before, after, comparison).unicode(true).text(),
+        SummaryMarkdown.text(before, after, comparison).split("<summary>The run", -1)[0],
+        page.substring(page.indexOf("<main>"), page.indexOf("<header")));
+  }
+
+  private static Comparison compare(RunReport before, RunReport after) {
+    return RunComparer.runs(before, after, CompareSettings.DEFAULT);
+  }
+
+  private static RunReport run(SimulatedRun run, String load) {
+    RunReport report = run.report();
+    return RunReportData.toBuilder(report)
+        .info(RunInfoData.toBuilder(report.info()).load(List.of(load)).build())
+        .build();
+  }
+}

@@ -1,0 +1,331 @@
+package io.orcastrike.report.internal.format;
+
+import static io.orcastrike.report.internal.table.Nodes.request;
+import static io.orcastrike.report.internal.table.Nodes.run;
+import static io.orcastrike.report.internal.table.Nodes.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.file.JUnitXml;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
+import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.testkit.SampleReports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AnswerTest {
+  private static final String LOAD = "300 users for 10 minutes, after a warm-up of 1 minute";
+  private static final String PAY = "\"pay\" failed 15 of 15 times with status 500";
+  private static final String SLOW = "responses were too slow";
+  private static final String SEE_THE_LOG = "Look for these errors in the service's log.";
+  private static final String ENDED_EARLY = "but it ended early, at 00:20";
+
+  private static final TargetMetric METRIC =
+      new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
+
+  @TempDir Path folder;
+
+  @Test
+  void everyOutputGivesTheSameAnswer() throws IOException {
+    assertThat(outputs(failingAndSlow().build()))
+        .allSatisfy(
+            (name, text) ->
+                assertThat(text.replace("&quot;", "\"").replace("&#39;", "'"))
+                    .as(name)
+                    .containsSubsequence(
+                        "FAILED",
+                        "The service did not stay within the thresholds",
+                        LOAD,
+                        "65 requests, 15 failed (23%); 95% of the successful ones took at most 1.00"
+                            + " ms (p95)",
+                        PAY,
+                        "threshold failed: errorRate was 23% (limit 1%)",
+                        SLOW,
+                        SEE_THE_LOG,
+                        "run again with --jvm and --database")
+                    .containsOnlyOnce(PAY));
+  }
+
+  @Test
+  void suggestsACapacitySearchAfterAPass() {
+    assertThat(next(passed()))
+        .singleElement()
+        .asString()
+        .contains("Nothing needs fixing", "orca find");
+  }
+
+  @Test
+  void suggestsThresholdsIfThePlanHasNone() {
+    assertThat(next(passed().thresholds(List.of())))
+        .singleElement()
+        .asString()
+        .startsWith("Add thresholds");
+  }
+
+  @Test
+  void asksForADecisionOnAWarning() {
+    List<Notice> warnings = List.of(Notice.of(Kind.DEFAULT_THRESHOLD, PAY));
+    RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);
+
+    assertThat(part(warned, "Warning")).containsExactly(PAY);
+    assertThat(part(warned, "Why")).isEmpty();
+    assertThat(next(warned))
+        .containsExactly("Decide whether you can accept what the warning says.");
+  }
+
+  @Test
+  void pointsToTheLogIfTheServiceAnsweredWithErrors() {
+    RunReportDataBuilder failing =
+        failed("errorRate < 1%", "throughput > 100/s")
+            .measured(run(scenario("buy", pay(500))))
+            .errors(errors(500));
+
+    assertThat(next(failing)).containsExactly(SEE_THE_LOG);
+  }
+
+  @Test
+  void pointsToTheAddressIfNothingAnswered() {
+    RunReportDataBuilder refused =
+        failed("errorRate < 1%").measured(run(scenario("buy", pay(0)))).errors(errors(0));
+
+    assertThat(next(refused))
+        .containsExactly("Check the address in the test, and that the service is running.");
+  }
+
+  @Test
+  void suggestsProbesForASlowRunWithoutTheirData() {
+    List<ProbeResult> silent = List.of(new ProbeResult("JvmProbe", false));
+
+    assertThat(next(failed("p95 < 1 ms")))
+        .singleElement()
+        .asString()
+        .contains("--jvm and --database");
+    assertThat(next(failed("p95 < 1 ms").probes(silent))).isEqualTo(next(failed("p95 < 1 ms")));
+  }
+
+  @Test
+  void pointsToWhatTheProbesSawInASlowRun() {
+    RunReportDataBuilder probed =
+        failed("p95 < 1 ms").probes(List.of(new ProbeResult("JvmProbe", true)));
+    assertThat(next(probed)).singleElement().asString().startsWith("Compare the report's charts");
+
+    probed.findings(
+        List.of(
+            FindingData.builder("Mail.send held a lock\nwhile p95 was above 1 s", METRIC, 1)
+                .build()));
+    assertThat(part(probed, "Finding"))
+        .containsExactly("Mail.send held a lock", "while p95 was above 1 s");
+    assertThat(next(probed)).singleElement().asString().startsWith("Show the finding");
+  }
+
+  @Test
+  void doesNotBlameTheServiceForAnInvalidRun() {
+    RunReportDataBuilder invalid = failed("p95 < 1 ms").verdict(Verdict.INVALID);
+
+    assertThat(new Answer(invalid.build()).meaning()).endsWith("the service cannot be judged.");
+    assertThat(next(invalid))
+        .singleElement()
+        .asString()
+        .startsWith("Do not rely on these figures.");
+  }
+
+  @Test
+  void saysThatTheLoadEndedEarly() {
+    Notice aborted = Notice.of(Kind.THRESHOLD, "threshold errorRate < 1% ended the run early");
+    Totals unreached =
+        TotalsBuilder.builder().planned(9).notReached(9).dropped(Totals.Dropped.ZERO).build();
+
+    assertThat(part(failingAndSlow(), "Load")).containsExactly(LOAD);
+    assertThat(
+            List.of(
+                passed().verdict(Verdict.INTERRUPTED),
+                passed().totals(unreached),
+                failed("errorRate < 1%").reasons(List.of(aborted))))
+        .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
+  }
+
+  @Test
+  void saysThatTheLoadWasSteeredUnlessTheCommandWasRefused() {
+    SteeringEvent accepted = new SteeringEvent(3, "rate 1.5", "ann", true, "");
+    SteeringEvent refused = new SteeringEvent(3, "rate 1.5", "ann", false, "");
+
+    assertThat(part(passed().steering(List.of(accepted)), "Load"))
+        .containsExactly(LOAD, "but it was changed by hand during the run");
+    assertThat(part(passed().steering(List.of(refused)), "Load")).containsExactly(LOAD);
+  }
+
+  @Test
+  void namesNoLoadIfNoneWasGenerated() {
+    assertThat(new Answer(SampleReports.neverBegan()).parts())
+        .map(Answer.Part::label)
+        .containsExactly("Why");
+  }
+
+  @Test
+  void keepsHostileNamesHarmless() throws IOException {
+    String hostile = "evil<script>\u001b[2J\n## PASSED";
+    List<String> texts = List.of(hostile);
+    RunReport report =
+        failingAndSlow()
+            .info(
+                RunInfoData.toBuilder(SampleReports.passed().info())
+                    .plan(hostile)
+                    .load(texts)
+                    .targets(texts)
+                    .build())
+            .reasons(List.of(new Notice(Kind.THRESHOLD, hostile, hostile, hostile)))
+            .findings(List.of(FindingData.builder(hostile, METRIC, 1).build()))
+            .build();
+
+    Map<String, String> outputs = outputs(report);
+
+    assertThat(outputs.values())
+        .allSatisfy(text -> assertThat(text).contains("evil").doesNotContain("\u001b"));
+    assertThat(List.of("summary.md", "junit.xml", "report.html"))
+        .allSatisfy(name -> assertThat(outputs.get(name)).doesNotContain("evil<script>"));
+    assertThat(List.of(outputs.get("text"), outputs.get("summary.md"), onTerminal(report)))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .doesNotContain("\u001b")
+                    .doesNotContainPattern("(?m)^ {0,3}## PASSED"));
+  }
+
+  @Test
+  void endsTheTextOnATerminal() {
+    RunReport report = failingAndSlow().build();
+
+    assertThat(onTerminal(report))
+        .containsOnlyOnce("FAILED  shop")
+        .endsWith(TextSummary.of(report).truncate(true).brief());
+  }
+
+  @Test
+  void fitsOnOneScreenWithTheTable() {
+    List<String> lines =
+        TextSummary.of(failingAndSlow().warmUp(run(scenario("buy", request("home", 1)))).build())
+            .truncate(true)
+            .outcomeLast(true)
+            .next("orca run Shop.java --seed 42")
+            .files(List.of(Path.of("out/result.json"), Path.of("out/report.html")))
+            .text()
+            .lines()
+            .toList();
+
+    assertThat(lines.subList(Math.max(0, lines.size() - 40), lines.size()))
+        .containsSubsequence(
+            "requests (times of the successful ones)", "thresholds", "FAILED  shop")
+        .allMatch(line -> line.length() <= 120);
+  }
+
+  private Map<String, String> outputs(RunReport report) throws IOException {
+    new JUnitXml(folder).ended(report);
+    return Map.of(
+        "text", TextSummary.of(report).text(),
+        "summary.md", SummaryMarkdown.text(report),
+        "junit.xml", Files.readString(folder.resolve("junit.xml")),
+        "report.html", ReportPage.of(report).html());
+  }
+
+  private static String onTerminal(RunReport report) {
+    return TextSummary.of(report).truncate(true).outcomeLast(true).text();
+  }
+
+  private static List<String> next(RunReportDataBuilder report) {
+    return part(report, "Next");
+  }
+
+  private static List<String> part(RunReportDataBuilder report, String label) {
+    return new Answer(report.build())
+        .parts().stream()
+            .filter(part -> part.label().equals(label))
+            .flatMap(part -> part.texts().stream())
+            .toList();
+  }
+
+  private static RunReportDataBuilder passed() {
+    RunReport sample = SampleReports.passed();
+    return RunReportData.toBuilder(sample)
+        .info(RunInfoData.toBuilder(sample.info()).load(List.of(LOAD)).targets(List.of()).build())
+        .thresholds(List.of(threshold("p95 < 500 ms", State.PASSED)))
+        .steering(List.of())
+        .warnings(List.of());
+  }
+
+  private static RunReportDataBuilder failed(String... rules) {
+    return passed()
+        .verdict(Verdict.FAILED)
+        .thresholds(Stream.of(rules).map(rule -> threshold(rule, State.FAILED)).toList());
+  }
+
+  /** Returns a run with six requests and two failed thresholds. */
+  private static RunReportDataBuilder failingAndSlow() {
+    return failed("errorRate < 1%", "p95 < 0.5 ms")
+        .measured(
+            run(
+                scenario("browse", request("home", 1), request("search", 1), request("item", 1)),
+                scenario("buy", request("login", 1), request("cart", 1), pay(500))))
+        .errors(errors(500))
+        .reasons(
+            List.of(
+                new Notice(
+                    Kind.THRESHOLD,
+                    "errorRate < 1%",
+                    PAY,
+                    "threshold failed: errorRate was 23% (limit 1%)"),
+                new Notice(
+                    Kind.THRESHOLD,
+                    "p95 < 0.5 ms",
+                    SLOW,
+                    "threshold failed: p95 was 1 ms (limit 0.5 ms)")));
+  }
+
+  /** Returns a request that always failed with a status, or without a response if that is 0. */
+  private static Stats pay(int status) {
+    return StatsData.builder(Stats.Kind.REQUEST, "pay")
+        .failed(15)
+        .statuses(status == 0 ? Map.of() : Map.of(String.valueOf(status), 15L))
+        .build();
+  }
+
+  private static List<ErrorGroup> errors(int status) {
+    ErrorKey key = new ErrorKey("buy", "pay", "java.net.ConnectException", status, "");
+    return List.of(new ErrorGroupData(key, 15, 1, 9, List.of("no payment"), ""));
+  }
+
+  private static ThresholdResult threshold(String rule, State state) {
+    return ThresholdResultData.builder(Threshold.parse(rule), Origin.PLAN, state)
+        .observed(OptionalDouble.of(1))
+        .build();
+  }
+}
