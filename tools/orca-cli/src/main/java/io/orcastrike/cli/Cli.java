@@ -111,6 +111,7 @@ final class Cli {
     line.setColorScheme(
         CommandLine.Help.defaultColorScheme(
             console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
+    HelpGroups.install(line);
     line.setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
     line.setParameterExceptionHandler((exception, args) -> handleUsageError(exception, args));
     return line;
@@ -241,12 +242,12 @@ final class Cli {
         "",
         "  orca demo                                 load test a demo shop for 20 s",
         "  orca new shop-load                        create a Maven project with a sample test",
-        "  orca check samples/shop                   show what a test would do",
-        "  orca run samples/shop --drones 3          run it on three drones",
+        "  orca check shop-load --once               try its test once, and print every step",
+        "  orca run shop-load                        run it, and write a report",
         "",
         "orca COMMAND [OPTIONS]; see orca COMMAND --help for details.",
       },
-      commandListHeading = "%nCommands:%n")
+      commandListHeading = "")
   static final class Root {}
 
   /** The version of the jar. */

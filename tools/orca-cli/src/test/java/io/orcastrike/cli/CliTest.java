@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +31,30 @@ class CliTest {
   void startsHelpWithExamples() {
     assertThat(console.run("run", "--help")).isZero();
     assertThat(console.out())
-        .containsSubsequence("Examples:", "orca run shop.jar --drones 3", "TEST", "--drones=N");
+        .containsSubsequence("Examples:", "orca run samples/shop", "TEST", "--drones=N");
     assertThat(console.err()).isEmpty();
+  }
+
+  @Test
+  void groupsOptionsByTaskWithTheMainOnesFirst() {
+    assertThat(console.run("run", "--help")).isZero();
+
+    String main = console.out().split("Main options:", -1)[1].split("\\R\\R", -1)[0];
+    assertThat(
+            Pattern.compile("(?m)^ {2,6}(--[a-z-]+)")
+                .matcher(main)
+                .results()
+                .map(it -> it.group(1)))
+        .containsExactly("--param", "--scale", "--max-duration", "--out", "--live", "--drones");
+    assertThat(console.out())
+        .containsSubsequence("why the target is slow:", "--jvm=", "Compare runs:", "--baseline=");
+  }
+
+  @Test
+  void groupsCommandsByTask() {
+    assertThat(console.run("--help")).isZero();
+    assertThat(console.out())
+        .containsSubsequence("Write and run a test:", "  run ", "several machines:", "  lead ");
   }
 
   @Test
@@ -76,7 +99,7 @@ class CliTest {
     List<String> commands =
         console
             .out()
-            .substring(console.out().indexOf("Commands:"))
+            .substring(console.out().indexOf("Write and run a test:"))
             .lines()
             .skip(1)
             .filter(line -> line.startsWith("  ") && !line.startsWith("   "))

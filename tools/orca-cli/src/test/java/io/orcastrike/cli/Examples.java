@@ -57,6 +57,7 @@ public final class Examples {
           .test("shop.jar")
           .startedAt(Instant.parse("2026-11-22T15:00:00Z"))
           .planned(Duration.ofMinutes(5))
+          .load(List.of("2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute"))
           .seed(42)
           .drones(List.of("d1", "d2"))
           .orcaVersion("0.1")
@@ -221,6 +222,19 @@ public final class Examples {
         .build();
   }
 
+  /** Ten seconds into the warm-up, of which thresholds know nothing. */
+  public static Progress warmingUp() {
+    return ProgressData.toBuilder(progress())
+        .elapsed(Duration.ofSeconds(10))
+        .isWarmingUp(true)
+        .hasOnlyUsers(true)
+        .totals(Totals.ZERO)
+        .measured(StatsData.NONE)
+        .thresholds(List.of(THRESHOLDS.getLast()))
+        .errors(List.of())
+        .build();
+  }
+
   /** Six seconds after the load, with journeys still running. */
   public static Progress finishing() {
     return ProgressData.toBuilder(progress())
@@ -238,15 +252,22 @@ public final class Examples {
         .thresholds(Collections.nCopies(40, THRESHOLDS.get(1)))
         .invalid(
             List.of(
-                "drone-1 started iterations late: p99 of the lag is 122.5 ms, allowed are 17.7 ms"
-                    + " (CPU up to 98%, GC up to 15%)",
-                "second reason", "third reason"))
+                "the machine that generated the load was too busy: drone-1 stood still for 30 of 72"
+                    + " s; give Orca more free CPU or more machines, or reduce the load",
+                "second reason",
+                "third reason"))
         .build();
   }
 
   public static RunReport report() {
     return RunReportData.builder(INFO, Verdict.FAILED)
-        .reasons(List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99.9 < 200 ms failed")))
+        .reasons(
+            List.of(
+                new Notice(
+                    Notice.Kind.THRESHOLD,
+                    "p99.9 < 200 ms",
+                    "threshold p99.9 < 200 ms failed",
+                    "")))
         .elapsed(Duration.ofMillis(72_100))
         .complete(true)
         .totals(TOTALS)

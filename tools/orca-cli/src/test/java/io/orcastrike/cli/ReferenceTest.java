@@ -10,8 +10,10 @@ import io.orcastrike.fixtures.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The page of commands is made from the code, and says what it says now. */
@@ -54,6 +56,24 @@ class ReferenceTest {
                   .filteredOn(description -> !description.startsWith("As in orca "))
                   .as(key)
                   .hasSize(1);
+            });
+  }
+
+  @Test
+  void helpListsEveryOptionOnce() throws Exception {
+    assertThat(
+            commands().getSubcommands().values().stream()
+                .flatMap(CommandReference::withSubcommands))
+        .allSatisfy(
+            command -> {
+              String help = command.getUsageMessage(Ansi.OFF);
+              for (OptionSpec option : command.getCommandSpec().options()) {
+                Pattern row =
+                    Pattern.compile("(?m)^  (-\\w, | {4})" + option.longestName() + "(?![\\w-])");
+                assertThat(row.matcher(help).results())
+                    .as(option.longestName())
+                    .hasSize(option.hidden() ? 0 : 1);
+              }
             });
   }
 

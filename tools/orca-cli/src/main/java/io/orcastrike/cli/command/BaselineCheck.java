@@ -52,30 +52,22 @@ final class BaselineCheck {
     }
     RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
     printStorage(result);
-    if (console.outCapabilities().terminal() && !output.json && !output.quiet) {
-      console.printSummary(
-          System.lineSeparator() + console.styled(decisive(report, result)).brief());
-    }
     return result.exitCode();
-  }
-
-  /** Returns the summary that explains the exit code, which a terminal shows last. */
-  private static TextSummary decisive(RunReport report, Baseline.Result result) {
-    return result.exitCode() == report.verdict().exitCode()
-        ? TextSummary.of(report)
-        : TextSummary.of(
-            result.reference().orElseThrow(), report, result.comparison().orElseThrow());
   }
 
   private void printComparison(
       RunReport before, RunReport report, Comparison comparison, boolean isAccepted) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
-    TextSummary summary =
-        Console.styled(TextSummary.of(before, report, comparison), capabilities)
-            .repeatOutcome(false);
-    String text = output.quiet ? summary.brief() : System.lineSeparator() + summary.text();
-    print(GitHubAnnotations.inert(text).stripTrailing());
+    TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
+    // On a terminal, details would push the run's own verdict off the screen.
+    String text = output.quiet || capabilities.terminal() ? summary.brief() : summary.text();
+    print(
+        (output.quiet ? "" : System.lineSeparator())
+            + GitHubAnnotations.inert(text).stripTrailing());
+    if (!output.quiet && capabilities.terminal()) {
+      comparison.notes().forEach(each -> note(TerminalText.harmless(each)));
+    }
     if (!isAccepted && GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
     }

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "A change counts when it is statistically significant and larger than --min-change and",
       "--min-difference. docs/compare.md explains the rules.",
       "",
-      "Exit codes: 0 better or noise, 99 worse, 98 not comparable, 2 usage error."
+      "Exit codes: 0 better or no clear change, 99 worse, 98 not comparable, 2 usage error."
     })
 public final class CompareCommand implements Callable<Integer> {
   private final Console console;
@@ -89,7 +89,7 @@ public final class CompareCommand implements Callable<Integer> {
     RunReport first = RunComparer.median(earlier);
     RunReport second = RunComparer.median(later);
     if (out != null && out.toString().endsWith(".md")) {
-      writeMarkdown(second, comparison, out);
+      writeMarkdown(first, second, comparison, out);
     } else if (out != null) {
       StoredResult.write(console, ReportPage.of(second).against(first, comparison), out);
     }
@@ -101,10 +101,10 @@ public final class CompareCommand implements Callable<Integer> {
     return comparison.outcome().exitCode();
   }
 
-  private void writeMarkdown(RunReport report, Comparison comparison, Path file)
+  private void writeMarkdown(RunReport first, RunReport second, Comparison comparison, Path file)
       throws CliException {
     try {
-      SummaryMarkdown.write(console.directory().resolve(file), report, comparison);
+      SummaryMarkdown.write(console.directory().resolve(file), first, second, comparison);
     } catch (IOException e) {
       throw CliException.of(
           "cannot write the summary: " + e,

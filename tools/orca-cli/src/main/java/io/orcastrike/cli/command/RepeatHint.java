@@ -37,6 +37,6 @@ final class RepeatHint {
     String command =
         Commands.repeat(
             testArguments, ShellQuoting.quote(folder.toString()), ShellQuoting.quote(id));
-    return title + "\n  " + TerminalText.harmless(command);
+    return title + ", by its workload and number\n  " + TerminalText.harmless(command);
   }
 }

@@ -30,12 +30,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     mixinStandardHelpOptions = true,
-    header = "Runs a load test in this process: a leader and its drones.",
+    header = "Runs a load test on this machine, and writes a report.",
     customSynopsis = {
       "",
       "  orca run samples/shop                     a Maven or Gradle project",
-      "  orca run shop.jar --drones 3              a jar, on three drones",
       "  orca run ShopTest.java --param rate=200   a source file, with a parameter",
+      "  orca run shop.jar --jvm localhost:9010    find out why the target is slow",
       "  orca run shop.jar#shop.CartTest           one test of several",
       "  orca run com.acme:shop-test:1.2           a test from a Maven repository",
       "  orca run shop.jar --scale 0.1 --json      a tenth of the load, the result as JSON",
@@ -82,11 +82,11 @@ public final class RunCommand implements Callable<Integer> {
   @Option(names = "--request-log", paramLabel = "DIR", description = REQUEST_LOG)
   private @Nullable Path requestLog;
 
-  @Mixin private DronesOption drones = new DronesOption();
   @Mixin private LoadOptions load = new LoadOptions();
   @Mixin private ProbeOptions probes = new ProbeOptions();
   @Mixin private BaselineOptions baseline = new BaselineOptions();
   @Mixin private OutputOptions output = new OutputOptions();
+  @Mixin private DronesOption drones = new DronesOption();
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 

@@ -159,9 +159,6 @@ final class Runner {
               .explanation(lesson)
               .files(files.written(report.info().runId()))
               .next(next);
-      if (baseline.isPresent()) {
-        summary.repeatOutcome(false); // the check of the baseline has the last word
-      }
       console.printSummary(output.quiet ? summary.brief() : summary.text());
     }
     if (GitHubAnnotations.runs(console.environment())) {

@@ -9,7 +9,7 @@ public final class DronesOption {
   @Option(
       names = "--drones",
       paramLabel = "N",
-      description = "Divide the load among N drones; 1 by default.")
+      description = "Divide the load among N drones, which generate it; 1 by default.")
   private int drones = 1;
 
   public void applyTo(Orca.Builder builder, String test) throws CliException {

@@ -12,7 +12,8 @@ public final class ValidityOptions {
       names = "--max-lag",
       paramLabel = "TIME",
       description =
-          "Ignore delays of the drones up to this; by default every delay is taken into account.")
+          "Ignore delays up to this when the machine that generates the load is busy; by default"
+              + " every delay is taken into account.")
   @Nullable Duration maxLag;
 
   void applyTo(Orca.Builder builder) {

@@ -82,7 +82,7 @@ public record Console(
         .color(capabilities.color())
         .unicode(capabilities.unicode())
         .truncate(capabilities.terminal())
-        .repeatOutcome(capabilities.terminal());
+        .outcomeLast(capabilities.terminal());
   }
 
   /** Prints a result for people. Text from a target in it cannot command GitHub Actions. */

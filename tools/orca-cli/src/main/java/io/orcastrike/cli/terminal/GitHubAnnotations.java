@@ -1,13 +1,11 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class GitHubAnnotations {
   private static final int MAX_ANNOTATIONS = 10;
+  private static final int MAX_LINES = 20;
   private static final int MAX_LENGTH = 400;
   private static final Pattern BEGIN = Pattern.compile("(?m)^([\\s\\p{Z}]*):(?=:)");
 
@@ -35,23 +34,15 @@ public final class GitHubAnnotations {
   public static List<String> annotations(RunReport report) {
     List<String> all = new ArrayList<>();
     String plan = report.info().plan();
-    List<ThresholdResult> broken =
-        report.verdict() == Verdict.INVALID
-            ? List.of() // what was measured does not count
-            : report.thresholds().stream().filter(each -> each.state() != State.PASSED).toList();
-    if (report.verdict() != Verdict.PASSED
-        && (report.verdict() != Verdict.FAILED || broken.isEmpty())) {
-      all.add(
-          command(
-              "error",
-              title(report, plan),
-              String.join("\n", report.reasons().stream().map(Notice::toString).toList())));
+    boolean hasPassed = report.verdict() == Verdict.PASSED;
+    if (!hasPassed) {
+      Answer answer = new Answer(report);
+      String title = "Orca: %s: %s".formatted(plan, answer.verdict());
+      all.add(command("error", title, String.join("\n", answer.lines())));
     }
-    broken.forEach(each -> all.add(command("error", title(report, plan), text(each))));
-    report
-        .warnings()
-        .forEach(
-            warning -> all.add(command("warning", "Orca: %s".formatted(plan), warning.toString())));
+    for (Notice warning : hasPassed ? report.warnings() : report.otherWarnings()) {
+      all.add(command("warning", "Orca: %s".formatted(plan), warning.toString()));
+    }
     report.deliveries().stream()
         .filter(delivery -> !delivery.complete())
         .forEach(
@@ -85,18 +76,6 @@ public final class GitHubAnnotations {
     return BEGIN.matcher(text).replaceAll("$1: ").replace("##[", "## [");
   }
 
-  private static String title(RunReport report, String plan) {
-    return "Orca: %s: %s".formatted(plan, report.verdict().name().replace('_', ' '));
-  }
-
-  private static String text(ThresholdResult threshold) {
-    String breach = new ThresholdRow(threshold).breachText();
-    String since = breach.isEmpty() ? "" : ", " + breach;
-    String why =
-        threshold.explanation().isEmpty() ? "" : " (%s)".formatted(threshold.explanation());
-    return "%s: %s%s%s".formatted(threshold.expression(), threshold.observedText(), since, why);
-  }
-
   private static String text(Delivery delivery) {
     return "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
   }
@@ -106,7 +85,7 @@ public final class GitHubAnnotations {
         message
             .lines()
             .map(line -> TerminalText.brief(line, MAX_LENGTH))
-            .limit(MAX_ANNOTATIONS)
+            .limit(MAX_LINES)
             .collect(Collectors.joining("\n"));
     String property =
         escaped(TerminalText.brief(title, MAX_LENGTH)).replace(":", "%3A").replace(",", "%2C");

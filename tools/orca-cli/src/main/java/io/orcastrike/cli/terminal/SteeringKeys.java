@@ -14,7 +14,7 @@ import java.util.Locale;
  */
 final class SteeringKeys {
   /** The key legend shown to the user. */
-  static final String HINT = "+ - rate   s stop   a abort";
+  static final String HINT = "keys      + - change the rate   s stop   a abort";
 
   private static final String BY = "terminal";
   private static final double STEP = 0.1;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BaselineCheckTest {
   @TempDir Path folder;
 
-  private record Ending(int exitCode, String lastParagraph) {}
+  private record Ending(int exitCode, String text, String lastParagraph) {}
 
   @Test
   void endsOnTheComparisonIfARunThatPassedIsWorse() {
@@ -29,16 +29,17 @@ class BaselineCheckTest {
     Ending worse = check(run(200, Verdict.PASSED));
 
     assertThat(first.exitCode()).isZero();
-    assertThat(first.lastParagraph()).contains("PASSED");
+    assertThat(first.lastParagraph()).contains("this run is the first");
     assertThat(worse.exitCode()).isNotZero();
-    assertThat(worse.lastParagraph()).contains("WORSE").doesNotContain("PASSED");
+    assertThat(worse.text()).startsWith("WORSE").doesNotContain("PASSED").hasSizeLessThan(800);
+    assertThat(worse.lastParagraph()).contains("--baseline-accept");
   }
 
   @Test
-  void endsOnTheVerdictIfTheRunFailed() {
+  void saysThatTheVerdictChangedIfTheRunFailed() {
     check(run(0, Verdict.PASSED));
 
-    assertThat(check(run(200, Verdict.FAILED)).lastParagraph()).contains("FAILED");
+    assertThat(check(run(200, Verdict.FAILED)).text()).contains("PASSED -> FAILED");
   }
 
   private static RunReport run(long failures, Verdict verdict) {
@@ -75,6 +76,6 @@ class BaselineCheckTest {
                 CompareSettings.DEFAULT)
             .exitCode(report, folder);
     String[] paragraphs = streams.out().strip().split("\\R{2}", -1);
-    return new Ending(exitCode, paragraphs[paragraphs.length - 1]);
+    return new Ending(exitCode, streams.out().strip(), paragraphs[paragraphs.length - 1]);
   }
 }

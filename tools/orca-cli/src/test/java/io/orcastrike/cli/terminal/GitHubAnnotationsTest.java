@@ -17,12 +17,20 @@ import org.junit.jupiter.api.Test;
 
 class GitHubAnnotationsTest {
   @Test
-  void showsObservedValueOfEachFailedThreshold() {
+  void showsTheAnswerAsOneError() {
     assertThat(GitHubAnnotations.annotations(Examples.report()))
-        .containsExactly(
-            "::error title=Orca%3A shop%3A FAILED::p99.9 < 200 ms: 212 ms, first failed at 00:41",
-            "::error title=Orca%3A shop%3A FAILED::errorRate < 1%25 over 30 s or abort: no data",
-            "::warning title=Orca%3A shop::the clock of d1 was stepped");
+        .satisfiesExactly(
+            error ->
+                assertThat(error)
+                    .startsWith("::error title=Orca%3A shop%3A FAILED::FAILED: ")
+                    .containsSubsequence(
+                        "%0ALoad: 2,000 arrivals a second",
+                        "%0AResult: 4,000 requests, 1,000 failed (25%25)",
+                        "%0AWhy: threshold p99.9 < 200 ms failed",
+                        "%0ANext: "),
+            warning ->
+                assertThat(warning)
+                    .isEqualTo("::warning title=Orca%3A shop::the clock of d1 was stepped"));
   }
 
   @Test
@@ -35,7 +43,9 @@ class GitHubAnnotationsTest {
             .build();
     assertThat(GitHubAnnotations.annotations(report))
         .first()
-        .isEqualTo("::error title=Orca%3A shop%3A INVALID::d1 was late%0Ad2 was late");
+        .asString()
+        .startsWith("::error title=Orca%3A shop%3A INVALID::")
+        .contains("Why: d1 was late%0AWhy: d2 was late%0ANext: Do not rely on these figures.");
     assertThat(GitHubAnnotations.annotations(report)).noneMatch(line -> line.contains("p99.9"));
   }
 
@@ -69,7 +79,7 @@ class GitHubAnnotationsTest {
     List<String> lines = GitHubAnnotations.annotations(report);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
-    assertThat(lines.get(9)).endsWith("::33 more in the run summary");
+    assertThat(lines.get(9)).endsWith("::32 more in the run summary");
   }
 
   @Test

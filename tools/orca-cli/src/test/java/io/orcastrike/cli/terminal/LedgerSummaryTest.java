@@ -81,19 +81,19 @@ class LedgerSummaryTest {
     Notice reason = new Notice(Notice.Kind.THRESHOLD, "lost(orders) <= 0", REASON, MISSING);
     TextSummary summary = TextSummary.of(report(0, State.FAILED, reason));
 
-    assertThat(summary.text()).contains(REASON + "; " + MISSING).containsOnlyOnce("are missing");
+    assertThat(summary.text()).containsSubsequence(REASON, MISSING).containsOnlyOnce("are missing");
     assertThat(summary.truncate(true).text().lines())
         .containsSequence(
-            "  " + REASON,
-            "    2 acknowledged writes are missing, all written between 00:06 and 00:08:",
-            "    abcdefghij-a0-300, abcdefghij-a0-301");
+            "  Why      " + REASON,
+            "           2 acknowledged writes are missing, all written between 00:06 and 00:08:",
+            "             abcdefghij-a0-300, abcdefghij-a0-301");
   }
 
   @Test
   void explainsToleratedLossesBelowTheirThreshold() {
     assertThat(TextSummary.of(report(4, State.PASSED)).unicode(true).truncate(true).text().lines())
         .containsSequence(
-            "  ✓  lost(orders) <= 4  2  margin 50%",
+            "  ✓  lost(orders) <= 4  was 2",
             "     2 acknowledged writes are missing, all written between 00:06 and 00:08:",
             "     abcdefghij-a0-300, abcdefghij-a0-301");
   }

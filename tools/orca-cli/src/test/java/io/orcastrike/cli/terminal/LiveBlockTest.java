@@ -37,8 +37,8 @@ class LiveBlockTest {
 
   @Test
   void saysWhatItWaitsForAfterTheLoad() {
-    assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).get(1))
-        .isEqualTo("load      ended; waiting up to 09:54 for 412 iterations (Ctrl-C to stop)");
+    assertThat(LiveBlock.lines(Examples.INFO, Examples.finishing(), UNICODE, 80).get(2))
+        .isEqualTo("now       load ended; waiting up to 09:54 for 412 iterations (Ctrl-C to stop)");
   }
 
   @Test
@@ -50,7 +50,7 @@ class LiveBlockTest {
   private static String load(Duration graceLeft) {
     Progress progress =
         ProgressData.toBuilder(Examples.finishing()).graceLeft(Optional.of(graceLeft)).build();
-    return LiveBlock.lines(Examples.INFO, progress, UNICODE, 80).get(1);
+    return LiveBlock.lines(Examples.INFO, progress, UNICODE, 80).get(2);
   }
 
   @Test
@@ -62,7 +62,7 @@ class LiveBlockTest {
             .build();
 
     assertThat(LiveBlock.lines(Examples.INFO, early, UNICODE, 80))
-        .anyMatch(line -> line.matches("latency +p50 .* max 96.1 ms"));
+        .anyMatch(line -> line.matches("latency +median .* max 96.1 ms"));
   }
 
   @Test
@@ -71,7 +71,8 @@ class LiveBlockTest {
         ProgressData.toBuilder(Examples.progress()).state(Progress.State.VERIFYING).build();
     List<String> lines = LiveBlock.lines(Examples.INFO, verifying, UNICODE, 80);
     assertThat(lines.get(0)).endsWith("  verifying");
-    assertThat(lines.get(1)).isEqualTo("load      ended; verifying what the target has stored");
+    assertThat(lines.get(2))
+        .isEqualTo("now       load ended; verifying what the target has stored");
   }
 
   @Test
@@ -81,16 +82,36 @@ class LiveBlockTest {
             .state(Progress.State.VERIFYING)
             .settling(Optional.of(Duration.ofSeconds(75)))
             .build();
-    assertThat(LiveBlock.lines(Examples.INFO, settling, UNICODE, 80).get(1))
-        .isEqualTo("load      ended; waiting 01:15 for late duplicates");
+    assertThat(LiveBlock.lines(Examples.INFO, settling, UNICODE, 80).get(2))
+        .isEqualTo("now       load ended; waiting 01:15 for late duplicates");
   }
 
   @Test
-  void truncatesOverflow() {
-    List<String> lines = LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 80);
-    assertThat(lines.get(3))
-        .isEqualTo("latency   p50 20.8   p95 81.7   p99 93.2   p99.9 95.7   max 96.1 ms");
-    assertThat(lines.get(lines.size() - 1)).endsWith("→ as planned").hasSizeLessThanOrEqualTo(80);
+  void showsThatTheTestWorksDuringTheWarmUp() {
+    List<String> lines = LiveBlock.lines(Examples.INFO, Examples.warmingUp(), UNICODE, 120);
+
+    assertThat(lines.getFirst()).contains("00:10 / 05:00  warm-up");
+    assertThat(lines.subList(1, lines.size()))
+        .containsExactly(
+            "load      2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute",
+            "now       412 users   1,000 requests/s  ██████████",
+            "latency   median 2.50 ms   p95 4.75 ms   p99 4.95 ms   max 5.00 ms",
+            "errors    none",
+            "threshold judged after the warm-up",
+            "drones    2 generating the load, using up to 61% CPU");
+  }
+
+  @Test
+  void showsPassedThresholdsOnlyIfNoneFailed() {
+    Progress failing = Examples.progress();
+    Progress passing =
+        ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
+
+    assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
+        .contains("threshold ✗ p99.9 < 200 ms (212 ms) since 00:41")
+        .noneMatch(line -> line.contains("✓"));
+    assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
+        .contains("threshold ✓ p99 < 250 ms (96 ms)");
   }
 
   @Test
@@ -102,8 +123,9 @@ class LiveBlockTest {
   @Test
   void showsWhyRunIsInvalid() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.crowded(), UNICODE, 120);
-    assertThat(lines).anyMatch(line -> line.endsWith("→ not as planned"));
-    assertThat(lines.get(lines.size() - 1)).startsWith("          ").endsWith("   +2 more");
+    assertThat(lines.get(lines.size() - 2))
+        .startsWith("          the machine that generated the load was too busy: ");
+    assertThat(lines.getLast()).endsWith("reduce the load; second reason; third reason");
   }
 
   @Test

@@ -24,15 +24,38 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s target=2000/s started=1998/s requests=1000/s err=25% failed_iterations=1000"
-                + " p50=20.8ms p95=81.7ms p99=93.2ms"
-                + " thresholds=1/3 drones=2/2 valid=yes");
+            "t=72s planned=2000/s started=1998/s requests=1000/s err=25% p50=20.8ms p95=81.7ms"
+                + " p99=93.2ms failed_iterations=1000 failed_thresholds=1");
+  }
+
+  @Test
+  void beginsWithTheLoad() {
+    List<String> lines = new ArrayList<>();
+    new ProgressLog(lines::add).started(Examples.INFO);
+
+    assertThat(lines)
+        .containsExactly(
+            "run=20261122-150000-7f3a plan=shop"
+                + " load=\"2,000 arrivals a second for 4 minutes, after a warm-up of 1 minute\"");
+  }
+
+  @Test
+  void showsThatTheTestWorksDuringTheWarmUp() {
+    assertThat(line(Examples.warmingUp()))
+        .startsWith("t=10s state=warm-up users=412 requests=1000/s err=0% p50=2.50ms ")
+        .doesNotContain("threshold", "drones");
+  }
+
+  @Test
+  void saysWhyTheLoadIsNotAsPlanned() {
+    assertThat(line(Examples.crowded()))
+        .contains(" note=\"the machine that generated the load was too busy: ");
   }
 
   @Test
   void showsUsersInsteadOfATargetRate() {
     assertThat(line(ProgressData.toBuilder(Examples.progress()).hasOnlyUsers(true).build()))
-        .containsPattern("^t=72s users=412 started=\\d+/s requests=");
+        .startsWith("t=72s users=412 requests=");
   }
 
   @Test
@@ -64,7 +87,8 @@ class ProgressLogTest {
   void showsNoErrorRateBeforeARequestHasEnded() {
     assertThat(
             line(ProgressData.toBuilder(at(10)).measured(StatsData.NONE).recent(List.of()).build()))
-        .contains(" err=- p50=- ");
+        .contains(" err=- ")
+        .doesNotContain("p50");
   }
 
   @Test
@@ -105,7 +129,7 @@ class ProgressLogTest {
   }
 
   @Test
-  void reportsUnknownValidityWithoutDroneData() {
+  void reportsLostDrones() {
     List<Progress.DroneStatus> silent =
         Examples.progress().drones().stream()
             .<Progress.DroneStatus>map(
@@ -114,7 +138,7 @@ class ProgressLogTest {
                         drone.name(), false, false, 0, drone.health(), OptionalLong.of(0)))
             .toList();
 
-    assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown note=\"no current data\"");
+    assertThat(line(at(10, silent))).endsWith(" lost_drones=2 note=\"no current data\"");
   }
 
   @Test
@@ -128,16 +152,16 @@ class ProgressLogTest {
                 new DroneStatusData("d2", true, true, 0, first.health(), OptionalLong.of(0))));
 
     assertThat(line(progress))
-        .startsWith("t=10s target=- started=- ")
-        .endsWith(" drones=1/2 valid=unknown note=\"no current data\"");
+        .startsWith("t=10s planned=- started=- ")
+        .endsWith(" late_drones=1 note=\"no current data\"");
     assertThat(
             LiveBlock.lines(
                 Examples.report().info(),
                 progress,
                 new TestConsole().console().screenCapabilities(),
                 120))
-        .anyMatch(line -> line.matches("load +no current data"))
-        .noneMatch(line -> line.contains("as planned"));
+        .anyMatch(line -> line.matches("now +no current data"))
+        .anyMatch(line -> line.contains("1 generating the load, 1 not reporting"));
   }
 
   private static String line(Progress progress) {

@@ -33,56 +33,53 @@ class SummaryTest {
   void ordersSectionsByImportance() {
     assertThat(text(UNICODE))
         .containsSubsequence(
-            "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
-            "threshold p99.9 < 200 ms failed",
-            "drones  0 of 1 complete  lag p99 0.99 ms  Orca's cpu max 61%, gc 0.3%  →"
-                + " data is missing",
-            "time   ",
+            "FAILED  shop",
+            "Load     2,000 arrivals a second for 4 minutes",
+            "Result   4,000 requests, 1,000 failed (25%)",
+            "Why      threshold p99.9 < 200 ms failed",
+            "Next     ",
+            "Command  orca run shop.jar --seed 42",
+            "Files    out/result.json",
+            "warnings",
+            "the clock of d1 was stepped",
+            "a file could not be written",
             "thresholds",
             "✗  p99.9 < 200 ms",
-            "212 ms  6% over the limit  first failed at 00:41",
-            "load",
-            "planned 144,300  started 144,000  finished 143,588  dropped 300",
-            "planned 2,004/s  started 2,000/s  succeeded 13.9/s (iterations, over 72.0 s of"
-                + " measured load)",
-            "latency in ms",
+            "was 212 ms  first failed at 00:41",
+            "requests (times of the successful ones)",
             "browse",
             "errors",
             "201  00:03-01:10  pay / card",
             "checks",
             "custom metrics",
             "orders  1,234",
-            "drones",
+            "validity",
+            "data is missing; 1 drone (Orca's load generator) sent the requests, using up to 61%"
+                + " CPU",
+            "iterations: started 144,000, interrupted 412, dropped by the in-flight limit 300",
             "incomplete data",
-            "warnings",
-            "the clock of d1 was stepped",
-            "a file could not be written",
             "why",
-            "because",
-            "files",
-            "out/result.json",
-            "next",
-            "orca run shop.jar --seed 42");
+            "because");
   }
 
   @Test
-  void repeatsTheVerdictAtTheEndOfATerminal() {
+  void putsTheVerdictLastOnlyOnATerminal() {
     TerminalCapabilities terminal = new TerminalCapabilities(true, false, true);
     String verdict = Console.styled(TextSummary.of(Examples.report()), terminal).brief();
 
     assertThat(verdict).startsWith("FAILED  shop");
-    assertThat(text(terminal)).startsWith(verdict).endsWith(verdict);
-    assertThat(text(UNICODE)).containsOnlyOnce("FAILED  shop");
+    assertThat(text(terminal))
+        .containsOnlyOnce("FAILED  shop")
+        .containsSubsequence("validity", "thresholds", verdict);
+    assertThat(text(UNICODE)).containsOnlyOnce("FAILED  shop").startsWith("FAILED  shop");
   }
 
   @Test
-  void showsTheTimesOfScenariosStepsAndIterations() {
+  void showsTheTimesOfScenariosAndRequests() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
-            " browse 2,000 27.8 0% 20.8 16.2 48.8 54.9 59.8 60.9 61.0",
-            " search 1,000 13.9 0% 30.5 30.5 54.9 58.0 60.4 61.0 61.0",
-            " (iterations) 1,000 13.9 0% 320 320 577 608 634 639 641",
-            " (iterations) 1,000 0 100% - - - - - - -");
+            " browse 2,000 27.8 0% 16.2 54.9 59.8 61.0",
+            " search 1,000 13.9 0% 30.5 58.0 60.4 61.0");
   }
 
   @Test
@@ -102,7 +99,7 @@ class SummaryTest {
   }
 
   @Test
-  void foldsPassedDefaultThresholdsIntoOneLine() {
+  void foldsPassedThresholdsIntoOneLineIfOneFailed() {
     RunReport report =
         RunReportData.toBuilder(Examples.report())
             .thresholds(
@@ -113,11 +110,8 @@ class SummaryTest {
                     threshold("slowdown < 2", Origin.DEFAULT, State.PASSED)))
             .build();
     assertThat(text(report, UNICODE))
-        .containsSubsequence(
-            "✓  p99 < 250 ms",
-            "✗  errorRate(scenario browse) < 5%",
-            "✓  2 default thresholds passed")
-        .doesNotContain("errorRate(scenario pay)", "slowdown");
+        .containsSubsequence("✗  errorRate(scenario browse) < 5%", "✓  3 other thresholds passed")
+        .doesNotContain("p99 < 250 ms", "errorRate(scenario pay)", "slowdown");
   }
 
   @Test
@@ -133,16 +127,16 @@ class SummaryTest {
   }
 
   @Test
-  void printsOnlyVerdictAndFilesWhenQuiet() {
+  void printsOnlyTheAnswerAndFilesWhenQuiet() {
     assertThat(
             TextSummary.of(Examples.report())
                 .files(List.of(Path.of("out/result.json")))
                 .brief()
                 .lines())
-        .containsExactly(
-            "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
-            "  threshold p99.9 < 200 ms failed",
-            "out/result.json");
+        .startsWith("FAILED  shop")
+        .contains("  Why      threshold p99.9 < 200 ms failed")
+        .doesNotContain("", "thresholds")
+        .endsWith("out/result.json");
   }
 
   @Test
