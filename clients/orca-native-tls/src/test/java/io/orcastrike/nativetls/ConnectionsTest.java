@@ -237,12 +237,21 @@ class ConnectionsTest extends BothProviders {
         };
     Duration patient = Duration.ofSeconds(100);
     try (TlsServer server = server(slow);
-        Http http = client(server).tlsTimeout(patient).firstByteTimeout(patient).open();
+        Http http =
+            client(server)
+                .connectTimeout(patient)
+                .tlsTimeout(patient)
+                .firstByteTimeout(patient)
+                .open();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Callable<String> user =
           () -> {
             try (FakeIteration it = new FakeIteration()) {
               return http.user(it).get("/").text();
+            } finally {
+              // Otherwise the others would hide this user's failure behind their timeouts.
+              connected.countDown();
+              asked.countDown();
             }
           };
       for (Future<String> answer : threads.invokeAll(Collections.nCopies(users, user))) {
