@@ -54,13 +54,12 @@ class FindTest {
         .startsWith("FOUND  slots  passes its thresholds up to 238/s, and fails at 260/s")
         .containsSubsequence(
             "passed at 238/s in 1 of 1 trials; failed at 260/s in 1 of 1 trials",
+            "Command  orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
+            "Files    found/report.html",
+            "capacity.json",
             "thresholds",
             "errorRate < 1%",
-            "trials, by load",
-            "files",
-            "  found/capacity.json",
-            "next",
-            "  orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s");
+            "trials, by load");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
     found.at("/capacity/trials").forEach(trials::add);
@@ -86,7 +85,9 @@ class FindTest {
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
     assertThat(trial.path("outcome").asText()).isEqualTo("FAILED");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
-    assertThat(trial.path("reason").asText()).startsWith("threshold failed: p95 was ");
+    assertThat(trial.path("reason").asText())
+        .startsWith("responses were too slow")
+        .contains("threshold failed: p95 was ");
   }
 
   @Test
@@ -123,7 +124,9 @@ class FindTest {
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
         .startsWith("NEVER PASSED  slots  fails its thresholds even at 10/s")
-        .contains("failed at 10/s in 1 of 1 trials, the minimum load of the search (threshold")
+        .containsPattern(
+            "failed at 10/s in 1 of 1 trials, the minimum load of the search \\(.*threshold failed:"
+                + " ")
         .doesNotContain("trials, by load");
   }
 

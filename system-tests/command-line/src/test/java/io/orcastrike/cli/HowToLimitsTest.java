@@ -41,7 +41,8 @@ class HowToLimitsTest {
       swarm.leads(SwarmTarget.JAR);
       swarm.leadRefused(1, "d1 refused: this drone may not run");
       swarm.leads(SOURCE, "--param", "url=https://shop.acme.com", "--scale", "20");
-      swarm.leadRefused(1, page.blocks("").get(2).lines().toList().get(1).strip());
+      String shown = page.blocks("").get(2);
+      swarm.leadRefused(1, shown.substring(shown.indexOf("d1 refused")).strip());
       swarm.leads("Undeclared.java");
       Files.writeString(folder.resolve("Undeclared.java"), Sources.once("Undeclared"));
       swarm.leadRefused(1, "declares no targets, but the drone restricts them");

@@ -40,7 +40,9 @@ class LeadTest {
       assertThat(serving.get()).as(drone.err()).isZero();
     }
     assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
-    assertThat(leader.out()).startsWith("PASSED").contains("planned 6  started 6  finished 6");
+    assertThat(leader.out())
+        .startsWith("PASSED")
+        .contains("6 iterations by 2 users", "6 requests, none failed");
     try (var sent = new ZipFile(folder.resolve("out/private/test.jar").toFile())) {
       assertThat(sent.getEntry("names.csv")).isNotNull();
       assertThat(sent.getEntry("admin.env")).isNull();

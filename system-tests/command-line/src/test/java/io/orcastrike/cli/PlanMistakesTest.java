@@ -2,6 +2,8 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Totals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,7 +180,9 @@ class PlanMistakesTest {
 
     write("", load, "it.row(untilUsedUp);", ".feed(untilUsedUp)");
     assertThat(run()).isZero();
-    assertThat(console.out()).contains("planned 10  started 10");
+    assertThat(ResultJson.read(folder.resolve("out/result.json")).totals())
+        .returns(10L, Totals::planned)
+        .returns(10L, Totals::started);
   }
 
   @Test

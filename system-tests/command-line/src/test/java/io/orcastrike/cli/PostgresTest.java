@@ -170,7 +170,7 @@ class PostgresTest {
       Comparison comparison = RunComparer.runs(before, after, CompareSettings.DEFAULT);
 
       assertThat(String.join(" ", comparison.reasons()))
-          .contains("select name from pets where owner = ? reads more");
+          .contains("\"select name from pets where owner = ?\" reads more");
       assertThat(after.statements().getFirst().tables().get("pets"))
           .isBetween(20_000L, 40_000L); // rows that were analyzed at once may count twice
     }
@@ -200,9 +200,9 @@ class PostgresTest {
           .returns(Optional.of(update), Finding::resource)
           .extracting(Finding::text)
           .asString()
-          .endsWith(
-              "the blocker was idle in a transaction after \"select name from pets where owner = ?"
-                  + " for update\"");
+          .startsWith(
+              "the holder of a database lock was idle in a transaction after \"select name from"
+                  + " pets where owner = ? for update\"\n");
     }
   }
 

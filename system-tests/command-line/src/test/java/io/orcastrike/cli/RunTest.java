@@ -31,12 +31,13 @@ class RunTest {
   void printsSummaryAndWritesFiles() throws Exception {
     run("run", "Small.java", "--drones", "2", "--out", "out", "--tag", "team=shop");
     assertThat(console.out())
-        .startsWith("PASSED  small  run ")
-        .contains("planned 6  started 6  finished 6  dropped 0")
-        .contains("out/result.json")
+        .startsWith("PASSED  small\n")
+        .contains("Load     6 iterations by 2 users", "Result   6 requests, none failed")
+        .contains("out/report.html", "and result.json")
         .contains("orca run Small.java --drones 2 --max-lag 10s --seed ");
     assertThat(console.err()).startsWith("run=");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
+    assertThat(result.at("/totals/planned").asInt()).isEqualTo(6);
     assertThat(result.at("/totals/succeeded").asInt()).isEqualTo(6);
     assertThat(result.at("/info/tags/team").asText()).isEqualTo("shop");
     assertThat(result.at("/info/lock/0/name").asText()).isEqualTo("Small.java");
@@ -85,10 +86,10 @@ class RunTest {
   void namesOutputFolderAfterRun() throws Exception {
     run("run", "Small.java", "--quiet");
     List<String> lines = console.out().lines().toList();
-    assertThat(lines).hasSize(5);
-    assertThat(lines.get(0)).startsWith("PASSED  small  run ");
-    assertThat(folder.resolve(lines.get(1))).exists();
-    assertThat(lines.get(1)).matches("orca-out/[0-9]{8}-[0-9]{6}-[0-9a-f]+/result.json");
+    List<String> files = lines.subList(lines.size() - 4, lines.size());
+    assertThat(lines).startsWith("PASSED  small").doesNotContain("");
+    assertThat(files).allSatisfy(file -> assertThat(folder.resolve(file)).exists());
+    assertThat(files.getFirst()).matches("orca-out/[0-9]{8}-[0-9]{6}-[0-9a-f]+/result.json");
     assertThat(console.err()).isEmpty();
   }
 
@@ -160,11 +161,10 @@ class RunTest {
         .isEqualTo("FAILED");
     assertThat(console.err().lines())
         .filteredOn(line -> line.startsWith("::error"))
-        .allMatch(line -> line.startsWith("::error title=Orca%3A small%3A FAILED::"))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("::errorRate < 50%25: 100%25"),
-            line ->
-                assertThat(line).contains("::errorRate(scenario greet, iterations)", "by default"));
+        .singleElement()
+        .asString()
+        .startsWith("::error title=Orca%3A small%3A FAILED::")
+        .contains("threshold failed: errorRate was 100%25 (limit 50%25)");
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");

@@ -1,9 +1,12 @@
 package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +33,9 @@ class SummaryFiguresTest {
     String out = runAgainstSlowStub(2);
 
     assertThat(out).startsWith("PASSED").containsOnlyOnce("one of Orca's own connections");
-    assertThat(out.lines().toList().get(1))
-        .contains("waiting for one of Orca's own connections", "sharedConnections");
+    assertThat(out.substring(0, out.indexOf("  Next ")))
+        .containsSubsequence(
+            "Warning", "waiting for one of Orca's own connections", "sharedConnections");
   }
 
   @Test
@@ -53,7 +57,11 @@ class SummaryFiguresTest {
         }
         """,
         "",
-        ".threshold(Metric.errorRate().step(\"pay\").below(0.8))");
+        // Users who do nothing but make these attempts also spend most of their time in failures.
+        """
+        .threshold(Metric.errorRate().step("pay").below(0.8))
+        .threshold(Metric.failedTime("buyers").atMost(1))
+        """);
 
     // 60 errors in 20 iterations, which made 80 calls.
     assertThat(console.out())
@@ -76,9 +84,15 @@ class SummaryFiguresTest {
         """,
         "it.step(\"pay\", () -> {});");
 
+    RunReport report = ResultJson.read(folder.resolve("out/result.json"));
+    assertThat(report.rates().seconds()).isCloseTo(2, within(0.005));
+    assertThat(
+            List.of(
+                report.rates().planned(),
+                report.rates().started(),
+                report.measured().iterations().throughput()))
+        .allSatisfy(rate -> assertThat(rate).hasValueCloseTo(10.0, within(0.05)));
     assertThat(console.out())
-        .contains(
-            "planned 10/s  started 10/s  succeeded 10/s (iterations, over 2.00 s of measured load)")
         .containsPattern("(?m)^ *buy +\\w* +20 +10\\.0 ")
         .containsPattern("(?m)^ *pay +\\w* +20 +10\\.0 ");
     assertThat(page().select("#steps tbody tr"))

@@ -57,7 +57,8 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("threshold failed: errorRate was 100% (limit 1% over 5 s or abort)");
+        .contains("threshold failed: errorRate was 100% (limit 1% over 5 s or abort)")
+        .contains("12 arrivals a second for 10 minutes", "but it ended early");
   }
 
   @Test

@@ -247,8 +247,8 @@ class LedgerRunTest {
         .map(Notice::toString)
         .containsExactly(
             "threshold has no data: lost(orders) (default limit 0); no write was acknowledged",
-            "errorRate(scenario buy) was 50% (default limit 5%): 60 of 120 requests failed, most"
-                + " often in scenario \"buy\": IOException: refused");
+            "scenario \"buy\" failed 60 of 60 times: IOException: refused; errorRate(scenario buy)"
+                + " was 50% (default limit 5%)");
   }
 
   @Test

@@ -64,13 +64,6 @@ class MistakesTest {
     return DebugRun.of(few(body)).results().getFirst().failure();
   }
 
-  /** Leaves out the warnings that depend on how busy the machine is. */
-  private static List<Notice> warningsOf(RunReport report) {
-    return report.warnings().stream()
-        .filter(warning -> !warning.text().matches(".*(CPU usage|garbage collection).*"))
-        .toList();
-  }
-
   @Test
   void failsIterationThatSendsNoneOfItsCalls() throws Exception {
     Scenario body = it -> it.step("around", () -> it.forClient().built("order"));
@@ -99,7 +92,7 @@ class MistakesTest {
     String text = unrecorded("a call without a step name, step \"order\"");
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
-        .isEqualTo(warningsOf(report))
+        .isEqualTo(report.warnings())
         .containsExactly(Notice.of(Notice.Kind.TEST, text));
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
@@ -169,7 +162,7 @@ class MistakesTest {
         "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
-        .isEqualTo(warningsOf(report))
+        .isEqualTo(report.warnings())
         .containsExactly(
             Notice.of(Notice.Kind.TEST, noStep),
             Notice.of(
@@ -297,7 +290,7 @@ class MistakesTest {
                   field.set(drone);
                 });
 
-    assertThat(warningsOf(script.run().start().await()))
+    assertThat(script.run().start().await().warnings())
         .singleElement()
         .asString()
         .contains("12 resources were opened during the load");

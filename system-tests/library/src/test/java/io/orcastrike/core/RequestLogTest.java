@@ -107,10 +107,14 @@ class RequestLogTest {
                     "open",
                     () -> {
                       throw new SocketException("Too many open files");
-                    }));
+                    }),
+            it -> {
+              it.step("ask", () -> {});
+              throw new SocketTimeoutException();
+            });
 
     RunReport report =
-        run(4, it -> bodies.get((int) it.number()).run(it)).requestLog(folder).start().await();
+        run(5, it -> bodies.get((int) it.number()).run(it)).requestLog(folder).start().await();
 
     assertThat(rows(report, 1))
         .map(row -> row.split(",", -1))
@@ -120,7 +124,9 @@ class RequestLogTest {
             "look,,true",
             "(not timed),,false",
             "wait,timeout,false",
-            "open,interrupted,false");
+            "open,interrupted,false",
+            "ask,,true",
+            "(not timed),timeout,false");
   }
 
   @Test

@@ -80,7 +80,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("the drones could not keep up")
+        .hasReason("iterations never started")
         .isBalanced();
     assertThat(report).planned().isEqualTo(24_000_000);
   }
@@ -100,7 +100,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("give the drones more CPU")
+        .hasReason("give Orca more free CPU")
         .isBalanced();
     assertThat(report.thresholds().getFirst())
         .extracting(ThresholdResult::expression, ThresholdResult::state)
@@ -123,11 +123,12 @@ class TrustTest {
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
         .hasReason("threshold undecided: p95")
-        .hasReason("generator lag could explain it");
+        .hasReason("ms could explain this");
     assertThat(report).isBalanced().started().isEqualTo(400);
-    assertThat(report.thresholds().getFirst())
-        .extracting(ThresholdResult::state, ThresholdResult::explanation)
-        .containsExactly(ThresholdResult.State.UNDECIDED, "generator lag could explain it");
+    ThresholdResult p95 = report.thresholds().getFirst();
+    assertThat(p95.state()).isEqualTo(ThresholdResult.State.UNDECIDED);
+    assertThat(p95.explanation())
+        .matches("the machine .* too busy, and its delays of up to [\\d,.]+ ms could explain this");
   }
 
   /** Wakes those who start arrivals 0.4 s late. */

@@ -282,13 +282,7 @@ class OracleTest {
         case "all requests" -> checkLine(output, line, all);
         case "" -> checkLine(output, line, within);
         case "(unnamed requests)" -> checkLine(output, line, within.where("label", Oracle.UNNAMED));
-        case "(iterations)" -> {}
-        default -> {
-          if (!DrawnPlan.GROUPS.contains(line.name())) {
-            checkLine(
-                output, line, within.where("group", line.group()).where("label", line.name()));
-          }
-        }
+        default -> checkLine(output, line, within.where("label", line.name()));
       }
     }
   }
@@ -300,6 +294,8 @@ class OracleTest {
     figures.put("errors", log.errorRate().map(rate -> rate.dividedBy(0.01)));
     figures.put("mean", log.mean());
     PERCENTS.forEach(percent -> figures.put(title(percent), log.percentile(percent)));
+    assertThat(line.cells()).containsKeys("count", "ok/s", "errors", "p50", "p95", "p99", "max");
+    figures.keySet().retainAll(line.cells().keySet()); // only the report has all columns
     figures.forEach(
         (column, expected) -> {
           Optional<BigDecimal> printed = line.number(column);

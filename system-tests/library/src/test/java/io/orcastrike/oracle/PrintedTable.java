@@ -16,10 +16,9 @@ final class PrintedTable {
   /**
    * A row of the table.
    *
-   * @param group the row that it is indented below, if that is a step
    * @param cells by the first word of the column's title
    */
-  record Line(String scenario, String group, String name, Map<String, String> cells) {
+  record Line(String scenario, String name, Map<String, String> cells) {
     Optional<BigDecimal> number(String column) {
       String digits = Objects.requireNonNull(cells.get(column), column).replaceAll("[^\\d.]", "");
       return digits.isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(digits));
@@ -29,36 +28,39 @@ final class PrintedTable {
   private PrintedTable() {}
 
   static List<Line> ofText(String text) {
-    List<List<String>> rows = new ArrayList<>();
-    String scenario = "";
-    for (String line :
+    return indented(
         text.lines()
             .dropWhile(each -> !each.contains(" ok/s "))
-            .takeWhile(each -> each.matches(".*\\S  +\\S+"))
-            .toList()) {
-      List<String> cells = new ArrayList<>(List.of(line.strip().split("  +")));
-      int depth = line.indexOf(cells.getFirst()) / 2 - 1;
-      String name = rows.isEmpty() ? "step" : cells.removeFirst();
-      boolean isScenario = rows.size() > 1 && depth == 0;
-      scenario = isScenario ? name : scenario;
-      cells.addAll(
-          0,
-          List.of(
-              scenario,
-              isScenario ? "" : WIDE_SPACE.repeat(rows.size() > 1 ? depth - 1 : 0) + name));
-      rows.add(cells);
-    }
-    return lines(rows);
+            .takeWhile(each -> each.matches(".*\\S  +\\S.*"))
+            .map(line -> line.replaceFirst("^ +count", "request  count"))
+            .map(line -> line.replaceFirst("^    ", WIDE_SPACE).trim())
+            .map(line -> List.of(line.split("  +")))
+            .toList());
   }
 
   static List<Line> ofMarkdown(String text) {
-    return lines(
+    return indented(
         text.lines()
-            .dropWhile(line -> !line.matches("\\| *scenario *\\| *step *\\| *count.*"))
+            .dropWhile(line -> !line.matches("\\| *request *\\| *count.*"))
             .takeWhile(line -> line.startsWith("|"))
             .filter(line -> !line.contains("--"))
             .map(line -> all("\\| *([^|]*?) *(?=\\|)", line.replaceAll("[\\\\`]", "")))
             .toList());
+  }
+
+  /** Takes the titles, the total, and then scenarios with their requests indented below them. */
+  private static List<Line> indented(List<List<String>> printed) {
+    List<List<String>> rows = new ArrayList<>();
+    String scenario = "";
+    for (List<String> row : printed) {
+      List<String> cells = new ArrayList<>(row);
+      String name = cells.removeFirst();
+      boolean isScenario = rows.size() > 1 && !name.startsWith(WIDE_SPACE);
+      scenario = isScenario ? name : scenario;
+      cells.addAll(0, List.of(scenario, isScenario ? "" : name.strip()));
+      rows.add(cells);
+    }
+    return lines(rows);
   }
 
   static List<Line> ofHtml(String text) {
@@ -77,20 +79,16 @@ final class PrintedTable {
         .toList();
   }
 
-  /** Takes the titles, and then rows that begin with a scenario and an indented step. */
+  /** Takes the titles, and then rows that begin with a scenario and a request. */
   private static List<Line> lines(List<List<String>> rows) {
     List<String> titles = rows.getFirst();
-    Map<Integer, String> lastByDepth = new HashMap<>();
     List<Line> lines = new ArrayList<>();
     for (List<String> row : rows.subList(1, rows.size())) {
       Map<String, String> cells = new HashMap<>();
       for (int i = 2; i < titles.size(); i++) {
         cells.put(titles.get(i).split(" ", -1)[0], row.get(i));
       }
-      String name = row.get(1).replace(WIDE_SPACE, "");
-      int depth = row.get(1).length() - name.length();
-      lastByDepth.put(depth, name);
-      lines.add(new Line(row.getFirst(), lastByDepth.getOrDefault(depth - 1, ""), name, cells));
+      lines.add(new Line(row.getFirst(), row.get(1), cells));
     }
     return lines;
   }

@@ -47,7 +47,9 @@ class BaselineTest {
   void savesRunWithoutRegression() throws Exception {
     check(run(1));
     assertThat(check(run(2))).isZero();
-    assertThat(console.out()).contains("NOISE  shop  run 002-").contains("baseline: saved to kept");
+    assertThat(console.out())
+        .containsSubsequence("NO CLEAR CHANGE", "After: run 002-")
+        .contains("baseline: saved to kept");
     assertThat(kept()).hasSize(2);
     assertThat(folder.resolve("files/comparison.json")).content().contains("\"NOISE\"");
   }
@@ -57,7 +59,7 @@ class BaselineTest {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out())
-        .contains("WORSE  shop  run 004-")
+        .containsSubsequence("WORSE than 3 earlier runs", "After: run 004-")
         .contains("run not saved to kept; to accept the change, run again with --baseline-accept");
     assertThat(kept()).hasSize(3);
   }
@@ -67,7 +69,7 @@ class BaselineTest {
     check(run(1));
 
     assertThat(check(run(2).slower(1.3))).isZero();
-    assertThat(console.out()).contains("; could not judge p95 of browse");
+    assertThat(console.out()).contains("could not judge p95 of browse");
   }
 
   @Test
@@ -77,7 +79,7 @@ class BaselineTest {
     assertThat(check(run(4).steps(2).slower(3))).isEqualTo(99);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .containsSubsequence("The test has changed: step", "step 1 is new", "`--baseline-accept`");
+        .containsSubsequence("`--baseline-accept`", "The test has changed: step", "step 1 is new");
   }
 
   @Test
@@ -88,7 +90,7 @@ class BaselineTest {
     assertThat(check(run(4).slower(3))).isZero();
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: shop: accepted, though worse than 3 earlier runs");
+        .startsWith("## ✅ Orca: accepted, though WORSE than 3 earlier runs");
   }
 
   @Test
@@ -115,11 +117,11 @@ class BaselineTest {
     assertThat(kept()).hasSize(3);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: shop: BETTER than 3 earlier runs");
+        .startsWith("## ✅ Orca: BETTER than 3 earlier runs");
     assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER than");
     assertThat(folder.resolve("files/report.html"))
         .content(UTF_8)
-        .contains("Compared with 3 earlier runs");
+        .contains("BETTER than 3 earlier runs");
   }
 
   @Test
@@ -244,7 +246,7 @@ class BaselineTest {
         .contains("warning: skipping a baseline run: invalid JSON")
         .contains("shop--0001.json")
         .contains("shop--0002.json");
-    assertThat(console.out()).contains("NOISE  shop  run 002-");
+    assertThat(console.out()).containsSubsequence("NO CLEAR CHANGE", "After: run 002-");
   }
 
   @Test
@@ -260,7 +262,7 @@ class BaselineTest {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("WORSE  shop").contains("baseline: run not saved");
+    assertThat(console.err()).contains("WORSE than").contains("baseline: run not saved");
   }
 
   @Test
@@ -268,11 +270,9 @@ class BaselineTest {
     output.quiet = true;
     learn(run -> run);
     check(run(4).slower(3));
-    assertThat(console.out().lines())
-        .hasSize(3)
-        .last()
-        .asString()
-        .startsWith("WORSE  shop  run 004-");
+    assertThat(console.out())
+        .contains("WORSE than 3 earlier runs", "browse is slower")
+        .doesNotContain("notes", "baseline:");
   }
 
   @Test
@@ -285,7 +285,7 @@ class BaselineTest {
         .contains("this run is the first");
     assertThat(kept()).singleElement().asString().startsWith("small--");
     assertThat(console.run(command)).isZero();
-    assertThat(console.out()).contains("NOISE  small").contains("saved to kept");
+    assertThat(console.out()).contains("NO CLEAR CHANGE").contains("saved to kept");
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
     assertThat(folder.resolve("out/history.html")).content().contains("2 runs");
   }

@@ -38,29 +38,30 @@ class CompareCommandTest {
   void exitsWith99AndShowsRegression() {
     assertThat(console.run("compare", "a", "slow/result.json")).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("WORSE  shop  run 000-")
+        .startsWith("WORSE than the earlier run")
         .containsSubsequence(
-            "browse is slower: p",
             "browse / step 0 is slower: p",
-            "too few runs",
-            "latency in ms        p50 before  after  p95 before  after",
-            "smallest detectable changes: errors ",
+            "browse is slower: p",
             "setup differences",
-            "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb")
+            "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb",
+            "would not have been noticed",
+            "too few runs",
+            "Before: run 000-")
         .isASCII();
     assertThat(console.out().lines())
-        .anyMatch(line -> line.matches("  browse +20\\.\\d +2\\d\\.\\d +4\\d\\.\\d +5\\d\\.\\d"));
+        .anyMatch(
+            line -> line.matches(" +browse is slower: p95 from 4\\d\\.\\d ms to 5\\d\\.\\d ms"));
     assertThat(console.err()).isEmpty();
   }
 
   @Test
   void exitsWith0ForNoiseOrImprovement() {
     assertThat(console.run("compare", "a", "same")).isZero();
-    assertThat(console.out()).startsWith("NOISE  shop");
+    assertThat(console.out()).startsWith("NO CLEAR CHANGE");
     console = console.again();
     assertThat(console.run("compare", "a", "fast")).isZero();
     assertThat(console.out())
-        .startsWith("BETTER  shop")
+        .startsWith("BETTER than")
         .contains("scenario or step  -       browse / step 1");
   }
 
@@ -68,8 +69,7 @@ class CompareCommandTest {
   void exitsWith98ForInvalidRun() {
     assertThat(console.run("compare", "a", "bad")).isEqualTo(98);
     assertThat(console.out())
-        .startsWith("NOT COMPARABLE  shop")
-        .containsPattern("browse +20\\.\\d")
+        .startsWith("NOT COMPARABLE with the earlier run: PASSED -> INVALID")
         .contains(" was INVALID: so it came");
   }
 
@@ -100,8 +100,7 @@ class CompareCommandTest {
     assertThat(json.at("/outcome").asText()).isEqualTo("WORSE");
     assertThat(json.at("/exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/before/runId").asText()).startsWith("000-");
-    assertThat(json.at("/reasons/0").asText()).startsWith("browse is slower: p");
-    assertThat(json.at("/smallest").asText()).contains("p95 ");
+    assertThat(json.at("/reasons/0").asText()).startsWith("browse / step 0 is slower: p");
     assertThat(json.at("/changes")).hasSize(15);
     assertThat(json.at("/changes/2/figure").asText()).isEqualTo("p50");
     assertThat(json.at("/changes/2/kind").asText()).isEqualTo("LATENCY");
@@ -133,10 +132,10 @@ class CompareCommandTest {
     assertThat(console.run("compare", "main", "change", "--out", "new/summary.md")).isEqualTo(99);
 
     assertThat(console.out())
-        .contains("WORSE  shop  4 runs against 4 runs")
+        .contains("WORSE than 4 earlier runs", "After: 4 runs")
         .doesNotContain("too few runs");
     assertThat(Files.readString(folder.resolve("new/summary.md")))
-        .startsWith("## ❌ Orca: shop: WORSE than 4 earlier runs");
+        .startsWith("## ❌ Orca: WORSE than 4 earlier runs");
   }
 
   @Test
