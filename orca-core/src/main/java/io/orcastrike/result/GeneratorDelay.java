@@ -68,7 +68,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
       if (own > MAX_SILENT_MICROS && own > p95 / 10) {
         return Optional.of(
             ("the machine that generated the load was busy, so the p95 of \"%s\" (%s ms) may be up"
-                 + " to %s ms too high; for exact times, give Orca more free CPU")
+                    + " to %s ms too high; for exact times, give Orca more free CPU")
                 .formatted(scenario.name(), Formats.millis(p95), Formats.millis(own)));
       }
     }

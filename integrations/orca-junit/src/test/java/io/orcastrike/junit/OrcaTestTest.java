@@ -94,7 +94,7 @@ class OrcaTestTest {
     }
 
     assertThat(printed.toString(UTF_8))
-        .contains("PASSED  shop", "30 iterations by ", "30 requests, none failed")
+        .contains("PASSED  shop", "30 iterations by ", "30 requests, no errors")
         .contains("report: " + published.getFirst().get("orca.report"));
     Path folder = reports.resolve(Examples.Good.class.getName());
     assertThat(published)

@@ -42,7 +42,7 @@ class LeadTest {
     assertThat(leader.err().lines()).contains("files that travel with the test: names.csv");
     assertThat(leader.out())
         .startsWith("PASSED")
-        .contains("6 iterations by 2 users", "6 requests, none failed");
+        .contains("6 iterations by 2 users", "6 requests, no errors");
     try (var sent = new ZipFile(folder.resolve("out/private/test.jar").toFile())) {
       assertThat(sent.getEntry("names.csv")).isNotNull();
       assertThat(sent.getEntry("admin.env")).isNull();

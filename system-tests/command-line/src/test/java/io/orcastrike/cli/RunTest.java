@@ -32,7 +32,7 @@ class RunTest {
     run("run", "Small.java", "--drones", "2", "--out", "out", "--tag", "team=shop");
     assertThat(console.out())
         .startsWith("PASSED  small\n")
-        .contains("Load     6 iterations by 2 users", "Result   6 requests, none failed")
+        .contains("Load     6 iterations by 2 users", "Result   6 requests, no errors")
         .contains("out/report.html", "and result.json")
         .contains("orca run Small.java --drones 2 --max-lag 10s --seed ");
     assertThat(console.err()).startsWith("run=");

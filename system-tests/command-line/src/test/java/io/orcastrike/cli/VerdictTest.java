@@ -58,7 +58,7 @@ class VerdictTest {
     assertThat(console.out())
         .startsWith("FAILED")
         .contains("threshold failed: errorRate was 100% (limit 1% over 5 s or abort)")
-        .contains("12 arrivals a second for 10 minutes", "but it ended early");
+        .contains("12 arrivals (new visitors) a second for 10 minutes", "but it ended early");
   }
 
   @Test

@@ -150,7 +150,7 @@ final class ChangeDetector {
     if (!isSameLoad || !isAligned) {
       omit(
           "The throughput of %s was not compared: ",
-          isAligned ? "the load differs" : timing, scenario);
+          isAligned ? "the load or a parameter differs" : timing, scenario);
     }
     if (!steps(scenario).isEmpty() && (hasOtherSteps || !isAligned)) {
       omit(

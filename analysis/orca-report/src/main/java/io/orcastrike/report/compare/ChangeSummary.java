@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Describes the changes in plain words. */
 final class ChangeSummary {
@@ -29,7 +30,7 @@ final class ChangeSummary {
   /** Implements {@link Comparison#largestChanges}. */
   static List<Change> largest(List<Change> changes) {
     Map<List<?>, Change> found = new LinkedHashMap<>();
-    Map<List<?>, Integer> narrowest = new HashMap<>();
+    Predicate<Change> isRepetition = repetitions(changes);
     for (Change change : changes) {
       if (change.outcome() != Outcome.NOISE) {
         String figure = change.kind() == Change.Kind.LATENCY ? "" : change.figure();
@@ -37,17 +38,23 @@ final class ChangeSummary {
             List.of(change.key(), figure, change.outcome()),
             change,
             (first, next) -> next.figure().equals(ChangeDetector.HEADLINE) ? next : first);
-        narrowest.merge(topic(change), breadth(change), Math::min);
       }
     }
     return found.values().stream()
         .sorted(
             Comparator.comparing((Change change) -> change.outcome() == Outcome.BETTER)
-                .thenComparing(change -> breadth(change) > narrowest.getOrDefault(topic(change), 0))
+                .thenComparing(isRepetition::test)
                 .thenComparingInt(change -> KINDS.indexOf(change.kind()))
                 .thenComparingInt(ChangeSummary::breadth)
                 .thenComparingDouble(change -> -Math.abs(change.after() - change.before())))
         .toList();
+  }
+
+  /** Selects the changes that a narrower part of their scenario already shows. */
+  private static Predicate<Change> repetitions(List<Change> changes) {
+    Map<List<?>, Integer> narrowest = new HashMap<>();
+    changes.forEach(change -> narrowest.merge(topic(change), breadth(change), Math::min));
+    return change -> breadth(change) > narrowest.getOrDefault(topic(change), 0);
   }
 
   /** A step is part of a scenario's requests, which are part of its iterations. */
@@ -67,6 +74,7 @@ final class ChangeSummary {
     return largest(changes).stream()
         .limit(Comparison.DESCRIBED_CHANGES)
         .filter(change -> change.outcome() == way)
+        .filter(repetitions(changes).negate())
         .map(change -> subject(change) + ": " + amount(change))
         .toList();
   }

@@ -2,7 +2,7 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.report.internal.format.Answer;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;

@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.ComparisonTables.Row;

@@ -2,9 +2,9 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.Lanes;
-import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
@@ -80,7 +80,7 @@ final class HeaderSection {
     }
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
     html.begin("section", "class", "answer doubtful", "id", "findings");
-    html.element("h2", "What stood out in the target?", "class", "asked");
+    html.element("h2", "Findings: what stood out in the target?", "class", "asked");
     html.begin("ol");
     for (Finding finding : report.findings()) {
       List<String> lines = List.of(finding.text().split("\n", -1));

@@ -44,7 +44,7 @@ final class ThresholdSection {
     html.element("code", threshold.expression()).end();
     html.begin("p", "class", "observed").element("strong", threshold.observedText());
     if (threshold.observed().isPresent()) {
-      html.text(" " + judged.state() + (threshold.marginText().isEmpty() ? "" : ", "));
+      html.text(" · threshold " + judged.state() + (threshold.marginText().isEmpty() ? "" : ", "));
       html.text(threshold.marginText());
     }
     html.end();

@@ -27,6 +27,9 @@ final class ValiditySummary {
     if (!report.drones().isEmpty()) {
       html.element("p", RunTables.generators(report.drones()) + ".");
     }
+    if (tone == StatusStyle.BAD) {
+      html.element("p", "The verdict above says why, and whether the run still counts.");
+    }
     TextList.write(
         html,
         report.otherWarnings().stream()

@@ -96,8 +96,9 @@ class SteadyRunTest {
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
-        .isEqualTo(
-            "scenario \"scenario\" failed 50 of 100 times: required: every other;"
+        .startsWith("scenario \"scenario\" (SteadyRunTest.java:")
+        .endsWith(
+            ") failed 50 of 100 times: required: every other;"
                 + " threshold failed: errorRate was 50% (limit 10%)");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);

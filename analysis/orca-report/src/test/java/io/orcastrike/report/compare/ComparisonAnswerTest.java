@@ -68,7 +68,7 @@ class ComparisonAnswerTest {
   @Test
   void suggestsProbesIfTheTargetIsSlower() {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
-        .allMatch(output -> output.contains("the time, run again with --jvm and --database"));
+        .allMatch(output -> output.contains("waiting for, run again with --jvm and --database"));
   }
 
   private static List<String> outputs(RunReport before, RunReport after) {

@@ -48,7 +48,7 @@ class SummaryMarkdownTest {
             """
             ## ❌ Orca: shop: FAILED
 
-            The service did not stay within the thresholds (the limits on time and errors).
+            The run broke its thresholds (limits, such as on time and errors).
 
             - **Load:** 10 users for 20 seconds\\
               sent to shop\\

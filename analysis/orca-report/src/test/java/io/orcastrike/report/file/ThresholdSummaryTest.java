@@ -93,7 +93,7 @@ class ThresholdSummaryTest {
             text ->
                 assertThat(text)
                     .contains("The plan has no thresholds")
-                    .doesNotContain("stayed within"));
+                    .doesNotContain("kept its thresholds"));
     assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("threshold");
   }
 

@@ -22,6 +22,7 @@ class LiveSectionsTest {
     Progress warmingUp =
         ProgressData.toBuilder(SampleReports.progress(report, 4))
             .rates(RatesDataBuilder.builder().warmUpEnd(OptionalDouble.of(10)).build())
+            .isWarmingUp(true)
             .measured(StatsData.NONE)
             .thresholds(
                 MadeUpRun.of(10).thresholds().stream()

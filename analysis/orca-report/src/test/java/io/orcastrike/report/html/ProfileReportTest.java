@@ -96,7 +96,7 @@ class ProfileReportTest {
             TextSummary.of(REPORT).text().lines().map(line -> line.strip().replaceAll(" +", " ")))
         .containsSequence(
             "Places with the most threads in shop:9010",
-            "place activity held up by when slow when fast",
+            "place activity held up by threads when slow threads when fast",
             "Orders.place (line 40) waiting for a connection Billing.reserve (line 88) 23 0",
             "Billing.reserve (line 88) waiting for PostgreSQL 9.5 0.35",
             "Mail.send (line 7) in <mail> running 2 2",

@@ -92,7 +92,7 @@ class ReportPageTest {
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
-        .contains("FAILED", "The service did not stay within the thresholds")
+        .contains("FAILED", "The run broke its thresholds")
         .contains("threshold p99(scenario browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * always gets the same sentence, whichever threshold it broke, so that it can be told once.
  */
 final class ErrorCauses {
-  private static final int MAX_MESSAGE_LENGTH = 120;
+  private static final int MAX_MESSAGE_LENGTH = 240;
   private static final int FIRST_ERROR_STATUS = 400;
 
   /**
@@ -103,7 +103,9 @@ final class ErrorCauses {
               .mapToLong(Stats::failed)
               .sum();
       long count = Math.max(failed, scenario.iterations().count());
-      return new Failing(key, Selection.name(key.scenario(), ""), failed, count, cause, hasOthers);
+      String place = key.place().isEmpty() ? "" : " (%s)".formatted(key.place());
+      return new Failing(
+          key, Selection.name(key.scenario(), "") + place, failed, count, cause, hasOthers);
     }
     Stats step = scenario.step(key.step());
     boolean isUnique = step.count() == run.step(key.step()).count();

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -87,10 +86,7 @@ final class Faults {
         .distinct()
         .forEach(details::add);
     return new Notice(
-        Notice.Kind.THRESHOLD,
-        told.getFirst().expression(),
-        cause.equals(SLOW) ? SLOW + onset(told) : cause,
-        String.join("; ", details));
+        Notice.Kind.THRESHOLD, told.getFirst().expression(), cause, String.join("; ", details));
   }
 
   private static String failed(List<ThresholdResult> thresholds) {
@@ -103,20 +99,6 @@ final class Faults {
                 ", ",
                 thresholds.size() == 1 ? "threshold failed: " : "thresholds failed: ",
                 more > 0 ? " and %s more".formatted(more) : ""));
-  }
-
-  private static String onset(List<ThresholdResult> thresholds) {
-    return thresholds.stream()
-        .filter(each -> each.firstBreach().isPresent())
-        .min(Comparator.comparingLong(each -> each.firstBreach().getAsLong()))
-        .map(
-            first ->
-                ", first at "
-                    + Formats.clock(first.firstBreach().getAsLong())
-                    + (first.loadAtBreach().isEmpty()
-                        ? ""
-                        : " under a load of " + first.loadAtBreach()))
-        .orElse("");
   }
 
   /** Returns a text such as {@code threshold failed: p95 was 230 ms (limit 200 ms)}. */

@@ -146,13 +146,19 @@ public record Measurements(
             .toList();
     double rate =
         running.stream().filter(Schedule::hasDueTimes).mapToDouble(each -> each.targetAt(at)).sum();
-    long ran = running.stream().allMatch(Schedule::hasDueTimes) ? 0 : users.applyAsLong((long) at);
+    // The drones count arrivals among their users, so beside arrivals only the plan tells.
+    double planned =
+        running.stream()
+            .filter(each -> !each.hasDueTimes())
+            .mapToDouble(each -> each.targetAt(at))
+            .sum();
+    long ran = rate > 0 || planned == 0 ? Math.round(planned) : users.applyAsLong((long) at);
     List<String> parts = new ArrayList<>();
     if (rate > 0) {
       parts.add(Formats.number(rate, 2) + "/s");
     }
     if (ran > 0) {
-      parts.add(Formats.plural(ran, "user") + (rate > 0 ? ", including arrivals" : ""));
+      parts.add(Formats.plural(ran, "user"));
     }
     return String.join(" and ", parts);
   }

@@ -107,7 +107,7 @@ class FaultsTest {
     assertThat(run.reasons())
         .singleElement()
         .asString()
-        .startsWith("responses were too slow, first at 00:01")
+        .startsWith("responses were too slow")
         .endsWith(
             "; thresholds failed: p95 was 200 ms (limit 100 ms), p99 was 200 ms (limit 150 ms);"
                 + " \"pay\" had the highest p95, 200 ms");

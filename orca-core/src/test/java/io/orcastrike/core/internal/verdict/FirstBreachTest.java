@@ -131,7 +131,7 @@ class FirstBreachTest {
                 .seconds(9, s -> SLOW.apply(s).users(64))
                 .result()
                 .loadAtBreach())
-        .isEqualTo("81/s and 64 users, including arrivals");
+        .isEqualTo("81/s and 40 users");
     assertThat(new ScriptedRun(plan, 1).seconds(102, GOOD).seconds(9, SLOW).result().loadAtBreach())
         .isEqualTo("199/s");
   }

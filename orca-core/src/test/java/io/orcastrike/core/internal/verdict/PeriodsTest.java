@@ -83,7 +83,7 @@ class PeriodsTest {
     assertThat(run.result().firstBreach()).hasValue(11);
     assertThat(run.reasons())
         .containsExactly(
-            "responses were too slow, first at 00:11 under a load of 100/s; threshold"
+            "responses were too slow; threshold"
                 + " failed: p95 was 500 ms (limit 100 ms from 10 s until 20 s)");
   }
 

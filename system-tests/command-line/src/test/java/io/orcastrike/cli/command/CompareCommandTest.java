@@ -41,7 +41,6 @@ class CompareCommandTest {
         .startsWith("WORSE than the earlier run")
         .containsSubsequence(
             "browse / step 0 is slower: p",
-            "browse is slower: p",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb",
             "would not have been noticed",
@@ -50,7 +49,9 @@ class CompareCommandTest {
         .isASCII();
     assertThat(console.out().lines())
         .anyMatch(
-            line -> line.matches(" +browse is slower: p95 from 4\\d\\.\\d ms to 5\\d\\.\\d ms"));
+            line ->
+                line.matches(
+                    " +Why +browse / step 0 is slower: p95 from 4\\d\\.\\d ms to 5\\d\\.\\d ms"));
     assertThat(console.err()).isEmpty();
   }
 

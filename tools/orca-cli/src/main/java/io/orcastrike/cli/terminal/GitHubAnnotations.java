@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.format.Answer;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;

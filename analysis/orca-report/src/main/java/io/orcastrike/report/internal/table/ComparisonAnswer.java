@@ -1,13 +1,15 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.internal.format.Answer;
-import io.orcastrike.report.internal.format.Answer.Part;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.table.Answer.Part;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,11 +58,29 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
             new Part("Test", List.of(after.info().plan())),
             new Part("Load", load),
             new Part("Why", comparison.reasons()),
-            new Part(
-                "Warning", unjudged.isEmpty() ? List.of() : List.of("could not judge " + unjudged)),
+            new Part("Warning", unjudged.isEmpty() ? List.of() : unsure(unjudged)),
             new Part("Next", next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
+  }
+
+  /** Says what could not be judged, with the time that rose most if it more than doubled. */
+  private List<String> unsure(String unjudged) {
+    Stream<String> rise =
+        comparison.changes().stream()
+            .filter(each -> each.kind() == Comparison.Change.Kind.LATENCY)
+            .filter(each -> each.outcome() == Outcome.NOISE && each.after() > 2 * each.before())
+            .max(Comparator.comparingDouble(each -> each.after() - each.before()))
+            .stream()
+            .map(
+                each ->
+                    "%s may be slower: %s rose from %s ms to %s ms"
+                        .formatted(
+                            Subjects.name(each.key()),
+                            each.figure(),
+                            Formats.threeDigits(each.before()),
+                            Formats.threeDigits(each.after())));
+    return Stream.concat(rise, Stream.of("could not judge " + unjudged)).toList();
   }
 
   private List<String> next() {

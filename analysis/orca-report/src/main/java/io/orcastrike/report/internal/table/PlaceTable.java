@@ -29,9 +29,9 @@ public record PlaceTable(Profile profile) {
     if (profile.places().stream().anyMatch(at -> at.holder().isPresent())) {
       table.text("held up by", at -> at.holder().orElse(""));
     }
-    table.number("when slow", Place::slowThreads, threads -> Formats.number(threads, 2));
+    table.number("threads when slow", Place::slowThreads, threads -> Formats.number(threads, 2));
     if (profile.fastDumps() > 0) {
-      table.number("when fast", Place::fastThreads, threads -> Formats.number(threads, 2));
+      table.number("threads when fast", Place::fastThreads, threads -> Formats.number(threads, 2));
     }
     return table;
   }

@@ -6,7 +6,7 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.LowestFailure;
-import io.orcastrike.report.internal.format.Answer;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;

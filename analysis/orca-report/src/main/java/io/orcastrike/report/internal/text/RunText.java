@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.Answer;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
@@ -68,7 +68,9 @@ public record RunText(RunReport report) implements Summary {
   private List<String> thresholds(TerminalCapabilities capabilities) {
     TextTable table = new TextTable(capabilities, "", "", "", "").left(0, 1, 3);
     ThresholdList thresholds = new ThresholdList(report.thresholds());
-    List<ThresholdResult> shown = thresholds.shown();
+    List<ThresholdResult> shown = new ArrayList<>(thresholds.shown());
+    List<ThresholdResult> following = shown.stream().filter(this::followsFromAnother).toList();
+    shown.removeAll(following);
     for (ThresholdResult threshold : shown.stream().limit(MAX_THRESHOLDS).toList()) {
       ThresholdMark mark = new ThresholdMark(threshold);
       table.row(
@@ -86,11 +88,33 @@ public record RunText(RunReport report) implements Summary {
       table.row(
           TextStyle.PLAIN, "and %s more in result.json".formatted(shown.size() - MAX_THRESHOLDS));
     }
-    if (!thresholds.folded().isEmpty()) {
-      ThresholdMark mark = new ThresholdMark(thresholds.folded().getFirst());
-      table.row(style(mark), mark.mark(capabilities), thresholds.foldedText(), "", "");
-    }
+    String failed = Formats.plural(following.size(), "default threshold");
+    addCount(table, following, failed + " failed for the same cause", capabilities);
+    addCount(table, thresholds.folded(), thresholds.foldedText(), capabilities);
     return table.lines();
+  }
+
+  /** Tells whether a default failed for a cause that the answer gives with another threshold. */
+  private boolean followsFromAnother(ThresholdResult threshold) {
+    return threshold.origin() == ThresholdResult.Origin.DEFAULT
+        && threshold.state() == ThresholdResult.State.FAILED
+        && report.reasons().stream()
+            .anyMatch(
+                reason ->
+                    reason.text().equals(threshold.explanation())
+                        && !reason.subject().equals(threshold.expression()));
+  }
+
+  /** Adds one row for thresholds of the same state, if there are any. */
+  private void addCount(
+      TextTable table,
+      List<ThresholdResult> alike,
+      String text,
+      TerminalCapabilities capabilities) {
+    if (!alike.isEmpty()) {
+      ThresholdMark mark = new ThresholdMark(alike.getFirst());
+      table.row(style(mark), mark.mark(capabilities), text, "", "");
+    }
   }
 
   private TextStyle style(ThresholdMark mark) {

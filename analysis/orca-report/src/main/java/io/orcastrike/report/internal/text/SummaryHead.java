@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.report.internal.format.Answer;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Answer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,13 +43,14 @@ final class SummaryHead {
         : List.of(TerminalText.harmless(text));
   }
 
-  /** Returns one line per text, up to a limit. */
+  /** Returns the first texts, each on lines of its own. */
   static List<String> texts(
       List<String> texts, TextStyle paint, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
     texts.stream()
         .limit(MAX_TEXTS)
-        .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), capabilities)));
+        .flatMap(text -> wrapped(text, capabilities).stream())
+        .forEach(line -> lines.add("  " + paint.on(line, capabilities)));
     if (texts.size() > MAX_TEXTS) {
       lines.add("  and %s more in result.json".formatted(texts.size() - MAX_TEXTS));
     }

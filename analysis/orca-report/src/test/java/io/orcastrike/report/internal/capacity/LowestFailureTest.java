@@ -53,7 +53,7 @@ class LowestFailureTest {
     new CapacityText(result, Optional.empty(), List.of()).addDetails(page, List.of());
 
     assertThat(page.text().lines())
-        .containsSequence("why 220/s failed (trial 2)", "  target  <pool>", "");
+        .containsSequence("why 220/s failed (trial 2)", "  Seen     <pool>", "");
     assertThat(ReportPage.of(SampleReports.passed()).capacity(capacity).html())
         .containsSubsequence("Why 220/s failed (trial 2)", "&lt;pool&gt;");
   }

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.report.internal.table;
 
 import static io.orcastrike.report.internal.table.Nodes.request;
 import static io.orcastrike.report.internal.table.Nodes.run;
@@ -48,7 +48,8 @@ class AnswerTest {
   private static final String PAY = "\"pay\" failed 15 of 15 times with status 500";
   private static final String SLOW = "responses were too slow";
   private static final String SEE_THE_LOG = "Look for these errors in the service's log.";
-  private static final String ENDED_EARLY = "but it ended early, at 00:20";
+  private static final String ENDED_EARLY =
+      "but it ended early, at 00:20, so the rest of that load was not tested";
 
   private static final TargetMetric METRIC =
       new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
@@ -64,7 +65,7 @@ class AnswerTest {
                     .as(name)
                     .containsSubsequence(
                         "FAILED",
-                        "The service did not stay within the thresholds",
+                        "The run broke its thresholds",
                         LOAD,
                         "65 requests, 15 failed (23%); 95% of the successful ones took at most 1.00"
                             + " ms (p95)",
@@ -78,10 +79,7 @@ class AnswerTest {
 
   @Test
   void suggestsACapacitySearchAfterAPass() {
-    assertThat(next(passed()))
-        .singleElement()
-        .asString()
-        .contains("Nothing needs fixing", "orca find");
+    assertThat(next(passed())).singleElement().asString().contains("orca find");
   }
 
   @Test
@@ -145,7 +143,7 @@ class AnswerTest {
                 .build()));
     assertThat(part(probed, "Finding"))
         .containsExactly("Mail.send held a lock", "while p95 was above 1 s");
-    assertThat(next(probed)).singleElement().asString().startsWith("Show the finding");
+    assertThat(next(probed)).singleElement().asString().startsWith("Start with the first finding");
   }
 
   @Test
@@ -319,7 +317,8 @@ class AnswerTest {
   }
 
   private static List<ErrorGroup> errors(int status) {
-    ErrorKey key = new ErrorKey("buy", "pay", "java.net.ConnectException", status, "");
+    String type = status == 0 ? "java.net.ConnectException" : "java.io.IOException";
+    ErrorKey key = new ErrorKey("buy", "pay", type, status, "");
     return List.of(new ErrorGroupData(key, 15, 1, 9, List.of("no payment"), ""));
   }
 

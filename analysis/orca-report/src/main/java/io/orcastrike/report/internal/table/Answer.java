@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.report.internal.table;
 
 import static io.orcastrike.api.Threshold.Kind.DROPPED;
 import static io.orcastrike.api.Threshold.Kind.ERROR_RATE;
@@ -18,6 +18,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -64,10 +65,10 @@ public record Answer(RunReport report) {
           own == 0
               ? "The plan has no thresholds (limits on time and errors); Orca's default ones"
                   + " passed."
-              : "The service stayed within the plan's thresholds (its limits on time and errors).";
+              : "The run kept its thresholds (limits, such as on time and errors).";
       case FAILED ->
           hasFailed(any -> true)
-              ? "The service did not stay within the thresholds (the limits on time and errors)."
+              ? "The run broke its thresholds (limits, such as on time and errors)."
               : "The run did not show that the service works.";
       case INVALID ->
           "Orca could not generate this load properly, so the service cannot be judged.";
@@ -88,7 +89,7 @@ public record Answer(RunReport report) {
     List<Part> parts = new ArrayList<>();
     parts.add(new Part("Load", load()));
     parts.add(new Part("Result", result()));
-    parts.addAll(notices("Why", each -> !report.warnings().contains(each)));
+    parts.addAll(notices("Why", this::isCause));
     parts.addAll(warnings());
     report.findings().forEach(each -> parts.add(new Part(FINDING, each.text().lines().toList())));
     parts.add(new Part("Next", next()));
@@ -98,7 +99,14 @@ public record Answer(RunReport report) {
 
   /** Returns the warnings that belong beside the verdict. */
   public List<Part> warnings() {
-    return notices("Warning", report.warnings()::contains);
+    return notices("Warning", each -> !isCause(each));
+  }
+
+  /** If thresholds failed a run, solving Orca's own problems would not make it pass. */
+  private boolean isCause(Notice reason) {
+    boolean isDecided = report.verdict() == Verdict.FAILED && hasFailed(any -> true);
+    return !report.warnings().contains(reason)
+        && !(isDecided && Set.of(Notice.Kind.DRONE, Notice.Kind.TARGET).contains(reason.kind()));
   }
 
   /** Returns the whole answer as plain lines. */
@@ -116,7 +124,9 @@ public record Answer(RunReport report) {
       parts.add(
           new Part(
               label,
-              Stream.of(each.text(), each.explanation()).filter(text -> !text.isEmpty()).toList()));
+              Stream.of(each.text(), each.explanation() + onset(each))
+                  .filter(text -> !text.isEmpty())
+                  .toList()));
     }
     if (all.size() > MAX_NOTICES) {
       parts.add(
@@ -124,6 +134,17 @@ public record Answer(RunReport report) {
               label, List.of("and %s more in result.json".formatted(all.size() - MAX_NOTICES))));
     }
     return parts;
+  }
+
+  /** Says when, and under what load, the threshold of a reason first failed. */
+  private String onset(Notice reason) {
+    return report.thresholds().stream()
+        .filter(each -> reason.isAbout(Notice.Kind.THRESHOLD, each.expression()))
+        .map(each -> new ThresholdRow(each).breachText())
+        .filter(text -> !text.isEmpty())
+        .map(text -> reason.explanation().isEmpty() ? text : "; " + text)
+        .findFirst()
+        .orElse("");
   }
 
   private List<String> load() {
@@ -145,7 +166,9 @@ public record Answer(RunReport report) {
     boolean aborted =
         report.reasons().stream().anyMatch(each -> each.isAbout(Notice.Kind.THRESHOLD, ""));
     if (aborted || validity == Validity.PARTIAL || report.totals().notReached() > 0) {
-      load.add("but it ended early, at " + Formats.clock(report.elapsed().toSeconds()));
+      load.add(
+          "but it ended early, at %s, so the rest of that load was not tested"
+              .formatted(Formats.clock(report.elapsed().toSeconds())));
     }
     return List.copyOf(load);
   }
@@ -158,7 +181,7 @@ public record Answer(RunReport report) {
     StringBuilder text = new StringBuilder(Formats.plural(all.count(), "request"));
     text.append(
         all.failed() == 0
-            ? ", none failed"
+            ? ", no errors"
             : ", %s failed (%s)"
                 .formatted(
                     Formats.count(all.failed()), Formats.percent(all.errorRate().orElseThrow())));
@@ -171,7 +194,18 @@ public record Answer(RunReport report) {
                         .formatted(
                             all.failed() == 0 ? "them" : "the successful ones",
                             Formats.millis(p95))));
-    return List.of(text.toString());
+    long unsent =
+        all.children().stream()
+            .flatMap(scenario -> scenario.children().stream())
+            .filter(each -> each.kind() == Stats.Kind.UNNAMED)
+            .mapToLong(each -> each.failed() - each.failureTimes().count())
+            .sum();
+    return unsent == 0
+        ? List.of(text.toString())
+        : List.of(
+            text.toString(),
+            "these include %s in the test between requests, each counted as a failed request"
+                .formatted(Formats.plural(unsent, "failure")));
   }
 
   /** Says what to do. The reasons of the other verdicts say that themselves. */
@@ -186,25 +220,28 @@ public record Answer(RunReport report) {
   }
 
   private String afterPass() {
-    if (!report.warnings().isEmpty()) {
+    if (!warnings().isEmpty()) {
       return "Decide whether you can accept what the warning says.";
     }
     return count(each -> each.origin() == Origin.PLAN) == 0
         ? "Add thresholds to the plan, such as .threshold(p95().below(ofMillis(500)))."
-        : "Nothing needs fixing. To learn how much more the service can take, use orca find.";
+        : "To search for the highest load that still passes, use orca find.";
   }
 
   private List<String> afterFailure() {
     List<String> steps = new ArrayList<>();
-    if (hasFailed(kind -> kind == ERROR_RATE || kind == FAILED_TIME)) {
-      report.errors().stream().findFirst().map(Answer::afterError).ifPresent(steps::add);
+    Stats all = report.measured();
+    boolean hasErrors = hasFailed(kind -> kind == ERROR_RATE || kind == FAILED_TIME);
+    boolean timedOut = hasErrors && 2 * all.timeouts() > all.failed();
+    if (hasErrors && !timedOut) {
+      report.errors().stream().findFirst().map(this::afterError).ifPresent(steps::add);
     }
     // Errors alone make a throughput or failedTime fail, and say nothing about speed.
     Set<Threshold.Kind> slow = Set.of(LATENCY, SLOWDOWN, DROPPED);
-    if (hasFailed(steps.isEmpty() ? Threshold.Kind::measuresSpeed : slow::contains)) {
+    if (timedOut || hasFailed(steps.isEmpty() ? Threshold.Kind::measuresSpeed : slow::contains)) {
       steps.add(
           !report.findings().isEmpty()
-              ? "Show the finding to the service's developers; the report has the evidence."
+              ? "Start with the first finding; the report has the evidence."
               : useProbes()
                   .orElse(
                       "Compare the report's charts of the service with those of the requests."));
@@ -212,13 +249,15 @@ public record Answer(RunReport report) {
     return steps.isEmpty() ? List.of("Fix the cause above, and run again.") : steps;
   }
 
-  private static String afterError(ErrorGroup commonest) {
-    if (commonest.key().status() != 0) {
-      return "Look for these errors in the service's log.";
+  private String afterError(ErrorGroup commonest) {
+    if (UNREACHABLE.contains(commonest.key().type())) {
+      return report.measured().succeeded() + report.warmUp().succeeded() == 0
+          ? "Check the address in the test, and that the service is running."
+          : "Check that address, and look in the service's log for a crash or a restart.";
     }
-    return UNREACHABLE.contains(commonest.key().type())
-        ? "Check the address in the test, and that the service is running."
-        : "Repeat a failed iteration with orca check, to see what it sent and received.";
+    return commonest.key().status() == 0
+        ? "Repeat a failed iteration with orca check, to see what it sent and received."
+        : "Look for these errors in the service's log.";
   }
 
   /** Returns the advice for a slow run, unless a probe has already watched it. */
