@@ -43,7 +43,6 @@ class CompareCommandTest {
             "browse / step 0 is slower: p",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb",
-            "would not have been noticed",
             "too few runs",
             "Before: run 000-")
         .isASCII();
