@@ -69,12 +69,18 @@ final class ChangeSummary {
     return List.of(change.key().scenario(), change.kind(), change.outcome());
   }
 
-  /** Describes those of the largest changes that went one way. */
-  static List<String> of(List<Change> changes, Outcome way) {
+  /** Returns the largest changes that get a sentence. */
+  static List<Change> described(List<Change> changes) {
     return largest(changes).stream()
         .limit(Comparison.DESCRIBED_CHANGES)
-        .filter(change -> change.outcome() == way)
         .filter(repetitions(changes).negate())
+        .toList();
+  }
+
+  /** Describes those of the largest changes that went one way. */
+  static List<String> of(List<Change> changes, Outcome way) {
+    return described(changes).stream()
+        .filter(change -> change.outcome() == way)
         .map(change -> subject(change) + ": " + amount(change))
         .toList();
   }

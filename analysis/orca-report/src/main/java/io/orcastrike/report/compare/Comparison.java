@@ -12,7 +12,7 @@ import java.util.List;
  */
 @Experimental
 public interface Comparison {
-  /** How many of the {@link #largestChanges} the {@link #reasons} describe. */
+  /** How many of the {@link #largestChanges} the {@link #reasons} describe at most. */
   int DESCRIBED_CHANGES = 3;
 
   /** Returns the outcome of all figures together. */
@@ -35,6 +35,12 @@ public interface Comparison {
    */
   default List<Change> largestChanges() {
     return ChangeSummary.largest(changes());
+  }
+
+  /** Returns those of the {@link #largestChanges} that the {@link #reasons} do not describe. */
+  default List<Change> otherChanges() {
+    List<Change> described = ChangeSummary.described(changes());
+    return largestChanges().stream().filter(change -> !described.contains(change)).toList();
   }
 
   /** Returns the costs per iteration that both sides have, whether or not they changed. */

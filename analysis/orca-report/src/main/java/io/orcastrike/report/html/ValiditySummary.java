@@ -28,7 +28,7 @@ final class ValiditySummary {
       html.element("p", RunTables.generators(report.drones()) + ".");
     }
     if (tone == StatusStyle.BAD) {
-      html.element("p", "The verdict above says why, and whether the run still counts.");
+      html.element("p", "The card above says why. Its verdict takes this into account.");
     }
     TextList.write(
         html,

@@ -90,7 +90,6 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
     }
     ThresholdResult worst = all.getFirst().getValue();
     if (worst.kind() == Threshold.Kind.ERROR_RATE && worst.state() == State.FAILED) {
-      // Each explanation names its request, and the others that failed for the same cause.
       String causes =
           all.stream()
               .map(Map.Entry::getValue)
@@ -99,7 +98,10 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
               .distinct()
               .limit(MAX_NAMED)
               .collect(Collectors.joining("; "));
-      return ThresholdResultData.toBuilder(worst).explanation(causes).build();
+      // A cause names only the requests that it hit most often.
+      String name = '"' + all.getFirst().getKey() + '"';
+      String text = causes.contains(name) ? causes : causes + "; worst: " + name;
+      return ThresholdResultData.toBuilder(worst).explanation(text).build();
     }
     String explanation =
         "worst: \"%s\"".formatted(all.getFirst().getKey())

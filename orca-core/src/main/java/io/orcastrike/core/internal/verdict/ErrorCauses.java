@@ -95,13 +95,15 @@ final class ErrorCauses {
     ErrorKey key = errors.getFirst().key();
     String cause = cause(errors.getFirst());
     boolean hasOthers = errors.stream().anyMatch(each -> !cause(each).equals(cause));
+    long own = errors.stream().mapToLong(ErrorGroup::count).sum();
     Stats scenario = run.scenario(key.scenario());
     if (key.step().isEmpty()) {
-      long failed =
+      long unnamed = // these include the groups that failed by themselves
           scenario.children().stream()
               .filter(each -> each.kind() == Stats.Kind.UNNAMED)
               .mapToLong(Stats::failed)
               .sum();
+      long failed = Math.min(own, unnamed);
       long count = Math.max(failed, scenario.iterations().count());
       String place = key.place().isEmpty() ? "" : " (%s)".formatted(key.place());
       return new Failing(
@@ -111,7 +113,6 @@ final class ErrorCauses {
     boolean isUnique = step.count() == run.step(key.step()).count();
     String name = isUnique ? '"' + key.step() + '"' : Selection.name(key.scenario(), key.step());
     // A group's other failures are those of the steps inside it, which have their own causes.
-    long own = errors.stream().mapToLong(ErrorGroup::count).sum();
     long failed = step.kind() == Stats.Kind.GROUP ? Math.min(own, step.failed()) : step.failed();
     return new Failing(key, name, failed, step.count(), cause, hasOthers);
   }

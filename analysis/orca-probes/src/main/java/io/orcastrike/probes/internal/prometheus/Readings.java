@@ -213,7 +213,7 @@ final class Readings {
     if (!UNNAMED.contains(host)) {
       return Map.of("host", host);
     }
-    String path = call.label("uri").split("\\?", -1)[0]; // a query may hold a secret
+    String path = call.label("uri").split("[?;#]", -1)[0]; // the rest may hold a secret
     return UNNAMED.contains(path) ? Map.of() : Map.of("uri", path);
   }
 

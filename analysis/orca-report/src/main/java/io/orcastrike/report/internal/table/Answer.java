@@ -38,6 +38,8 @@ public record Answer(RunReport report) {
   public static final String FINDING = "Finding";
 
   private static final int MAX_NOTICES = 5;
+  private static final String CHECK_ADDRESS =
+      "Check the address in the test, and that the service is running.";
   private static final Set<String> UNREACHABLE =
       Set.of(
           ConnectException.class.getName(),
@@ -65,7 +67,8 @@ public record Answer(RunReport report) {
           own == 0
               ? "The plan has no thresholds (limits on time and errors); Orca's default ones"
                   + " passed."
-              : "The run kept its thresholds (limits, such as on time and errors).";
+              : "The run kept its thresholds (limits, such as on time and errors)"
+                  + (warnings().isEmpty() ? "." : ", with a warning.");
       case FAILED ->
           hasFailed(any -> true)
               ? "The run broke its thresholds (limits, such as on time and errors)."
@@ -140,8 +143,8 @@ public record Answer(RunReport report) {
   private String onset(Notice reason) {
     return report.thresholds().stream()
         .filter(each -> reason.isAbout(Notice.Kind.THRESHOLD, each.expression()))
-        .map(each -> new ThresholdRow(each).breachText())
-        .filter(text -> !text.isEmpty())
+        .filter(each -> each.state() == State.FAILED && each.firstBreach().isPresent())
+        .map(each -> each.metric() + " " + new ThresholdRow(each).breachText())
         .map(text -> reason.explanation().isEmpty() ? text : "; " + text)
         .findFirst()
         .orElse("");
@@ -204,7 +207,7 @@ public record Answer(RunReport report) {
         ? List.of(text.toString())
         : List.of(
             text.toString(),
-            "these include %s in the test between requests, each counted as a failed request"
+            "these include %s outside of a request, each counted as a failed request"
                 .formatted(Formats.plural(unsent, "failure")));
   }
 
@@ -233,8 +236,16 @@ public record Answer(RunReport report) {
     Stats all = report.measured();
     boolean hasErrors = hasFailed(kind -> kind == ERROR_RATE || kind == FAILED_TIME);
     boolean timedOut = hasErrors && 2 * all.timeouts() > all.failed();
+    if (timedOut && neverSucceeded()) {
+      return List.of(CHECK_ADDRESS);
+    }
     if (hasErrors && !timedOut) {
-      report.errors().stream().findFirst().map(this::afterError).ifPresent(steps::add);
+      double warmUpEnd = report.rates().warmUpEnd().orElse(0);
+      report.errors().stream()
+          .filter(each -> each.lastSecond() >= warmUpEnd)
+          .findFirst()
+          .map(this::afterError)
+          .ifPresent(steps::add);
     }
     // Errors alone make a throughput or failedTime fail, and say nothing about speed.
     Set<Threshold.Kind> slow = Set.of(LATENCY, SLOWDOWN, DROPPED);
@@ -251,13 +262,17 @@ public record Answer(RunReport report) {
 
   private String afterError(ErrorGroup commonest) {
     if (UNREACHABLE.contains(commonest.key().type())) {
-      return report.measured().succeeded() + report.warmUp().succeeded() == 0
-          ? "Check the address in the test, and that the service is running."
+      return neverSucceeded()
+          ? CHECK_ADDRESS
           : "Check that address, and look in the service's log for a crash or a restart.";
     }
     return commonest.key().status() == 0
         ? "Repeat a failed iteration with orca check, to see what it sent and received."
         : "Look for these errors in the service's log.";
+  }
+
+  private boolean neverSucceeded() {
+    return report.measured().succeeded() + report.warmUp().succeeded() == 0;
   }
 
   /** Returns the advice for a slow run, unless a probe has already watched it. */

@@ -23,7 +23,7 @@ public final class ComparisonTables {
 
   /** Returns the changes that count, without those that the reasons describe. */
   public static Table<Row> otherChanges(Comparison comparison) {
-    Stream<Change> others = comparison.largestChanges().stream().skip(Comparison.DESCRIBED_CHANGES);
+    Stream<Change> others = comparison.otherChanges().stream();
     return table("other changes", others.map(ComparisonTables::row).toList(), MAX_CHANGES);
   }
 

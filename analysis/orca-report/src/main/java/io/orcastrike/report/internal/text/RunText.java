@@ -89,7 +89,7 @@ public record RunText(RunReport report) implements Summary {
           TextStyle.PLAIN, "and %s more in result.json".formatted(shown.size() - MAX_THRESHOLDS));
     }
     String failed = Formats.plural(following.size(), "default threshold");
-    addCount(table, following, failed + " failed for the same cause", capabilities);
+    addCount(table, following, failed + " failed for a cause under Why", capabilities);
     addCount(table, thresholds.folded(), thresholds.foldedText(), capabilities);
     return table.lines();
   }

@@ -112,6 +112,11 @@ class AnswerTest {
   }
 
   @Test
+  void suspectsACrashIfTheServiceAnsweredAtFirst() {
+    assertThat(next(failingAndSlow().errors(errors(0)))).anyMatch(each -> each.contains("a crash"));
+  }
+
+  @Test
   void pointsToTheAddressIfNothingAnswered() {
     RunReportDataBuilder refused =
         failed("errorRate < 1%").measured(run(scenario("buy", pay(0)))).errors(errors(0));
