@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class Conditions {
   private static final Set<Kind> KINDS =
-      EnumSet.of(Kind.GARBAGE_COLLECTION, Kind.CPU_THROTTLING, Kind.CPU_CONTENTION);
+      Set.of(Kind.GARBAGE_COLLECTION, Kind.CPU_THROTTLING, Kind.CPU_CONTENTION);
 
   /** The least share of the time in pauses that is worth a mention. */
   private static final double PAUSES = 0.05;
