@@ -68,7 +68,9 @@ public record Answer(RunReport report) {
               ? "The plan has no thresholds (limits on time and errors); Orca's default ones"
                   + " passed."
               : "The run kept its thresholds (limits, such as on time and errors)"
-                  + (warnings().isEmpty() ? "." : ", with a warning.");
+                  + (warnings().isEmpty()
+                      ? "."
+                      : ", with %s.".formatted(Formats.plural(warnings().size(), "warning")));
       case FAILED ->
           hasFailed(any -> true)
               ? "The run broke its thresholds (limits, such as on time and errors)."
@@ -224,7 +226,8 @@ public record Answer(RunReport report) {
 
   private String afterPass() {
     if (!warnings().isEmpty()) {
-      return "Decide whether you can accept what the warning says.";
+      return "Decide whether you can accept what the %s."
+          .formatted(warnings().size() == 1 ? "warning says" : "warnings say");
     }
     return count(each -> each.origin() == Origin.PLAN) == 0
         ? "Add thresholds to the plan, such as .threshold(p95().below(ofMillis(500)))."
@@ -237,7 +240,7 @@ public record Answer(RunReport report) {
     boolean hasErrors = hasFailed(kind -> kind == ERROR_RATE || kind == FAILED_TIME);
     boolean timedOut = hasErrors && 2 * all.timeouts() > all.failed();
     if (timedOut && neverSucceeded()) {
-      return List.of(CHECK_ADDRESS);
+      steps.add(CHECK_ADDRESS); // a firewall that drops packets looks like a service that hangs
     }
     if (hasErrors && !timedOut) {
       double warmUpEnd = report.rates().warmUpEnd().orElse(0);

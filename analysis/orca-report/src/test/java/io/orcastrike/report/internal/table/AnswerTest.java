@@ -126,6 +126,16 @@ class AnswerTest {
   }
 
   @Test
+  void suggestsProbesTooIfEveryRequestTimedOut() {
+    Stats hanging = StatsData.builder(Stats.Kind.REQUEST, "pay").failed(15).timeouts(15).build();
+
+    assertThat(next(failed("errorRate < 1%").measured(run(scenario("buy", hanging)))))
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("Check the address"),
+            second -> assertThat(second).contains("--jvm and --database"));
+  }
+
+  @Test
   void suggestsProbesForASlowRunWithoutTheirData() {
     List<ProbeResult> silent = List.of(new ProbeResult("JvmProbe", false));
 
