@@ -54,7 +54,7 @@ class OracleTest {
       new LinkedHashMap<>();
 
   static LongStream seeds() {
-    return LongStream.range(0, 2 + RandomCases.times(1));
+    return LongStream.range(0, RandomCases.times(4));
   }
 
   @Test
