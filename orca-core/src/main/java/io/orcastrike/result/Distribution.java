@@ -51,7 +51,10 @@ public final class Distribution {
   /** The size of the histogram that the few values were decoded from, or 0. */
   private final int decodedBytes;
 
-  /** Kept because a snapshot is encoded twice: to measure its size, and to send it. */
+  /**
+   * Kept because compressing is slow. A drone encodes a snapshot to measure its size and again to
+   * send it, and a leader journals what it has just decoded.
+   */
   private volatile byte @Nullable [] cachedEncoding;
 
   /** The histogram must not change afterwards. */
@@ -86,7 +89,9 @@ public final class Distribution {
    * @throws IllegalArgumentException if the bytes are not a valid distribution
    */
   public static Distribution decode(byte[] encoded) {
-    return DistributionCodec.decode(encoded);
+    Distribution decoded = DistributionCodec.decode(encoded);
+    decoded.cachedEncoding = encoded.clone();
+    return decoded;
   }
 
   /** Returns how many values there are. */
@@ -186,7 +191,10 @@ public final class Distribution {
     return buckets;
   }
 
-  /** Returns this as bytes, in HdrHistogram's compressed V2 format. */
+  /**
+   * Returns this as bytes, in HdrHistogram's compressed V2 format. A {@linkplain #decode decoded}
+   * distribution returns the bytes that it was read from.
+   */
   public byte[] encoded() {
     byte[] bytes = cachedEncoding;
     if (bytes == null) {

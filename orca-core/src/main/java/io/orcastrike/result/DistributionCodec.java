@@ -167,6 +167,8 @@ final class DistributionCodec {
         size += inflater.inflate(plain, size, plain.length - size);
       }
       rule(inflater.finished(), "distribution is truncated or too large, bytes read: ", size);
+      int trailing = inflater.getRemaining();
+      rule(trailing == 0, "distribution has trailing bytes: ", trailing);
       return Arrays.copyOf(plain, size);
     } catch (DataFormatException e) {
       throw new IllegalArgumentException("cannot decompress distribution", e);

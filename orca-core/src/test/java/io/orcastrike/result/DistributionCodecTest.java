@@ -52,6 +52,7 @@ class DistributionCodecTest {
       for (Distribution actual :
           List.of(sum, Distribution.decode(sum.encoded()), even.add(odd).build())) {
         assertThat(actual.encoded()).isEqualTo(DistributionCodec.encode(expected));
+        assertThat(actual.histogram()).isEqualTo(expected);
         assertThat(actual.max().orElse(0)).isEqualTo(expected.getMaxValue());
         assertThat(actual.unpackedBytes()).isEqualTo(new Distribution(expected).unpackedBytes());
         for (double percent : new double[] {0.001, 10, 25, 50, 90, 99.9, 100}) {
@@ -117,6 +118,16 @@ class DistributionCodecTest {
   }
 
   @Test
+  void keepsItsOwnCopyOfDecodedBytes() {
+    byte[] bytes = counts(2);
+    Distribution decoded = Distribution.decode(bytes);
+    Arrays.fill(bytes, (byte) 0);
+
+    // Compressing it again would change the highest value in the header.
+    assertThat(decoded.encoded()).isEqualTo(counts(2));
+  }
+
+  @Test
   void rejectsInvalidHeader() {
     refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "not in V2 format");
     refuses(
@@ -144,6 +155,7 @@ class DistributionCodecTest {
     refuses(enveloped(deflated(new byte[20_000_000])), "too large, bytes read");
     byte[] cut = deflated(header(COOKIE, 0, 0, 3, 1, 1_000, 1.0));
     refuses(enveloped(Arrays.copyOf(cut, cut.length - 6)), "truncated");
+    refuses(enveloped(Arrays.copyOf(cut, cut.length + 3)), "trailing bytes: 3");
     refuses(new byte[150_000_000], "too large, length: 150000000");
   }
 
