@@ -36,7 +36,7 @@ lost() {
   ended "$run"
   # INCONCLUSIVE, or INVALID where this machine is too busy to be believed: 98 is both.
   must "exit code of $run" "$status" 98
-  must "reasons of $run" "$(result "$run" '.reasons[].text' | grep -c "without $drone: .* not delivered")" 1
+  must "reasons of $run" "$(result "$run" '.reasons[].text' | grep -c "without $drone, .* undelivered")" 1
   must "balance of $run" "$(result "$run" '.totals | .planned - .started - .undelivered - .notReached
     - ([.dropped[]] | add)')" 0
   must "visits of $run that were duplicated" "$(twice "$run")" 0

@@ -28,6 +28,21 @@ public interface DroneResult {
   Totals totals();
 
   /**
+   * Returns how many requests it made after the warm-up. Those of all drones add up to the {@link
+   * Stats#count count} of {@link RunReport#measured}.
+   */
+  long requests();
+
+  /** Returns how many of its {@link #requests} failed. */
+  long failedRequests();
+
+  /**
+   * Returns the times of its successful {@link #requests}, in microseconds. Those of all drones add
+   * up to the {@link Stats#times times} of {@link RunReport#measured}.
+   */
+  Distribution requestTimes();
+
+  /**
    * Returns the microseconds that iterations started late because of the drone, excluding warm-up.
    */
   Distribution lag();

@@ -13,6 +13,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -76,6 +77,9 @@ class LocalRunTest {
         .containsExactly("drone-1", "drone-2", "drone-3");
     assertThat(report.drones()).extracting(DroneResult::process).doesNotHaveDuplicates();
     assertThat(report.measured().step("ask").succeeded()).isEqualTo(19);
+    assertThat(report.drones()).extracting(DroneResult::requests).containsExactly(7L, 6L, 6L);
+    assertThat(report.drones().stream().map(DroneResult::requestTimes).reduce(Distribution::plus))
+        .contains(report.measured().times());
     assertThat(report.checks())
         .singleElement()
         .matches(check -> check.passed() == 10 && check.failed() == 9);

@@ -1,6 +1,7 @@
 package io.orcastrike.junit;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
@@ -15,11 +16,14 @@ import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.ProgressWatch;
+import io.orcastrike.testkit.TestDrone;
 import io.orcastrike.testkit.TestSwarm;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +90,50 @@ class TestSwarmTest {
       assertThat(report).planned().isEqualTo(240);
       assertThat(report).succeeded().isGreaterThanOrEqualTo(160); // of the two, all
       assertThat(report.totals().undelivered()).isPositive();
+    }
+  }
+
+  @Test
+  void reportsJourneysThatStoppedDroneCutOff() throws Exception {
+    assertThat(afterLosingJourneys(TestDrone::stop))
+        .hasReason("the run continued without drone-3, which ended with 6 iterations interrupted");
+  }
+
+  @Test
+  void reportsJourneysThatKilledDroneCutOff() throws Exception {
+    assertThat(afterLosingJourneys(TestDrone::kill))
+        .hasReason(
+            "the run continued without drone-3, which ended with 6 iterations interrupted; what"
+                + " happened after the last report is unknown");
+  }
+
+  /** Loses one of three drones while its six users think. The others think until it is lost. */
+  private static RunReport afterLosingJourneys(Consumer<TestDrone> lose) throws Exception {
+    ProgressWatch watch = new ProgressWatch();
+    AtomicBoolean isLost = new AtomicBoolean();
+    Plan plan =
+        Plan.named("journeys")
+            .load("load", users(18).hold(ofSeconds(1)).grace(ofSeconds(50)))
+            .scenario(
+                "visit",
+                it -> {
+                  it.step("home", () -> {});
+                  while (!isLost.get() || it.user() % 3 == 2) { // the third drone's never finish
+                    it.pause(ofMillis(100));
+                  }
+                })
+            .build();
+    try (TestSwarm swarm = TestSwarm.of(3, () -> parameters -> plan)) {
+      Run run = swarm.test().onLoss(LossPolicy.carryOn(0.5)).sink(watch).start();
+      watch.await(progress -> progress.totals().started() == 18);
+      lose.accept(swarm.drone(3));
+      watch.await(progress -> !progress.losses().isEmpty());
+      isLost.set(true);
+      RunReport report = run.await();
+
+      assertThat(report).hasVerdict(Verdict.INCONCLUSIVE).isBalanced();
+      assertThat(report).succeeded().isEqualTo(12);
+      return report;
     }
   }
 

@@ -338,13 +338,19 @@ public final class SampleReports {
       return name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
     }
 
+    /** Each drone has an equal share of the requests, and the first has all errors. */
     private DroneResult drone(int number) {
+      int succeeded = (scenarios * EACH + number) / drones;
+      int failed = number == 0 ? errors : 0;
       return DroneResultDataBuilder.builder()
           .number(number)
           .name(name + "-" + number)
           .process("process-" + number)
           .state(DroneResult.State.COMPLETE)
           .totals(totals(drones))
+          .requests(succeeded + failed)
+          .failedRequests(failed)
+          .requestTimes(times(succeeded, 5_000))
           .lag(times(100, 40))
           .probe(times(100, 60))
           .startSkewMicros(OptionalLong.of(12))

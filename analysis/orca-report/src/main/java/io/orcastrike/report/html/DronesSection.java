@@ -8,7 +8,6 @@ import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -24,8 +23,7 @@ final class DronesSection {
       return;
     }
     boolean isWell =
-        Validity.of(report) == Validity.AS_PLANNED
-            && report.deliveries().stream().allMatch(Delivery::complete);
+        !RunTables.showsDrones(report) && report.deliveries().stream().allMatch(Delivery::complete);
     begin(html, !isWell);
     HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report.drones(), MAX_DRONES));
     List<String> notes = new ArrayList<>();
@@ -62,6 +60,6 @@ final class DronesSection {
   private static void begin(HtmlWriter html, boolean isOpen) {
     html.section("drones", "Drones");
     html.begin("details", "open", isOpen ? "open" : "");
-    html.element("summary", "Lag, CPU and garbage collection of Orca's own load generators");
+    html.element("summary", "The figures of each of Orca's own load generators");
   }
 }

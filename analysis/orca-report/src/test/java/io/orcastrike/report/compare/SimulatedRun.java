@@ -319,6 +319,7 @@ public final class SimulatedRun {
         .process("")
         .state(DroneResult.State.COMPLETE)
         .totals(Totals.ZERO)
+        .requestTimes(Distribution.EMPTY)
         .lag(Distribution.EMPTY)
         .probe(wakeUps.build())
         .build();

@@ -16,7 +16,6 @@ import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
-import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -42,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -213,7 +213,7 @@ final class ReportAssembler {
             .ending(Optional.ofNullable(failure != null ? failure : ending).or(load::mistake))
             .failure(failureOf(load, workloads))
             .complete(complete)
-            .lost(load.lost().stream().map(DroneLoss::drone).toList())
+            .lost(machine.losses().stream().map(loss -> drones.get(loss.drone())).toList())
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
@@ -302,11 +302,16 @@ final class ReportAssembler {
     return endless;
   }
 
-  /** Lost drones are named first, since they may explain the other warnings. */
+  /**
+   * Lost drones are named first, since they may explain the other warnings. A loss that ended the
+   * run is its reason instead.
+   */
   private void addLossWarnings(RunningLoad load) {
     warnings.addAll(
         0,
-        load.lost().stream()
+        IntStream.range(0, load.lost().size())
+            .filter(i -> settings.losses().canContinue(i + 1, load.team().size()))
+            .mapToObj(load.lost()::get)
             .map(
                 loss ->
                     Notice.of(

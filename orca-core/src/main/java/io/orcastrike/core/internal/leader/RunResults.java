@@ -186,12 +186,15 @@ public final class RunResults {
     return evaluator.finalThresholds(verified);
   }
 
-  /** Begins a drone's result with what was measured of the drone itself. */
+  /** Begins a drone's result with what the drone measured. */
   public DroneResultDataBuilder drone(int drone) {
     DroneAggregator sum = aggregation.drones().get(drone);
     return DroneResultDataBuilder.builder()
         .number(drone)
         .name(names.get(drone))
+        .requests(sum.requests())
+        .failedRequests(sum.failedRequests())
+        .requestTimes(sum.requestTimes().packed())
         .lag(sum.lag())
         .probe(sum.probe())
         .health(DroneHealthData.ifKnown(sum.worst()));

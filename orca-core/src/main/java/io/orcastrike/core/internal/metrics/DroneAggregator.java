@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Map;
 public final class DroneAggregator {
   private final CountAggregator sums = new CountAggregator();
   private final RecentLosses losses = new RecentLosses();
+  private final DistributionBuilder requestTimes = new DistributionBuilder();
   private final DistributionBuilder lag = new DistributionBuilder();
   private final DistributionBuilder probe = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
@@ -26,6 +28,11 @@ public final class DroneAggregator {
   /** Adds a part of a snapshot. */
   void add(MetricsSnapshot snapshot, boolean closes) {
     sums.add(snapshot);
+    for (SeriesStats part : snapshot.series()) {
+      if (isMeasuredRequest(part.key()) && part.key().isServed()) {
+        requestTimes.add(part.times());
+      }
+    }
     if (closes) {
       covered = Math.max(covered, snapshot.to());
       last = snapshot.drone();
@@ -51,6 +58,25 @@ public final class DroneAggregator {
   /** Returns the counts. */
   public CountAggregator sums() {
     return sums;
+  }
+
+  /** Returns how many requests were measured. */
+  public long requests() {
+    return sums.count(DroneAggregator::isMeasuredRequest);
+  }
+
+  /** Returns how many of the measured requests failed. */
+  public long failedRequests() {
+    return sums.count(key -> isMeasuredRequest(key) && key.outcome() == IterationOutcome.FAILED);
+  }
+
+  /** Returns the times of the measured requests that succeeded, in microseconds. */
+  public Distribution requestTimes() {
+    return requestTimes.build();
+  }
+
+  private static boolean isMeasuredRequest(SeriesKey key) {
+    return key.isRequest() && !key.warmUp();
   }
 
   /** Tells whether the data received matches the drone's own checksum. */

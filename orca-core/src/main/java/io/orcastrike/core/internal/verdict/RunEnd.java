@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -24,7 +25,7 @@ public record RunEnd(
     Optional<StopReason> ending,
     Optional<String> failure,
     boolean complete,
-    List<String> lost,
+    List<DroneResult> lost,
     Map<String, Totals> workloads,
     Map<String, Long> endless,
     boolean isTrial,

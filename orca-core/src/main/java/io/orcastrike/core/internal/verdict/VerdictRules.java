@@ -5,7 +5,9 @@ import static io.orcastrike.api.Threshold.Kind.LOST_CONNECTIONS;
 
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
@@ -17,6 +19,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /**
  * Determines the verdict of a run that generated load. The first matching rule wins.
@@ -100,14 +104,7 @@ record VerdictRules(
     }
     limited.forEach(text -> reasons.add(Notice.of(Kind.LOAD, text)));
     if (end.failure().isEmpty() && !end.lost().isEmpty()) {
-      reasons.add(
-          Notice.of(
-              Kind.RUN,
-              String.format(
-                  Locale.ROOT,
-                  "the run continued without %s: %,d iterations were not delivered",
-                  String.join(", ", end.lost()),
-                  end.totals().undelivered())));
+      reasons.add(Notice.of(Kind.RUN, continuedWithout(end.lost())));
     }
     // Connections can be lost, and iterations cut off, although nothing was measured.
     List<ThresholdResult> relevant =
@@ -144,6 +141,25 @@ record VerdictRules(
       reasons.add(Notice.of(Kind.DRONE, "for a conclusive result, " + ValidityCheck.REMEDY));
     }
     return reasons;
+  }
+
+  /** Says what became of the iterations of lost drones. Users leave none undelivered. */
+  private static String continuedWithout(List<DroneResult> lost) {
+    Totals totals = lost.stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
+    StringJoiner unfinished =
+        new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
+    if (totals.interrupted() > 0) {
+      unfinished.add(Formats.plural(totals.interrupted(), "iteration") + " interrupted");
+    }
+    if (totals.undelivered() > 0) {
+      unfinished.add(Formats.plural(totals.undelivered(), "iteration") + " undelivered");
+    }
+    boolean isKnown = lost.stream().allMatch(drone -> drone.state() == DroneResult.State.COMPLETE);
+    return "the run continued without %s%s%s"
+        .formatted(
+            lost.stream().map(DroneResult::name).collect(Collectors.joining(", ")),
+            unfinished,
+            isKnown ? "" : "; what happened after the last report is unknown");
   }
 
   private static boolean hasFailed(ThresholdResult threshold, Threshold.Kind kind) {

@@ -65,6 +65,37 @@ class RunAggregatorTest {
   }
 
   @Test
+  void requestsOfDronesAddUpToThoseOfTheRun() {
+    RunAggregator aggregation = new RunAggregator(2);
+    for (int drone = 0; drone < 2; drone++) {
+      Slices second = Slices.second(0);
+      for (SeriesKey.Kind kind : SeriesKey.Kind.values()) {
+        String step =
+            kind == SeriesKey.Kind.ITERATION || kind == SeriesKey.Kind.UNTIMED ? "" : kind.name();
+        for (IterationOutcome outcome : IterationOutcome.values()) {
+          second.series(new SeriesKey("load", "a", kind, "", step, outcome, true), 7, 900);
+          second.series(
+              new SeriesKey("load", "a", kind, "", step, outcome, false), 10 + drone, 1 + drone);
+        }
+      }
+      aggregation.add(drone, second.build(), true);
+    }
+
+    // Each drone has timed and untimed requests, with three outcomes.
+    List<DroneAggregator> drones = aggregation.drones();
+    assertThat(drones).extracting(DroneAggregator::requests).containsExactly(60L, 66L);
+    assertThat(drones).extracting(DroneAggregator::failedRequests).containsExactly(20L, 22L);
+    assertThat(drones)
+        .extracting(DroneAggregator::requestTimes)
+        .containsExactly(Slices.times(10, 1_000), Slices.times(11, 2_000));
+    Stats run = new StatsTree(aggregation.series()).measured(workload -> 1);
+    assertThat(run.count()).isEqualTo(60 + 66);
+    assertThat(run.failed()).isEqualTo(20 + 22);
+    assertThat(run.times())
+        .isEqualTo(drones.get(0).requestTimes().plus(drones.get(1).requestTimes()));
+  }
+
+  @Test
   void waitsAtMostNinetySecondsForDroneResults() {
     RunAggregator aggregation = new RunAggregator(2);
     for (int second = 0; second < 100; second++) {

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -22,6 +23,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
@@ -166,7 +168,13 @@ final class ScriptedRun {
   /** Returns the state of the first threshold if a lost drone did not deliver some iterations. */
   State stateWithMissing(long iterations) {
     Totals lost = TotalsBuilder.builder(Totals.ZERO).undelivered(iterations).build();
-    return report(end -> end.complete(false).lost(List.of("d2")).workloads(Map.of("load", lost)))
+    DroneResult drone =
+        DroneResultDataBuilder.builder()
+            .name("d2")
+            .state(DroneResult.State.INCOMPLETE)
+            .totals(lost)
+            .build();
+    return report(end -> end.complete(false).lost(List.of(drone)).workloads(Map.of("load", lost)))
         .thresholds()
         .getFirst()
         .state();

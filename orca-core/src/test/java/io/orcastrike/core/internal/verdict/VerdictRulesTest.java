@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
@@ -10,6 +11,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.util.List;
@@ -23,7 +25,7 @@ class VerdictRulesTest {
   private Optional<StopReason> ending = Optional.empty();
   private Optional<String> failure = Optional.empty();
   private boolean complete = true;
-  private List<String> lost = List.of();
+  private List<DroneResult> lost = List.of();
   private Totals totals =
       TotalsBuilder.builder()
           .planned(10)
@@ -179,6 +181,38 @@ class VerdictRulesTest {
         .singleElement()
         .asString()
         .contains("do not balance");
+  }
+
+  @Test
+  void reportsWhatBecameOfIterationsOfLostDrones() {
+    assertThat(reasonAfterLosing(drone("a", DroneResult.State.COMPLETE, 18, 0)))
+        .isEqualTo("the run continued without a, which ended with 18 iterations interrupted");
+    assertThat(reasonAfterLosing(drone("a", DroneResult.State.COMPLETE, 0, 1)))
+        .isEqualTo("the run continued without a, which ended with 1 iteration undelivered");
+    assertThat(reasonAfterLosing(drone("a", DroneResult.State.INCOMPLETE, 0, 0)))
+        .isEqualTo("the run continued without a; what happened after the last report is unknown");
+    assertThat(
+            reasonAfterLosing(
+                drone("a", DroneResult.State.COMPLETE, 18, 600),
+                drone("b", DroneResult.State.INCOMPLETE, 2, 600)))
+        .isEqualTo(
+            "the run continued without a, b, which ended with 20 iterations interrupted and 1,200"
+                + " iterations undelivered; what happened after the last report is unknown");
+  }
+
+  private String reasonAfterLosing(DroneResult... drones) {
+    lost = List.of(drones);
+    return judgement().reasons().getFirst().text();
+  }
+
+  private static DroneResult drone(
+      String name, DroneResult.State state, long interrupted, long undelivered) {
+    Totals its =
+        TotalsBuilder.builder(Totals.ZERO)
+            .interrupted(interrupted)
+            .undelivered(undelivered)
+            .build();
+    return DroneResultDataBuilder.builder().name(name).state(state).totals(its).build();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -16,10 +17,13 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
+import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,29 @@ class SummaryTest {
             "incomplete data",
             "why",
             "because");
+  }
+
+  @Test
+  void listsSlowestDronesOnlyIfRunDidNotPass() {
+    RunReport big = SampleReports.big();
+    DistributionBuilder slow = new DistributionBuilder();
+    slow.record(250_000);
+    List<DroneResult> drones = new ArrayList<>(big.drones());
+    drones.set(
+        77,
+        DroneResultData.toBuilder(drones.get(77))
+            .name("far")
+            .requests(2)
+            .failedRequests(1)
+            .requestTimes(slow.build())
+            .build());
+    RunReportDataBuilder report = RunReportData.toBuilder(big).drones(drones).losses(List.of());
+
+    assertThat(TextSummary.of(report.verdict(Verdict.FAILED).build()).text())
+        .containsPattern("requests +errors +p95 ms .*\\R +far +2 +50% +250 ")
+        .contains("190 more in result.json");
+    assertThat(TextSummary.of(report.verdict(Verdict.PASSED).build()).text())
+        .doesNotContain("lag p99");
   }
 
   @Test

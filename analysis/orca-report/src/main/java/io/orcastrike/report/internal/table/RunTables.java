@@ -11,6 +11,8 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,11 +24,6 @@ import java.util.stream.Stream;
 /** The smaller tables of a run: checks, custom metrics and drones. */
 public final class RunTables {
   private static final List<Double> PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
-
-  /** Incomplete drones first, then those with the most lag. */
-  private static final Comparator<DroneResult> NOTABLE =
-      Comparator.comparing(DroneResult::state, Comparator.reverseOrder())
-          .thenComparingLong(drone -> -drone.lagMicros(99).orElse(0));
 
   /** A counter or, with values, a distribution or a share. */
   public record CustomMetric(String name, long count, Optional<CustomValues> values) {
@@ -56,6 +53,14 @@ public final class RunTables {
 
     private double at(double percent) {
       return values.orElseThrow().percentile(percent).orElseThrow();
+    }
+  }
+
+  /** A drone with its p95, which is too costly to compute for each comparison. */
+  private record Ranked(DroneResult drone, long p95) {
+    static Ranked of(DroneResult drone) {
+      long withoutSuccess = drone.failedRequests() > 0 ? Long.MAX_VALUE : 0;
+      return new Ranked(drone, drone.requestTimes().percentile(95).orElse(withoutSuccess));
     }
   }
 
@@ -119,13 +124,14 @@ public final class RunTables {
 
   /** Returns the drones; if there are too many, the most notable ones. */
   public static Table<DroneResult> drones(List<DroneResult> drones, int max) {
-    return Table.first(
-            max, drones.size() > max ? drones.stream().sorted(NOTABLE).toList() : drones, "more")
+    return Table.first(max, drones.size() > max ? notableFirst(drones) : drones, "more")
         .name("drone", DroneResult::name)
         .word("data", DroneResult::state)
         .detail()
-        .count("started", drone -> drone.totals().started())
-        .count("failed", drone -> drone.totals().failed())
+        .count("requests", DroneResult::requests)
+        .errorRate("errors", drone -> (double) drone.failedRequests() / drone.requests())
+        .latencies(List.of(95.0), " ms", DroneResult::requestTimes)
+        .count("iterations", drone -> drone.totals().started())
         .detail()
         .count("dropped by drone", drone -> drone.totals().dropped().generator())
         .detail()
@@ -140,6 +146,27 @@ public final class RunTables {
             drone -> drone.health().map(it -> (double) it.heapMegabytes()).orElse(Double.NaN),
             Formats::number)
         .detail();
+  }
+
+  /** Puts incomplete drones first, then those that had only failures, and then the slowest. */
+  private static List<DroneResult> notableFirst(List<DroneResult> drones) {
+    return drones.stream()
+        .map(Ranked::of)
+        .sorted(
+            Comparator.comparing((Ranked each) -> each.drone().state())
+                .thenComparingLong(Ranked::p95)
+                .reversed())
+        .map(Ranked::drone)
+        .toList();
+  }
+
+  /**
+   * Tells whether to show the drones: the load was not as planned, or one of several may be why a
+   * run did not pass.
+   */
+  public static boolean showsDrones(RunReport report) {
+    return Validity.of(report) != Validity.AS_PLANNED
+        || (report.verdict() != Verdict.PASSED && report.drones().size() > 1);
   }
 
   /** Says how many drones generated the load, and how busy the busiest was. */

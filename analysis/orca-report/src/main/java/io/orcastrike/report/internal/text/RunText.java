@@ -121,7 +121,9 @@ public record RunText(RunReport report) implements Summary {
     return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
   }
 
-  /** Says whether the load was generated as planned, and has the drones' figures if it was not. */
+  /**
+   * Says whether the load was generated as planned, with the drones' figures unless all is well.
+   */
   private List<String> validity(SummaryTables tables, TerminalCapabilities capabilities) {
     if (report.drones().isEmpty()) {
       return List.of();
@@ -137,7 +139,7 @@ public record RunText(RunReport report) implements Summary {
     }
     report.setup().forEach((name, value) -> texts.add(name + ": " + value));
     List<String> lines = new ArrayList<>(SummaryHead.texts(texts, TextStyle.PLAIN, capabilities));
-    if (Validity.of(report) != Validity.AS_PLANNED) {
+    if (RunTables.showsDrones(report)) {
       lines.addAll(tables.drones());
     }
     return List.copyOf(lines);
