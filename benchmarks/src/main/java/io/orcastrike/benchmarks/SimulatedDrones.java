@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.PreparedTest;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.redis.RedisAddress;
@@ -66,8 +67,9 @@ final class SimulatedDrones {
       process = identity.process();
       recorded = new RecordedSecond(series, new SplittableRandom(number));
       machine =
-          new DroneStateMachine(process, "drone-" + number, ProtocolTiming.SWARM, channels, codec);
-      own = transport.subscribe();
+          new DroneStateMachine(
+              process, "drone-" + number, "", ProtocolTiming.SWARM, channels, codec, now());
+      own = transport.subscribe(channels.drone(process));
     }
 
     void perform(List<Effect> effects) {
@@ -101,11 +103,11 @@ final class SimulatedDrones {
 
     private void prepare(String run) {
       try {
-        own.add(channels.drone(run, process));
         broadcast.add(channels.heartbeat(run));
-        perform(machine.prepared(canonical, 0, now()));
+        Duration length = Duration.ofSeconds(seconds);
+        perform(machine.prepared(new PreparedTest(canonical, 0, length, length), now()));
       } catch (IOException e) {
-        perform(machine.withdraw(now()));
+        perform(machine.withdraw(e.toString(), now()));
       }
     }
 

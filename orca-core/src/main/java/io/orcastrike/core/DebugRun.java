@@ -178,8 +178,8 @@ public record DebugRun(
     Optional<String> failure = Optional.empty();
     Set<String> read = Set.of();
     try {
-      Message.Announcement announce = leader.settings().announcement(leader.setUp(() -> false), 0);
-      DroneTestContext drone = prepare(asked, leader, announce);
+      Message.Invitation invitation = leader.settings().invitation(leader.setUp(() -> false));
+      DroneTestContext drone = prepare(asked, leader, invitation);
       WriteRecorder writes = drone.writeRecorder(0);
       try {
         failure =
@@ -219,11 +219,11 @@ public record DebugRun(
   }
 
   private static DroneTestContext prepare(
-      Orca.Builder asked, TestLifecycle leader, Message.Announcement announce)
+      Orca.Builder asked, TestLifecycle leader, Message.Invitation invitation)
       throws Preparation.RefusedException, InterruptedException {
     try (LocalDrones noDrones = LocalDrones.none()) {
       DroneSettings drone = noDrones.settings(asked, leader, 1, DroneWarmUp.none(asked.clock));
-      Preparation preparation = new Preparation(drone, RunIds.at(Instant.now()), announce);
+      Preparation preparation = new Preparation(drone, RunIds.at(Instant.now()), invitation);
       try {
         return preparation.result();
       } catch (InterruptedException e) {

@@ -5,10 +5,12 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.Planning;
+import io.orcastrike.core.internal.leader.DroneQuery;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.protocol.RunSettings;
@@ -25,6 +27,7 @@ import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +101,18 @@ public final class Orca {
   /** Returns a builder for a swarm drone that finds tests with its own loader. */
   public static DroneBuilder drone(TestLoader loader, Swarm swarm) {
     return new DroneBuilder(loader, swarm);
+  }
+
+  /**
+   * Lists the drones of a swarm by name, at most 10,000. It asks as a leader does, and waits two
+   * seconds for answers. A drone that trusts only certain keys answers only if the swarm's
+   * transport signs with one of them.
+   *
+   * @throws IOException if the transport fails
+   */
+  @Experimental
+  public static List<DroneInfo> drones(Swarm swarm) throws IOException, InterruptedException {
+    return new DroneQuery(swarm, Clock.system()).ask();
   }
 
   /**

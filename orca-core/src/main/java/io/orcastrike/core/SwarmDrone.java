@@ -10,8 +10,9 @@ import java.time.Duration;
 public interface SwarmDrone extends AutoCloseable {
 
   /**
-   * Waits until the drone is closed or unfit for further runs. It is unfit if iterations keep
-   * running after an interrupt. Its process should then be restarted.
+   * Waits until the drone is closed or unfit for further runs. It is unfit if a test's iterations,
+   * {@code prepare} or {@code cleanup} keep running after an interrupt. Its process should then be
+   * restarted.
    *
    * @return whether it is unfit
    */

@@ -38,6 +38,11 @@ final class RequiredSink implements IntervalSink {
   }
 
   @Override
+  public void waiting(String reason) throws Exception {
+    sink.waiting(reason);
+  }
+
+  @Override
   public void started(RunInfo info) throws Exception {
     sink.started(info);
   }

@@ -31,6 +31,12 @@ public interface ResultSink extends AutoCloseable {
    */
   default void refused(String drone, String reason) throws Exception {}
 
+  /**
+   * Receives the reason why the leader is still waiting for drones, such as "3 drones are busy with
+   * run X, for about 4 more minutes". It comes when it has changed, at most every few seconds.
+   */
+  default void waiting(String reason) throws Exception {}
+
   /** Receives the run's description when the load starts. */
   default void started(RunInfo info) throws Exception {}
 

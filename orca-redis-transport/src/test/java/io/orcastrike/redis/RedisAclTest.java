@@ -75,9 +75,8 @@ class RedisAclTest {
             leader.subscribe(OURS.leader("r1"), OURS.heartbeat("r1"));
         Transport.Subscription toDrone = drone.subscribe(OURS.announce())) {
       toDrone.add(OURS.heartbeat("r1"));
-      toDrone.add(OURS.drone("r1", "p1"));
-      for (String channel :
-          List.of(OURS.announce(), OURS.heartbeat("r1"), OURS.drone("r1", "p1"))) {
+      toDrone.add(OURS.drone("p1"));
+      for (String channel : List.of(OURS.announce(), OURS.heartbeat("r1"), OURS.drone("p1"))) {
         leader.publish(channel, new byte[] {1});
         assertThat(toDrone.next(PATIENCE)).hasValue(new byte[] {1});
       }
@@ -129,7 +128,7 @@ class RedisAclTest {
           List.of(
               OURS.announce(),
               OURS.heartbeat("r1"),
-              OURS.drone("r1", "p1"),
+              OURS.drone("p1"),
               OURS.bundle("r1"),
               "orca:{shop}:run:r1:other")) {
         assertThat(Messages.failure(drone, channel)).hasMessageContaining("denied this user");
@@ -139,7 +138,7 @@ class RedisAclTest {
       }
       assertNotAllowed(() -> drone.subscribe(OURS.leader("r1")));
       assertNotAllowed(() -> leader.subscribe(OURS.announce()));
-      assertNotAllowed(() -> leader.subscribe(OURS.drone("r1", "p1")));
+      assertNotAllowed(() -> leader.subscribe(OURS.drone("p1")));
       assertNotAllowed(() -> leader.subscribe(OURS.bundle("r1")));
     }
   }

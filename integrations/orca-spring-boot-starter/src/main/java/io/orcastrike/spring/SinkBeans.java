@@ -68,6 +68,11 @@ final class SinkBeans implements SmartInitializingSingleton {
     }
 
     @Override
+    public void waiting(String reason) throws Exception {
+      sink.waiting(reason);
+    }
+
+    @Override
     public void started(RunInfo info) throws Exception {
       sink.started(info);
     }

@@ -99,7 +99,8 @@ public final class DroneLimits {
   }
 
   /**
-   * Returns a copy that limits the duration of the load.
+   * Returns a copy that limits the duration of the load. The drone refuses a longer plan, and at
+   * the limit cuts off the iterations that are still running, whatever their grace period.
    *
    * @throws IllegalArgumentException if the duration is not positive
    */

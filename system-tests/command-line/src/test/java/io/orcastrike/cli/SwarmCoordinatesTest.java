@@ -98,8 +98,8 @@ class SwarmCoordinatesTest {
 
     swarm.leads(published.on(leads, PublishedCalls.TEST));
     swarm.leadRefused(
-        3,
-        "1 of 3 drones joined (willing)",
+        2,
+        "the swarm has only 1 drone for this run (willing)",
         "wary refused: com.acme:calls:1 is not on the allow-list",
         "allowed groups: org.other",
         "tampered refused: the files of com.acme:calls:1 do not match the leader's: org.lib:words:1"

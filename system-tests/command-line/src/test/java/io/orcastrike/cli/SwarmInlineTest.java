@@ -85,7 +85,8 @@ class SwarmInlineTest {
     swarm.drones();
     swarm.leadRefused(
         2,
-        "1 of 2 drones joined (willing); wary refused: this drone does not accept tests sent by a",
+        "wary refused: this drone does not accept tests sent by a",
+        "the swarm has only 1 drone for this run (willing)",
         "--accept-inline");
     assertThat(swarm.target().arrivals()).isEmpty();
   }

@@ -113,7 +113,7 @@ class SwarmLossTest {
     assertThat(target.arrivals(sleeper))
         .as("what it had begun before")
         .allMatch(arrival -> arrival.number() < highest + SwarmTarget.RATE / 2);
-    sleeper.awaitText("finished generating load with an error: ");
+    sleeper.awaitText(" with an error: ");
   }
 
   @Test

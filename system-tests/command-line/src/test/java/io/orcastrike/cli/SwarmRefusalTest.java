@@ -22,7 +22,7 @@ class SwarmRefusalTest {
   @TempDir Path folder;
 
   @Test
-  void listsDronesThatJoinedAndRefused() throws Exception {
+  void listsDronesThatAnsweredAndRefused() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.add("willing", "willing", swarm.redis().port());
@@ -31,11 +31,14 @@ class SwarmRefusalTest {
       swarm.drones();
       wary.awaitText("waiting for runs");
       SwarmResult result =
-          swarm.leadRefused(
-              3, "1 of 3 drones joined (willing); wary refused: this drone may not run ");
+          swarm.leadRefused(2, "0 of 2 drones joined; wary refused: this drone may not run ");
       assertThat(result.json().path("reasons").path(0).path("text").asText())
-          .endsWith("it may run nothing: see --allow");
-      wary.awaitText("drone wary cannot join the run: this drone may not run ");
+          .endsWith(
+              "it may run nothing: see --allow; the swarm has only 1 drone for this run (willing)");
+      wary.awaitText(
+          "drone wary cannot join run "
+              + result.json().at("/info/runId").asText()
+              + ": this drone may not run ");
       assertThat(swarm.target().arrivals()).isEmpty();
     }
   }

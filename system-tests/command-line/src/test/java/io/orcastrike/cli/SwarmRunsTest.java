@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SwarmRunsTest {
   private static final int RUNS = 12;
 
-  private static final String LAPSED =
-      "finished generating load with an error: no response from the leader for 3 s";
+  private static final String LAPSED = " with an error: no response from the leader for 3 s";
 
   /** The lease of 3 s and a margin. */
   private static final long STOPPED_NANOS = SwarmTarget.nanos(5);

@@ -41,6 +41,14 @@ class SwarmUsageTest {
   }
 
   @Test
+  void mentionsSigningIfNoDroneAnswers() {
+    assertThat(console.run("drones", "--on", "redis://" + redis.hostAndPort())).isEqualTo(3);
+
+    assertThat(console.err()).contains("no drone answered", "--sign-with");
+    assertThat(console.out()).isEmpty();
+  }
+
+  @Test
   void requiresEitherTestOrLock() {
     String rule = "specify either TEST or --lock";
     refused(rule, "lead");

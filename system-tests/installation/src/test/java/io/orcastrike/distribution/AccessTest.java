@@ -39,7 +39,9 @@ class AccessTest {
       page.start(page.block("sh service", 0), "Ready to accept connections");
       page.run(page.block("sh", 1));
       Service drone = page.start(page.block("sh service", 1), "waiting for runs");
-      assertThat(page.run(page.block("sh", 2))).contains("PASSED  shop");
+      assertThat(page.run(page.block("sh", 2)))
+          .contains("PASSED  shop")
+          .containsPattern("name +version +state +since +run +test\\R +drone-\\w+ +\\d\\S+ +idle ");
       assertThat(drone.log()).contains("finished generating load").doesNotContain("WARN");
 
       assertStrangersAreRefused(page, on);

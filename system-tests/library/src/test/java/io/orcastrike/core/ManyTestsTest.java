@@ -12,8 +12,8 @@ import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.Preparation;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
-import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
+import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.Compiled;
@@ -140,16 +140,15 @@ class ManyTestsTest {
   /** As a drone does, with every third given up at once. */
   private void prepare(int number) throws Exception {
     String test = jar(number).toString();
-    Message.Announcement announce =
-        AnnouncementBuilder.builder()
+    Message.Invitation invitation =
+        InvitationBuilder.builder()
             .test(test)
             .lock(jars.find(test).lock())
             .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
             .min(1)
             .max(1)
-            .notAfter(Long.MAX_VALUE)
             .build();
-    Preparation preparation = new Preparation(settings(), "run", announce);
+    Preparation preparation = new Preparation(settings(), "run", invitation);
     if (number % 3 == 0) {
       preparation.giveUp();
       preparation.join();

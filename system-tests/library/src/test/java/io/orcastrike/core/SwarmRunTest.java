@@ -114,13 +114,15 @@ class SwarmRunTest {
   }
 
   @Test
-  void listsJoinedDronesWhenQuorumIsNotReached() throws Exception {
+  void listsTheDronesWhenThereAreTooFew() throws Exception {
     drone("a");
     lead(1).start().await(); // the first preparation in a JVM can take seconds
     Swarm hasty = swarm.quorumWithin(Duration.ofSeconds(3));
     RunReport report = lead(2).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    assertThat(report.reasons()).map(Notice::toString).containsExactly("1 of 2 drones joined (a)");
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .containsExactly("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
     assertThat(lead(1).start().await().verdict()).isEqualTo(Verdict.PASSED);
   }
 
@@ -169,7 +171,7 @@ class SwarmRunTest {
         .singleElement()
         .asString()
         .startsWith("0 of 1 drones joined; none answered")
-        .contains("namespace and Orca version");
+        .contains("namespace, and trust its key");
   }
 
   @Test

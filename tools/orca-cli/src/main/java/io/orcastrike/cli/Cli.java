@@ -8,6 +8,7 @@ import io.orcastrike.cli.command.CompletionCommand;
 import io.orcastrike.cli.command.DemoCommand;
 import io.orcastrike.cli.command.DoctorCommand;
 import io.orcastrike.cli.command.DroneCommand;
+import io.orcastrike.cli.command.DronesCommand;
 import io.orcastrike.cli.command.EsCommand;
 import io.orcastrike.cli.command.FindCommand;
 import io.orcastrike.cli.command.ImportCommand;
@@ -127,6 +128,7 @@ final class Cli {
     commands.put("lead", () -> new LeadCommand(console, configuration));
     commands.put("find", () -> new FindCommand(console, configuration));
     commands.put("drone", () -> new DroneCommand(console, configuration));
+    commands.put("drones", () -> new DronesCommand(console));
     commands.put(
         "kubernetes",
         () ->

@@ -17,7 +17,8 @@ final class HelpGroups {
       List.of(
           new Group("Write and run a test", ""),
           new Group("Work with results", "report compare sink es kibana"),
-          new Group("Run a test on several machines", "kubernetes lead drone doctor keys acl"),
+          new Group(
+              "Run a test on several machines", "kubernetes lead drone drones doctor keys acl"),
           new Group("Set up your shell", "completion"));
 
   /** Options are named by their {@linkplain Configuration#key keys}. */

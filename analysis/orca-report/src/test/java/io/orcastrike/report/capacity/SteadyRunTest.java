@@ -17,11 +17,11 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
-import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.Journey;
@@ -183,8 +183,8 @@ class SteadyRunTest {
                 List.of(
                     EASY,
                     Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort())))) {
-      Message.Announcement announce =
-          AnnouncementBuilder.builder()
+      Message.Invitation invitation =
+          InvitationBuilder.builder()
               .test("test")
               .overrides(EncodedOverrides.of(overrides))
               .min(1)
@@ -192,8 +192,8 @@ class SteadyRunTest {
               .build();
       Codec codec = new Codec();
       Header header = new Header(Header.VERSION, "run", "leader", "leader", 0, 0);
-      Message read = codec.decode(codec.encode(new Envelope(header, announce))).message();
-      assertThat(((Message.Announcement) read).overrides().decode()).isEqualTo(overrides);
+      Message read = codec.decode(codec.encode(new Envelope(header, invitation))).message();
+      assertThat(((Message.Invitation) read).overrides().decode()).isEqualTo(overrides);
     }
   }
 

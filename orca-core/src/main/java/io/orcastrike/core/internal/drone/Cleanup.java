@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
@@ -45,6 +46,7 @@ public final class Cleanup {
   private final Duration limit;
   private final Duration limitForAll;
   private final OpenResources resources = new OpenResources();
+  private final AtomicInteger calls = new AtomicInteger();
   private volatile List<InFlight> users = List.of();
   private volatile int resourcesBeforeLoad = Integer.MAX_VALUE;
   private boolean done;
@@ -97,6 +99,11 @@ public final class Cleanup {
       }
     }
     return warnings;
+  }
+
+  /** Tells whether a user, {@code cleanup} or the closing of a resource is still running. */
+  boolean hasThreads() {
+    return calls.get() > 0 || users.stream().anyMatch(workload -> workload.users() > 0);
   }
 
   private void awaitUsers(List<String> warnings) throws InterruptedException {
@@ -161,7 +168,16 @@ public final class Cleanup {
 
   /** Returns what went wrong, as text. */
   private Optional<String> call(TestCodeRunner.Action action) throws InterruptedException {
-    return TestCodeRunner.call("orca-cleanup", classLoader, limit, () -> false, action)
+    TestCodeRunner.Action counted =
+        () -> {
+          calls.incrementAndGet();
+          try {
+            action.run();
+          } finally {
+            calls.decrementAndGet();
+          }
+        };
+    return TestCodeRunner.call("orca-cleanup", classLoader, limit, () -> false, counted)
         .map(thrown -> TestCodeRunner.text(thrown, mask));
   }
 

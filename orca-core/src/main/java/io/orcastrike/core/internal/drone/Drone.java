@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.core.internal.engine.ClockReader;
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Drone implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Drone.class);
   private static final Duration TICK = Duration.ofMillis(5);
+  private static final int MAX_ROLL_CALLS_PER_TICK = 8;
   private static final long MAX_HANDOVER_NANOS = 5_000_000_000L;
 
   /** The end of the handover is kept for the last results, even if the cleanup still runs. */
@@ -39,7 +42,6 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private final DroneSettings settings;
   private final Identity identity;
-  private final String process;
   private final Transport.Subscription announcements;
   private final Transport.Subscription inbox;
   private final Channels channels;
@@ -54,8 +56,10 @@ public final class Drone implements Runnable, AutoCloseable {
   private @Nullable DroneRun run;
   private final Set<String> heard = new HashSet<>();
 
-  /** A cancelled preparation that may still be running. */
-  private @Nullable Preparation givenUp;
+  /** The latest preparation, until the drone has left its run and its test has no threads. */
+  private @Nullable Preparation latest;
+
+  private String runId = "";
 
   private int runs;
   private volatile boolean closed;
@@ -73,12 +77,14 @@ public final class Drone implements Runnable, AutoCloseable {
   public Drone(DroneSettings settings, String secret) throws IOException {
     this.settings = settings;
     this.identity = new Identity(secret);
-    this.process = identity.process();
+    String process = identity.process();
     this.channels = new Channels(settings.namespace());
+    String version = OrcaVersion.ofHost().orElse("");
     this.machine =
-        new DroneStateMachine(process, settings.name(), settings.timing(), channels, codec);
+        new DroneStateMachine(
+            process, settings.name(), version, settings.timing(), channels, codec, now());
+    this.inbox = settings.transport().subscribe(channels.drone(process));
     this.announcements = settings.transport().subscribe(channels.announce());
-    this.inbox = settings.transport().subscribe();
   }
 
   @Override
@@ -86,19 +92,29 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       while (!mayEnd()) {
         inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
-        announcements.next(Duration.ZERO).ifPresent(bytes -> receive(bytes, true));
+        answerRollCalls();
         tick();
         busy = !isIdle();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      release();
+      release("the drone is exiting");
       perform(machine.giveUpData(now()));
       busy = false;
       announcements.close();
       inbox.close();
       awaitGivenUp();
+    }
+  }
+
+  private void answerRollCalls() throws InterruptedException {
+    for (int i = 0; i < MAX_ROLL_CALLS_PER_TICK; i++) {
+      Optional<byte[]> message = announcements.next(Duration.ZERO);
+      if (message.isEmpty()) {
+        return;
+      }
+      receive(message.get(), true);
     }
   }
 
@@ -139,19 +155,16 @@ public final class Drone implements Runnable, AutoCloseable {
     return busy;
   }
 
-  /** Tells whether iterations kept running after being interrupted. */
+  /** Tells whether threads of a test kept running after being interrupted. */
   public boolean isUnfit() {
     return unfit;
   }
 
-  /**
-   * Handles a message. Announcements run code, so they are accepted only from their own channel.
-   */
+  /** Handles a message. On the channel that reaches all drones, only roll calls count. */
   private void receive(byte[] bytes, boolean announced) {
     try {
       Envelope envelope = codec.decode(bytes);
-      if (envelope.message() instanceof Message.Announcement == announced
-          && !(announced && draining)) {
+      if (envelope.message() instanceof Message.RollCall == announced) {
         perform(machine.receive(envelope, now()));
       }
     } catch (CodecException e) {
@@ -169,6 +182,13 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private void tick() throws InterruptedException {
+    if (draining || closed || unfit) {
+      machine.drain();
+    }
+    if (isIdle() && (latest == null || !latest.hasThreads())) {
+      latest = null;
+      machine.cleanedUp();
+    }
     Preparation preparation = preparing;
     if (preparation != null) {
       machine.needsBundle(preparation.needsBundle(), now());
@@ -194,8 +214,9 @@ public final class Drone implements Runnable, AutoCloseable {
           unfit = true;
         }
         LOG.info(
-            "drone {} finished generating load{}",
+            "drone {} finished generating load for run {}{}",
             settings.name(),
+            runId,
             last.failure().isEmpty() ? "" : " with an error: " + last.failure());
         perform(machine.ended(snapshot, last, now()));
       } else if (machine.hasRoom()) {
@@ -209,12 +230,13 @@ public final class Drone implements Runnable, AutoCloseable {
     for (Effect effect : effects) {
       switch (effect) {
         case Effect.Send send -> send(send.channel(), send.envelope());
-        case Effect.Prepare prepare -> prepare(prepare.run(), prepare.announce());
+        case Effect.Prepare prepare -> prepare(prepare.run(), prepare.invitation());
         case Effect.Begin begin -> begin(begin);
         case Effect.Stop stop -> onRun(DroneRun::stop);
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
         case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
-        case Effect.Release release -> release();
+        case Effect.Release release -> release(release.reason());
+        case Effect.Unfit unused -> unfit = true;
         case Effect.OfLeader unused -> {}
         case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));
         case Effect.Follow follow -> onRun(current -> current.follow(follow));
@@ -238,16 +260,18 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  private void prepare(String run, Message.Announcement announce) {
+  private void prepare(String run, Message.Invitation invitation) {
+    runId = run;
     try {
       subscribeTo(machine.heard());
     } catch (IOException e) {
-      LOG.info("drone {}: the run's channels are temporarily unavailable", settings.name(), e);
-      perform(machine.withdraw(now()));
+      LOG.info("drone {} cannot subscribe to run {}", settings.name(), run, e);
+      perform(machine.withdraw("its channel is unavailable", now()));
       return;
     }
-    LOG.info("drone {} is preparing {}", settings.name(), announce.test());
-    preparing = new Preparation(settings, run, announce);
+    LOG.info("drone {} is preparing {} for run {}", settings.name(), invitation.test(), run);
+    preparing = new Preparation(settings, run, invitation);
+    latest = preparing;
   }
 
   /** Subscribes to these runs and unsubscribes from all others. */
@@ -255,14 +279,12 @@ public final class Drone implements Runnable, AutoCloseable {
     for (String run : Set.copyOf(heard)) {
       if (!runs.contains(run)) {
         inbox.remove(channels.heartbeat(run));
-        inbox.remove(channels.drone(run, process));
         heard.remove(run);
       }
     }
     for (String run : runs) {
       if (!heard.contains(run)) {
         inbox.add(channels.heartbeat(run));
-        inbox.add(channels.drone(run, process));
         heard.add(run);
       }
     }
@@ -272,10 +294,9 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       DroneTestContext test = preparation.result();
       prepared = test;
-      double max = LimitRules.maxFactor(settings.limits(), test.plan());
-      perform(machine.prepared(test.plan().canonical(), max, now()));
+      perform(machine.prepared(LimitRules.applied(settings.limits(), test.plan()), now()));
     } catch (Preparation.RefusedException e) {
-      LOG.warn("drone {} cannot join the run: {}", settings.name(), e.getMessage());
+      LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
       perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }
   }
@@ -284,18 +305,21 @@ public final class Drone implements Runnable, AutoCloseable {
     DroneTestContext test = prepared;
     if (test != null) {
       LOG.info(
-          "drone {} is starting as number {} of {}",
+          "drone {} is starting run {} as number {} of {}",
           settings.name(),
+          runId,
           begin.number() + 1,
           begin.of());
-      run = new DroneRun(test, begin, settings.clock());
-      runs++;
+      run = new DroneRun(test, begin, settings.limits().maxDuration(), settings.clock());
+      draining |= ++runs == settings.maxRuns();
     }
   }
 
   /** Releases the run's resources, and cleans up if that has not happened yet. */
-  private void release() {
-    draining |= runs > 0 && runs == settings.maxRuns();
+  private void release(String why) {
+    if (preparing != null || prepared != null) {
+      LOG.info("drone {} is leaving run {}: {}", settings.name(), runId, why);
+    }
     onRun(current -> current.abort(""));
     onRun(DroneRun::tick);
     giveUpPreparing();
@@ -312,7 +336,6 @@ public final class Drone implements Runnable, AutoCloseable {
     Preparation preparation = preparing;
     preparing = null;
     if (preparation != null) {
-      givenUp = preparation;
       try {
         preparation.giveUp();
       } catch (InterruptedException e) {
@@ -323,7 +346,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Waits a limited time for a cancelled preparation to end. */
   private void awaitGivenUp() {
-    Preparation preparation = givenUp;
+    Preparation preparation = latest;
     if (preparation != null) {
       try {
         preparation.join();
@@ -335,7 +358,8 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private void cleanUp(DroneTestContext test) {
     try {
-      test.cleanUp().forEach(text -> LOG.warn("drone {}: {}", settings.name(), text));
+      test.cleanUp()
+          .forEach(text -> LOG.warn("drone {}, run {}: {}", settings.name(), runId, text));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

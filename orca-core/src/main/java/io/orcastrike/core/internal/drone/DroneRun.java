@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.engine.DroneLoad;
 import io.orcastrike.core.internal.engine.Lease;
@@ -13,6 +14,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -32,6 +34,7 @@ final class DroneRun {
   private final DroneTestContext test;
   private final Clock clock;
   private final long t0;
+  private final Optional<Duration> maxDuration;
   private final Lease lease;
   private final MetricsRecorder recorder;
   private final DroneLoad load;
@@ -43,8 +46,13 @@ final class DroneRun {
   private long loadEnd;
   private int cut;
 
-  /** Begins the load. */
-  DroneRun(DroneTestContext test, Effect.Begin begin, Clock clock) {
+  /**
+   * Begins the load.
+   *
+   * @param maxDuration when the drone ends all load, grace periods included
+   */
+  DroneRun(DroneTestContext test, Effect.Begin begin, Optional<Duration> maxDuration, Clock clock) {
+    this.maxDuration = maxDuration;
     this.test = test;
     this.clock = clock;
     this.t0 = begin.t0();
@@ -64,7 +72,7 @@ final class DroneRun {
         new DroneLoad(test.plan(), partition, clock, lease, t0, recorder, test.eventLoops());
     test.cleanup().awaits(made.users());
     test.background().start(recorder, clock, made::isMeasured);
-    test.openRequestLog(begin.number(), made.users(), clock).ifPresent(made::logTo);
+    test.openRequestLog(begin.number(), made.users(), begin.leaderT0() - t0).ifPresent(made::logTo);
     made.start();
     return made;
   }
@@ -116,10 +124,20 @@ final class DroneRun {
   /** Advances the load, and starts the cleanup when it is done. */
   void tick() {
     long now = clock.nanos();
+    maxDuration.filter(max -> now - t0 >= max.toNanos()).ifPresent(this::endAtLimit);
     load.tick(now);
     if (load.isDone() && cleanup == null) {
       loadEnd = now;
       cleanup = TestCodeRunner.start("orca-cleanup", test.loaded().classLoader(), test::cleanUp);
+    }
+  }
+
+  /** A load that ends just at the limit, with no iteration running, has lost nothing. */
+  private void endAtLimit(Duration limit) {
+    if (load.inFlight() > 0 || load.hasStartsAfter(t0 + limit.toNanos())) {
+      abort(
+          "it cut off the load at its --max-duration of %s; shorten the plan or its iterations, or raise that limit"
+              .formatted(Formats.duration(limit)));
     }
   }
 

@@ -18,7 +18,6 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
 import io.orcastrike.core.internal.recorder.ErrorReader;
-import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -69,7 +68,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
       DroneSettings settings,
       String runId,
       LoadedBundle loaded,
-      Message.Announcement announce,
+      Message.Invitation invitation,
       Parameters parameters) {
     this.drone = settings.name();
     this.engine = settings.warmUp();
@@ -80,10 +79,10 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.parameters = parameters;
     this.mask = new SecretMask(parameters);
     this.cleanup = new Cleanup(loaded.test(), loaded.classLoader(), mask);
-    this.values = announce.values();
+    this.values = invitation.values();
     this.plan =
         RunPlan.of(
-            loaded.test().plan(parameters), announce.overrides().decode(), loaded.classLoader());
+            loaded.test().plan(parameters), invitation.overrides().decode(), loaded.classLoader());
   }
 
   public RunPlan plan() {
@@ -140,11 +139,11 @@ public final class DroneTestContext implements DroneContext, ClientContext {
    *
    * @param number the drone's index in the team
    */
-  Optional<RequestLog> openRequestLog(int number, List<InFlight> users, Clock clock) {
+  Optional<RequestLog> openRequestLog(int number, List<InFlight> users, long toWallNanos) {
     Optional<RequestLog> log =
         requestFolder
             .map(folder -> RequestLog.path(folder, runId, number))
-            .map(path -> new RequestLog(path, drone, errors(), users, clock));
+            .map(path -> new RequestLog(path, drone, errors(), users, toWallNanos));
     log.ifPresent(requestLog::set);
     return log;
   }

@@ -5,6 +5,8 @@ import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.protocol.PreparedTest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +93,16 @@ public final class LimitRules {
           "the plan has users, whose rate is not known in advance, but the drone limits only the"
               + " rate; give it a user limit as well");
     }
+  }
+
+  /** Returns what the limits leave of a plan that does not violate them. */
+  static PreparedTest applied(DroneLimits limits, RunPlan plan) {
+    Duration longest = plan.durationWithGrace();
+    return new PreparedTest(
+        plan.canonical(),
+        maxFactor(limits, plan),
+        plan.duration(),
+        limits.maxDuration().filter(max -> max.compareTo(longest) < 0).orElse(longest));
   }
 
   /** Returns the maximum factor for the plan's rate, or 0 if there is no limit. */

@@ -23,6 +23,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,13 +42,14 @@ public final class Preparation {
 
   private final DroneSettings settings;
   private final String run;
-  private final Message.Announcement announce;
+  private final Message.Invitation invitation;
   private final FutureTask<DroneTestContext> task = new FutureTask<>(this::prepare);
   private final Thread thread;
 
   private Stage stage = Stage.WORKING;
   private boolean givenUp;
   private volatile boolean needsBundle;
+  private volatile @Nullable Cleanup cleanup;
 
   /** The stage of the preparation. Cleanup must not be interrupted. */
   private enum Stage {
@@ -57,10 +59,10 @@ public final class Preparation {
   }
 
   /** Starts the preparation. */
-  public Preparation(DroneSettings settings, String run, Message.Announcement announce) {
+  public Preparation(DroneSettings settings, String run, Message.Invitation invitation) {
     this.settings = settings;
     this.run = run;
-    this.announce = announce;
+    this.invitation = invitation;
     this.thread =
         Thread.ofPlatform().name("orca-prepare-" + settings.name()).daemon().unstarted(task);
     thread.setContextClassLoader(Preparation.class.getClassLoader());
@@ -97,7 +99,7 @@ public final class Preparation {
       try {
         dispose(result());
       } catch (RefusedException e) {
-        LOG.debug("drone {}: preparation failed", settings.name(), e);
+        LOG.debug("drone {} failed to prepare run {}", settings.name(), run, e);
       }
     }
   }
@@ -107,8 +109,9 @@ public final class Preparation {
     if (stage == Stage.WORKING) {
       if (thread.isAlive()) {
         LOG.info(
-            "drone {} is no longer needed, and was still preparing at {}",
+            "drone {} was still preparing run {} at {}",
             settings.name(),
+            run,
             Stream.of(thread.getStackTrace()).limit(MAX_FRAMES).toList());
       }
       thread.interrupt();
@@ -123,6 +126,12 @@ public final class Preparation {
 
   private synchronized void beginCleaning() {
     stage = Stage.CLEANING;
+  }
+
+  /** Tells whether a thread that the drone started for this test is still in the test's code. */
+  boolean hasThreads() {
+    Cleanup ofTest = cleanup;
+    return thread.isAlive() || (ofTest != null && ofTest.hasThreads());
   }
 
   /** Waits for its end, for a bounded time. */
@@ -146,13 +155,13 @@ public final class Preparation {
   }
 
   private LoadedBundle load() throws TestNotFoundException {
-    boolean isInline = InlineAddress.parse(announce.test()).isPresent();
+    boolean isInline = InlineAddress.parse(invitation.test()).isPresent();
     TestLoader loader =
         isInline && settings.inline().isPresent()
             ? new InlineBundleLoader(this::awaitBundle, settings.inline().get())
             : settings.loader();
-    try (TestBundle found = loader.find(announce.test())) {
-      BundleLock.check(found, announce.lock(), "the leader's");
+    try (TestBundle found = loader.find(invitation.test())) {
+      BundleLock.check(found, invitation.lock(), "the leader's");
       return found.open();
     }
   }
@@ -183,14 +192,15 @@ public final class Preparation {
 
   private DroneTestContext prepare(LoadedBundle loaded) throws Exception {
     Thread.currentThread().setContextClassLoader(loaded.classLoader());
-    Parameters parameters = Parameters.of(announce.parameters(), settings.secrets());
+    Parameters parameters = Parameters.of(invitation.parameters(), settings.secrets());
     SecretMask mask = new SecretMask(parameters);
     DroneTestContext test;
     try {
-      test = new DroneTestContext(settings, run, loaded, announce, parameters);
+      test = new DroneTestContext(settings, run, loaded, invitation, parameters);
     } catch (Exception | Error e) {
       throw new RefusedException(TestCodeRunner.text(e, mask), false);
     }
+    cleanup = test.cleanup();
     List<String> broken = LimitRules.violations(settings.limits(), test.plan());
     if (!broken.isEmpty()) {
       throw new RefusedException(mask.apply(String.join("; ", broken)), false);
@@ -224,7 +234,7 @@ public final class Preparation {
   private void cleanUp(DroneTestContext test) throws InterruptedException {
     // An interrupt aimed at the preparation must not affect cleanup.
     Thread.interrupted();
-    test.cleanUp().forEach(text -> LOG.warn("drone {}: {}", settings.name(), text));
+    test.cleanUp().forEach(text -> LOG.warn("drone {}, run {}: {}", settings.name(), run, text));
   }
 
   /** Says why a drone does not take part, with secrets masked. */

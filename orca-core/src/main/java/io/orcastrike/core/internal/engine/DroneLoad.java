@@ -325,6 +325,12 @@ public final class DroneLoad {
     return !waits() && parts.stream().allMatch(part -> part.driver.isStopped());
   }
 
+  /** Tells whether the plan still has iterations to start after an instant of the clock. */
+  public boolean hasStartsAfter(long nanos) {
+    return waits()
+        || parts.stream().anyMatch(part -> !part.driver.isStopped() && part.run.end() > nanos);
+  }
+
   /** Tells whether all workloads have ended and are recorded. */
   public boolean isDone() {
     return !waits() && parts.stream().allMatch(part -> part.done);

@@ -122,7 +122,7 @@ public final class InFlight {
   }
 
   /** Returns how many users there are, including those between two iterations. */
-  int users() {
+  public int users() {
     return users.size();
   }
 

@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -62,13 +61,18 @@ public final class RequestLog {
   private final List<InFlight> workloads;
   private final long toWallNanos;
 
+  /**
+   * Creates the file.
+   *
+   * @param toWallNanos the leader's wall clock minus the drone's monotonic clock
+   */
   public RequestLog(
-      Path path, String drone, ErrorReader reader, List<InFlight> workloads, Clock clock) {
+      Path path, String drone, ErrorReader reader, List<InFlight> workloads, long toWallNanos) {
     this.path = path;
     this.drone = drone;
     this.reader = reader;
     this.workloads = workloads;
-    this.toWallNanos = clock.wallNanos() - clock.nanos();
+    this.toWallNanos = toWallNanos;
     this.file =
         new BackgroundFile(
             () -> Files.newOutputStream(path, StandardOpenOption.CREATE_NEW), HEADER, BUFFER_BYTES);

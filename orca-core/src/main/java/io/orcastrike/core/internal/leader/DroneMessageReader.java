@@ -57,10 +57,8 @@ public final class DroneMessageReader {
         return new Message.Join(
             TextClipper.clip(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.maxFactor());
       }
-      case Message.Preparing preparing -> {
-        return new Message.Preparing(
-            TextClipper.clip(preparing.name(), MAX_NAME_LENGTH), preparing.needsBundle());
-      }
+      case Message.Status unused -> {} // bounded by its constructor
+      case Message.Preparing unused -> {}
       case Message.Refuse refuse -> {
         return new Message.Refuse(
             TextClipper.clip(refuse.name(), MAX_NAME_LENGTH),

@@ -29,6 +29,7 @@ import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,10 @@ public final class Leader {
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
   private final Codec codec = new Codec();
+
+  /** The state machine's effects that have not been performed yet, in order. */
+  private final List<Effect> pending = new ArrayList<>();
+
   private volatile Optional<Progress> latest = Optional.empty();
 
   /** Empty until the team has confirmed the start, which it may never do. */
@@ -130,8 +135,7 @@ public final class Leader {
         Map<String, String> values = test.setUp(control::hasEnding);
         probes.start();
         probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
-        long notAfter = clock.wallNanos() + timing.quorumWithin().toNanos();
-        run(test.settings().announcement(values, notAfter));
+        run(test.settings().invitation(values));
         finish();
       }
     } catch (TestLifecycle.SetUpException e) {
@@ -150,15 +154,15 @@ public final class Leader {
   }
 
   /** Announces the run, and drives the state machine until the drones are released. */
-  private void run(Message.Announcement announcement) throws InterruptedException {
+  private void run(Message.Invitation invitation) throws InterruptedException {
     Header header = new Header(Header.VERSION, runId, process, process, 0, clock.wallNanos());
-    Optional<String> refusal = outbox.refusal(new Envelope(header, announcement));
+    Optional<String> refusal = outbox.refusal(new Envelope(header, invitation));
     if (refusal.isPresent()) {
       reports.fail(Verdict.USAGE, refusal.get());
       return;
     }
     log.append(new JournalEntry.RunStarted(runId, test.settings().masked()));
-    LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(announcement), now());
+    LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(invitation), now());
     try (LeaderInbox inbox =
         new LeaderInbox(
             swarm.transport(),
@@ -169,13 +173,13 @@ public final class Leader {
             this::now,
             this::maxElapsed)) {
       while (machine.state() != LeaderStateMachine.State.OVER) {
-        turn(machine, inbox.next(machine, TICK));
+        turn(machine, inbox);
       }
     } catch (IOException e) { // from subscribing, so nothing has been announced
       reports.unreachable(e);
     } catch (RuntimeException e) {
       // Not journaled, since ending the load is always safe.
-      outbox.send(machine.order(Message.Order.RELEASE, "the leader failed", now()), false);
+      machine.order(Message.Order.RELEASE, "the leader failed", now()).forEach(outbox::send);
       throw e;
     }
     if (load.isEmpty()) {
@@ -183,11 +187,11 @@ public final class Leader {
     }
   }
 
-  private LeaderSettings leaderSettings(Message.Announcement announcement) {
+  private LeaderSettings leaderSettings(Message.Invitation invitation) {
     return LeaderSettingsBuilder.builder()
         .run(runId)
         .process(process)
-        .announce(announcement)
+        .invitation(invitation)
         .canonical(test.plan().canonical())
         .everyone(everyone)
         .losses(test.settings().losses())
@@ -197,17 +201,40 @@ public final class Leader {
   }
 
   /**
-   * Adds the effects of endings, time and commands to those of the received messages, and performs
-   * them. Commands are answered only after that.
+   * Collects the effects of messages, endings, commands and time, and performs them. Commands are
+   * answered only after that.
    */
-  private void turn(LeaderStateMachine machine, List<Effect> effects) {
-    effects.addAll(control.applyEndings(machine, now()));
-    effects.addAll(machine.tick(now()));
-    List<Runnable> answers = control.applyCommands(machine, load, now(), effects);
+  private void turn(LeaderStateMachine machine, LeaderInbox inbox) throws InterruptedException {
+    sendWaitingStop(machine);
+    inbox.read(
+        machine,
+        TICK,
+        effects -> {
+          pending.addAll(effects);
+          sendWaitingStop(machine);
+        });
+    pending.addAll(control.apply(machine, load, now()));
+    pending.addAll(machine.tick(now()));
+    List<Effect> effects = List.copyOf(pending);
+    pending.clear();
+    List<Runnable> answers = control.takeAnswers();
     perform(machine, effects);
     answers.forEach(Runnable::run);
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
       load.ifPresent(this::watch);
+    }
+  }
+
+  /**
+   * Sends a waiting stop or abort at once, since a leader that is short of processor time can take
+   * seconds for one turn. Ending the load is safe without the journal. The order is journaled, and
+   * sent again, with the other pending effects.
+   */
+  private void sendWaitingStop(LeaderStateMachine machine) {
+    if (machine.state() == LeaderStateMachine.State.RUNNING && control.hasStop()) {
+      List<Effect> orders = control.apply(machine, load, now());
+      orders.forEach(outbox::sendIfEnding);
+      pending.addAll(orders);
     }
   }
 
@@ -217,9 +244,11 @@ public final class Leader {
    */
   private void perform(LeaderStateMachine machine, List<Effect> effects) {
     for (Effect effect : effects) {
+      sendWaitingStop(machine);
       switch (effect) {
         case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
         case Effect.Refused refused -> sinks.refused(refused.drone(), refused.reason());
+        case Effect.Waiting waiting -> sinks.waiting(waiting.reason());
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
@@ -238,7 +267,14 @@ public final class Leader {
         control.endLoad(reports.fail(e));
       }
     }
-    outbox.send(effects, journalFailed);
+    for (Effect effect : effects) {
+      sendWaitingStop(machine);
+      if (journalFailed) {
+        outbox.sendIfEnding(effect);
+      } else {
+        outbox.send(effect);
+      }
+    }
   }
 
   private void begin(LeaderStateMachine machine, Effect.Go go) {

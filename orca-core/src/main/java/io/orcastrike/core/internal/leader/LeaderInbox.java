@@ -13,9 +13,9 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -68,13 +68,14 @@ public final class LeaderInbox implements AutoCloseable {
   }
 
   /**
-   * Passes received messages to the state machine and returns its effects.
+   * Passes a round of received messages to the state machine. The echoed heartbeats come last: they
+   * measure a drone's silence, which the leader's own backlog must not add to.
    *
    * @param timeout how long to wait for the first message
+   * @param effects receives the effects of each message, before the next one is read
    */
-  public List<Effect> next(LeaderStateMachine leader, Duration timeout)
+  public void read(LeaderStateMachine leader, Duration timeout, Consumer<List<Effect>> effects)
       throws InterruptedException {
-    List<Effect> effects = new ArrayList<>();
     long bytes = 0;
     Optional<byte[]> message = drones.next(timeout);
     while (message.isPresent()) {
@@ -86,38 +87,48 @@ public final class LeaderInbox implements AutoCloseable {
       if (heartbeat.isEmpty()) {
         break;
       }
-      handleHeartbeat(leader, heartbeat.get(), effects);
+      effects.accept(handleHeartbeat(leader, heartbeat.get()));
     }
-    return effects;
   }
 
   /** Handles a message and returns its memory size. */
-  private long handle(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+  private long handle(LeaderStateMachine leader, byte[] bytes, Consumer<List<Effect>> effects) {
     try {
-      // Read the clock after the message: the leader may have been paused just before it.
-      Envelope received = intake.read(bytes, elapsedNanos.getAsLong());
-      effects.addAll(leader.receive(received, now.get()));
+      Envelope received = decode(leader, bytes);
+      effects.accept(leader.receive(received, now.get()));
       return BASE_BYTES
           + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
     } catch (CodecException e) {
       drop(e);
-      e.from()
-          .ifPresent(
-              from ->
-                  effects.addAll(leader.evict(from, String.valueOf(e.getMessage()), now.get())));
+      effects.accept(
+          e.from()
+              .map(from -> leader.evict(from, String.valueOf(e.getMessage()), now.get()))
+              .orElse(List.of()));
       return BASE_BYTES;
     }
   }
 
-  private void handleHeartbeat(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+  /**
+   * Skips the content of a repeated batch, which only needs an acknowledgement. Drones repeat
+   * batches when the leader is slow, so decoding them again would make it slower still.
+   */
+  private Envelope decode(LeaderStateMachine leader, byte[] bytes) throws CodecException {
+    Optional<Envelope> repeated =
+        codec.peekBatch(bytes).map(Envelope::identified).filter(leader::hasBatch);
+    // Read the clock after the message: the leader may have been paused just before it.
+    return repeated.isPresent() ? repeated.get() : intake.read(bytes, elapsedNanos.getAsLong());
+  }
+
+  private List<Effect> handleHeartbeat(LeaderStateMachine leader, byte[] bytes) {
     try {
       Envelope received = codec.decode(bytes);
       if (received.message() instanceof Message.LeaderHeartbeat) {
-        effects.addAll(leader.receive(received, now.get()));
+        return leader.receive(received, now.get());
       }
     } catch (CodecException e) {
       drop(e);
     }
+    return List.of();
   }
 
   private void drop(CodecException why) {

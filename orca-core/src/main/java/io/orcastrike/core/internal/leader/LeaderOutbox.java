@@ -7,7 +7,6 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ final class LeaderOutbox {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderOutbox.class);
 
   /** Leaves room for a signature. */
-  private static final int MAX_ANNOUNCE_BYTES = Codec.MAX_BYTES - 1_024;
+  private static final int MAX_INVITATION_BYTES = Codec.MAX_BYTES - 1_024;
 
   private final Transport transport;
   private final Codec codec;
@@ -39,10 +38,10 @@ final class LeaderOutbox {
     return Optional.ofNullable(failure);
   }
 
-  /** Says why an announcement is too large, if it is. It would otherwise be lost silently. */
-  Optional<String> refusal(Envelope announcement) {
-    int size = codec.encode(announcement).length;
-    if (size <= MAX_ANNOUNCE_BYTES) {
+  /** Says why an invitation is too large, if it is. It would otherwise be lost silently. */
+  Optional<String> refusal(Envelope invitation) {
+    int size = codec.encode(invitation).length;
+    if (size <= MAX_INVITATION_BYTES) {
       return Optional.empty();
     }
     return Optional.of(
@@ -50,20 +49,14 @@ final class LeaderOutbox {
             Locale.ROOT,
             "parameters, setUp values and the test's file list must total at most %,d bytes, were"
                 + " %,d",
-            MAX_ANNOUNCE_BYTES,
+            MAX_INVITATION_BYTES,
             size));
   }
 
-  /**
-   * Sends the messages among these effects.
-   *
-   * @param onlyEndings whether to send only those that end the load
-   */
-  void send(List<Effect> effects, boolean onlyEndings) {
-    for (Effect effect : effects) {
-      if (effect instanceof Effect.Send send && (!onlyEndings || endsLoad(send.envelope()))) {
-        publish(send.channel(), codec.encode(send.envelope()));
-      }
+  /** Sends the effect's message, if it has one. */
+  void send(Effect effect) {
+    if (effect instanceof Effect.Send send) {
+      publish(send.channel(), codec.encode(send.envelope()));
     }
   }
 
@@ -71,9 +64,13 @@ final class LeaderOutbox {
     publish(channel, bundle.content());
   }
 
-  private static boolean endsLoad(Envelope envelope) {
-    return envelope.message() instanceof Message.LeaderHeartbeat heartbeat
-        && heartbeat.order().compareTo(Message.Order.ABORT) >= 0;
+  /** Sends the effect's message only if it ends the load. */
+  void sendIfEnding(Effect effect) {
+    if (effect instanceof Effect.Send send
+        && send.envelope().message() instanceof Message.LeaderHeartbeat heartbeat
+        && heartbeat.order() != Message.Order.RUN) {
+      send(effect);
+    }
   }
 
   private void publish(String channel, byte[] message) {

@@ -26,6 +26,7 @@ final class RunControl {
   private final JournalWriter log;
   private final SteeringQueue requests = new SteeringQueue();
   private final ConcurrentLinkedQueue<StopReason> endings = new ConcurrentLinkedQueue<>();
+  private final List<Runnable> answers = new ArrayList<>();
 
   /** Whether somebody wants the run to end at once. */
   private volatile boolean skipsVerification;
@@ -58,18 +59,14 @@ final class RunControl {
     return !endings.isEmpty();
   }
 
+  /** Tells whether an ending, or a command to stop or abort, waits to be applied. Thread-safe. */
+  boolean hasStop() {
+    return hasEnding() || requests.hasStop();
+  }
+
   /** Tells whether somebody wants the run to end without verification. Thread-safe. */
   boolean skipsVerification() {
     return skipsVerification;
-  }
-
-  /** Orders the waiting endings, and returns the effects. */
-  List<Effect> applyEndings(LeaderStateMachine machine, ClockReading now) {
-    List<Effect> effects = new ArrayList<>();
-    for (StopReason ending = endings.poll(); ending != null; ending = endings.poll()) {
-      effects.addAll(order(machine, ending, now));
-    }
-    return effects;
   }
 
   /** Reports the waiting endings, when there are no drones to give orders to. */
@@ -77,13 +74,24 @@ final class RunControl {
     endings.forEach(reports::ending);
   }
 
-  /**
-   * Applies the waiting commands.
-   *
-   * @param effects collects the state machine's effects
-   * @return the responses to give after journaling and sending
-   */
-  List<Runnable> applyCommands(
+  /** Applies the waiting endings and commands, and returns the state machine's effects. */
+  List<Effect> apply(LeaderStateMachine machine, Optional<RunningLoad> load, ClockReading now) {
+    List<Effect> effects = new ArrayList<>();
+    for (StopReason ending = endings.poll(); ending != null; ending = endings.poll()) {
+      effects.addAll(order(machine, ending, now));
+    }
+    answers.addAll(applyCommands(machine, load, now, effects));
+    return effects;
+  }
+
+  /** Takes the responses to the commands applied so far, to give after journaling and sending. */
+  List<Runnable> takeAnswers() {
+    List<Runnable> taken = List.copyOf(answers);
+    answers.clear();
+    return taken;
+  }
+
+  private List<Runnable> applyCommands(
       LeaderStateMachine machine,
       Optional<RunningLoad> load,
       ClockReading now,

@@ -133,7 +133,7 @@ public final class RunRecovery implements AutoCloseable {
     return LeaderSettingsBuilder.builder()
         .run(started.run())
         .process("recovery")
-        .announce(settings().announcement(Map.of(), 0))
+        .invitation(settings().invitation(Map.of()))
         .losses(settings().losses())
         .timing(ProtocolTiming.IN_PROCESS)
         .channels(new Channels("recovery"))

@@ -98,6 +98,10 @@ public final class RunSinks {
     all.forEach(feed -> feed.refused(drone, reason));
   }
 
+  void waiting(String reason) {
+    all.forEach(feed -> feed.waiting(reason));
+  }
+
   void started(RunInfo info) {
     all.forEach(feed -> feed.started(info));
   }

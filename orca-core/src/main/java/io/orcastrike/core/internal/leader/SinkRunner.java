@@ -77,6 +77,10 @@ final class SinkRunner {
     calls.add(new Call("refusal", false, () -> sink.refused(drone, reason)));
   }
 
+  void waiting(String reason) {
+    calls.add(new Call("wait for drones", false, () -> sink.waiting(reason)));
+  }
+
   void started(RunInfo info) {
     calls.add(
         new Call(

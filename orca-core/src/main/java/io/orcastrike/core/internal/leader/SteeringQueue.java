@@ -103,6 +103,11 @@ final class SteeringQueue {
     return answers;
   }
 
+  /** Tells whether a command to stop or abort waits. */
+  boolean hasStop() {
+    return waiting.stream().map(Request::command).anyMatch(SteeringQueue::endsRun);
+  }
+
   private static boolean endsRun(SteeringCommand command) {
     return command instanceof SteeringCommand.Stop || command instanceof SteeringCommand.Abort;
   }

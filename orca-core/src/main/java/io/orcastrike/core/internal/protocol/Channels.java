@@ -36,8 +36,8 @@ public final class Channels {
     return prefix + "run:" + run + ":bundle";
   }
 
-  /** Leader to one drone. */
-  public String drone(String run, String process) {
-    return prefix + "run:" + run + ":drone:" + process;
+  /** Any leader to one drone. The name has the form of a run's channel, as ACL rules expect. */
+  public String drone(String process) {
+    return prefix + "run:any:drone:" + process;
   }
 }

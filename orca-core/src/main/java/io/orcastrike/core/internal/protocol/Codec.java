@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +50,16 @@ public final class Codec {
   private static final int DEEPEST = 50;
 
   private static final int MAX_REASON_LENGTH = 200;
+  private static final String BATCH = "batch";
 
   /** Shared, since it learns how each type is written and read, which takes a while. */
   private static final ObjectMapper JSON = json();
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
   @JsonSubTypes({
-    @JsonSubTypes.Type(value = Message.Announcement.class, name = "announce"),
+    @JsonSubTypes.Type(value = Message.RollCall.class, name = "roll-call"),
+    @JsonSubTypes.Type(value = Message.Status.class, name = "status"),
+    @JsonSubTypes.Type(value = Message.Invitation.class, name = "invitation"),
     @JsonSubTypes.Type(value = Message.Acknowledgement.class, name = "answer"),
     @JsonSubTypes.Type(value = Message.Start.class, name = "start"),
     @JsonSubTypes.Type(value = Message.LeaderHeartbeat.class, name = "beat"),
@@ -64,7 +68,7 @@ public final class Codec {
     @JsonSubTypes.Type(value = Message.Refuse.class, name = "refuse"),
     @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),
     @JsonSubTypes.Type(value = Message.DroneHeartbeat.class, name = "heartbeat"),
-    @JsonSubTypes.Type(value = Message.Batch.class, name = "batch")
+    @JsonSubTypes.Type(value = Message.Batch.class, name = BATCH)
   })
   private interface TypedMessage {}
 
@@ -206,6 +210,26 @@ public final class Codec {
     }
     check(envelope.header());
     return envelope;
+  }
+
+  /**
+   * Reads only the header and the number of a batch, which precede its content.
+   *
+   * @return the batch without its content; empty for all other bytes
+   */
+  public Optional<Envelope> peekBatch(byte[] bytes) {
+    if (bytes.length > MAX_BYTES || !BATCH.equals(part(bytes, "/message/type", String.class))) {
+      return Optional.empty();
+    }
+    Header header = part(bytes, "/header", Header.class);
+    Long number = part(bytes, "/message/number", Long.class);
+    if (header == null
+        || number == null
+        || !header.hasPlainIds()
+        || header.version() != Header.VERSION) {
+      return Optional.empty();
+    }
+    return Optional.of(new Envelope(header, new Message.Batch(number, number, null, false, null)));
   }
 
   private static void check(Header header) throws CodecException {

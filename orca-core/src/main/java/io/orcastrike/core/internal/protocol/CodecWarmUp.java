@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.config.DroneInfo;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +29,9 @@ public final class CodecWarmUp {
 
   private static List<Message> beginning() {
     return List.of(
-        AnnouncementBuilder.builder()
+        new Message.RollCall(),
+        new Message.Status("", "", DroneInfo.State.IDLE, "", "", 0, 0, false, 0),
+        InvitationBuilder.builder()
             .test("")
             .parameters(Map.of("", ""))
             .overrides(new EncodedOverrides(0, 1, 1, 0, 0, 0, 0, 0, List.of()))

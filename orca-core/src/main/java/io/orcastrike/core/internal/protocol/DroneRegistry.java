@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drones that a leader has heard of.
+ * The drones that have joined a run, or refused it.
  *
  * <p>Used by one thread at a time.
  */
@@ -23,21 +23,16 @@ final class DroneRegistry {
           .thenComparing(peer -> peer.process);
 
   /** The maximum number of known drones, ready or not. */
-  private static final int MAX_DRONES = 2 * Team.MAX_DRONES;
+  static final int MAX_DRONES = 2 * Team.MAX_DRONES;
 
   /** The maximum number of drones listed when a run has no quorum. */
-  private static final int MAX_NAMED = 50;
+  static final int MAX_NAMED = 50;
 
   private final List<String> canonical;
   private final Duration joinCounts;
   private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
 
-  /** Drones that read or prepare the test, by their processes. */
-  private final Map<String, Preparing> preparing = new LinkedHashMap<>();
-
   private boolean prepareFailed;
-
-  private record Preparing(String name, long seenAt) {}
 
   /**
    * Makes a registry.
@@ -64,10 +59,7 @@ final class DroneRegistry {
     if (open && peers.size() >= MAX_DRONES) {
       peers.values().removeIf(peer -> !isFresh(peer, now));
     }
-    preparing.remove(process);
-    if (envelope.message() instanceof Message.Preparing said && preparing.size() < MAX_DRONES) {
-      preparing.put(process, new Preparing(said.name(), now.nanos()));
-    } else if (peers.size() < MAX_DRONES) {
+    if (peers.size() < MAX_DRONES) {
       switch (envelope.message()) {
         case Message.Join join -> join(process, join, now);
         case Message.Refuse refuse -> refuse(process, refuse, now);
@@ -78,11 +70,7 @@ final class DroneRegistry {
   }
 
   private boolean isFresh(RegisteredDrone peer, ClockReading now) {
-    return isFresh(peer.seenAt, now);
-  }
-
-  private boolean isFresh(long seenAt, ClockReading now) {
-    return now.nanos() - seenAt <= joinCounts.toNanos();
+    return now.nanos() - peer.seenAt <= joinCounts.toNanos();
   }
 
   /** Registers a ready drone, or refuses it if its plan differs. */
@@ -131,39 +119,17 @@ final class DroneRegistry {
     return everyone > 0 && everyone - refused < min;
   }
 
-  /**
-   * Tells whether a drone would have joined, had the test's {@code prepare} not failed, or taken
-   * too long.
-   */
+  /** Tells whether a drone would have joined, had the test's {@code prepare} not failed. */
   boolean prepareFailed() {
     return prepareFailed;
   }
 
-  /**
-   * Describes which drones are ready, which refused and why, and which are still preparing.
-   *
-   * @param missedStarts how often a team was formed and did not confirm its start
-   */
-  String outOfTime(int min, int missedStarts, ClockReading now) {
-    if (peers.isEmpty() && preparing.isEmpty()) {
-      return describe(min, now)
-          + "; none answered: check that drones are idle, and have the leader's address, namespace"
-          + " and Orca version";
-    }
-    List<String> late =
-        preparing.values().stream()
-            .filter(drone -> isFresh(drone.seenAt, now))
-            .map(Preparing::name)
-            .limit(MAX_NAMED)
-            .toList();
-    prepareFailed |= !late.isEmpty();
-    return (missedStarts == 0 ? describe(min, now) : unconfirmed(missedStarts, now))
-        + (late.isEmpty()
-            ? ""
-            : "; still loading or preparing the test: " + String.join(", ", late));
+  boolean isEmpty() {
+    return peers.isEmpty();
   }
 
-  private String unconfirmed(int attempts, ClockReading now) {
+  /** Says that teams were formed so many times, and that none confirmed its start. */
+  String unconfirmed(int attempts, ClockReading now) {
     List<RegisteredDrone> silent =
         peers.values().stream()
             .filter(peer -> peer.refusal == null && !isFresh(peer, now))

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A drone's protocol state for one run, from the announcement until no data is left to send.
+ * A drone's protocol state for one run, from the invitation until no data is left to send. Every
+ * state has a deadline that no leader can move.
  *
  * <p>Used by one thread at a time.
  */
@@ -22,7 +23,7 @@ final class DroneSession {
     RUNNING,
     /** Its load has ended, its data may still be on the way. */
     STOPPED,
-    /** The drone is free. */
+    /** The drone has left the run. */
     OVER
   }
 
@@ -36,6 +37,7 @@ final class DroneSession {
   private static final int UNREACHABLE_HEARTBEATS = 3;
 
   private final String run;
+  private final String test;
   private final String name;
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
@@ -46,9 +48,10 @@ final class DroneSession {
   private StartSkew skew = new StartSkew(0, 0);
   private State state = State.PREPARING;
   private final String leader;
+  private final long invitationNumber;
   private long leaderNumber;
+  private PreparedTest prepared = PreparedTest.NONE;
   private List<String> digest = List.of();
-  private double maxFactor;
   private Order order = Order.RUN;
   private List<String> finished = List.of();
   private final Set<String> followed = new HashSet<>();
@@ -63,33 +66,56 @@ final class DroneSession {
   private long acknowledgedAt;
   private long leaseUntil = Long.MIN_VALUE;
   private long clockGap;
+  private long leaveAt;
   private long overAt;
   private boolean begun;
   private boolean lapsed;
   private boolean declined;
+  private boolean overdue;
   private boolean needsBundle;
 
   DroneSession(
-      Header announced,
+      Header invited,
+      String test,
       String name,
       EnvelopeFactory envelopes,
       ProtocolTiming timing,
       Channels channels,
       Codec codec,
-      List<Effect> effects) {
-    this.run = announced.run();
-    this.leader = announced.sender();
-    this.leaderNumber = announced.number();
+      List<Effect> effects,
+      ClockReading now) {
+    this.run = invited.run();
+    this.leader = invited.sender();
+    this.invitationNumber = invited.number();
+    this.leaderNumber = invited.number();
+    this.test = test;
     this.name = name;
     this.envelopes = envelopes;
     this.timing = timing;
     this.channels = channels;
     this.effects = effects;
     this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
+    this.repeatAt = now.nanos();
+    this.answeredAt = now.nanos();
+    this.leaveAt = now.nanos() + timing.hold().toNanos();
   }
 
   String run() {
     return run;
+  }
+
+  String test() {
+    return test;
+  }
+
+  /** Returns how long its load is still planned to last; 0 if it has none. */
+  long remainingNanos(ClockReading now) {
+    return state == State.RUNNING ? prepared.duration().toNanos() - (now.nanos() - startedAt) : 0;
+  }
+
+  /** Tells whether the drone left because it had been held for too long. */
+  boolean isOverdue() {
+    return overdue;
   }
 
   State state() {
@@ -122,10 +148,13 @@ final class DroneSession {
     return offset.nanos();
   }
 
-  /** Handles the leader's messages in order. Ignores other senders. */
+  /**
+   * Handles the leader's messages in order. Ignores other senders, and what preceded the
+   * invitation.
+   */
   void receive(Envelope envelope, ClockReading now) {
     Header from = envelope.header();
-    if (!from.sender().equals(leader)) {
+    if (!from.sender().equals(leader) || from.number() <= invitationNumber) {
       return;
     }
     checkClocks(now);
@@ -145,17 +174,19 @@ final class DroneSession {
 
   void tick(ClockReading now) {
     checkClocks(now);
+    leaveIfOverdue(now);
     switch (state) {
       case PREPARING -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Preparing(name, needsBundle), now);
+          send(new Message.Preparing(needsBundle), now);
         }
+        leaveWhenUnanswered(now);
       }
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          send(new Message.Join(name, digest, maxFactor), now);
+          send(new Message.Join(name, digest, prepared.maxFactor()), now);
         }
         leaveWhenUnanswered(now);
       }
@@ -184,6 +215,17 @@ final class DroneSession {
           sendStatus(now);
         }
       }
+    }
+  }
+
+  /** A drone that has confirmed a start stays a little longer, since the leader counts on it. */
+  private void leaveIfOverdue(ClockReading now) {
+    long extra = state == State.ARMED ? timing.unanswered().toNanos() : 0;
+    if (state != State.OVER && now.nanos() - leaveAt >= extra) {
+      overdue = true;
+      String what =
+          begun ? "it is still not over %s after its planned end" : "it did not start within %s";
+      leave(what.formatted(Formats.duration(timing.hold())), now);
     }
   }
 
@@ -270,12 +312,12 @@ final class DroneSession {
     }
   }
 
-  void prepared(List<String> canonical, double max, ClockReading now) {
+  void prepared(PreparedTest result, ClockReading now) {
     if (state == State.PREPARING) {
       state = State.JOINED;
       clockGap = now.wall() - now.nanos();
-      digest = PlanDigest.of(canonical);
-      maxFactor = max;
+      prepared = result;
+      digest = PlanDigest.of(result.canonical());
       repeatAt = now.nanos();
       answeredAt = now.nanos();
     }
@@ -283,7 +325,7 @@ final class DroneSession {
 
   void refused(Message.Refuse refusal, ClockReading now) {
     send(refusal, now);
-    leave(now);
+    leave("the drone refused it", now);
   }
 
   void recorded(MetricsSnapshot snapshot, ClockReading now) {
@@ -313,16 +355,22 @@ final class DroneSession {
       case WELCOME -> renewLease(from, now);
       case PUT_OUT -> {
         lapse("the leader declared it lost");
-        decline(now);
+        decline("the leader declared the drone lost", now);
       }
-      case NOT_NEEDED, REFUSED -> decline(now);
+      case NOT_NEEDED -> decline("the team is complete", now);
+      case REFUSED -> decline("the leader refused the drone", now);
+      case NOT_YET -> {
+        if (isUncommitted()) {
+          leave("too few drones answer for its quorum", now);
+        }
+      }
     }
   }
 
-  private void decline(ClockReading now) {
-    if (state == State.JOINED || state == State.ARMED) {
+  private void decline(String why, ClockReading now) {
+    if (isUncommitted() || state == State.ARMED) {
       declined = true;
-      leave(now);
+      leave(why, now);
     }
   }
 
@@ -374,7 +422,8 @@ final class DroneSession {
       if (state == State.RUNNING) {
         effects.add(new Effect.Abort(""));
       }
-      leave(now);
+      declined = true;
+      leave("it has ended", now);
       // Sent last: it means that the drone has cleaned up.
       sendRelease(now);
       return;
@@ -404,12 +453,14 @@ final class DroneSession {
     for (String workload : finished) {
       Long instant = heartbeat.finished().get(workload);
       if (instant != null && followed.add(workload)) {
+        leaveAt += timing.unacknowledged().toNanos(); // more than the leader's notice of the start
         effects.add(new Effect.Follow(workload, instant));
       }
     }
   }
 
   private void steer(List<LoadChange> announced) {
+    double maxFactor = prepared.maxFactor();
     for (; steeringKnown < announced.size(); steeringKnown++) {
       LoadChange change = announced.get(steeringKnown);
       effects.add(new Effect.ChangeLoad(change));
@@ -434,23 +485,24 @@ final class DroneSession {
       heartbeatAt = now.nanos();
       acknowledgedAt = now.nanos();
       startedAt = now.nanos() + startsIn;
+      leaveAt = now.nanos() + prepared.maxDuration().plus(timing.hold()).toNanos();
       skew = new StartSkew(offset.nanos(), offset.bound(now.wall()));
-      effects.add(new Effect.Begin(place, teamSize, startedAt, leaseUntil));
+      effects.add(new Effect.Begin(place, teamSize, startedAt, t0, leaseUntil));
     }
   }
 
   private void leaveWhenUnanswered(ClockReading now) {
     if (now.nanos() - answeredAt >= timing.unanswered().toNanos()) {
-      leave(now);
+      leave("no response from the leader for " + Formats.duration(timing.unanswered()), now);
     }
   }
 
-  /** Frees the drone; data that is not acknowledged is kept for a while. */
-  void leave(ClockReading now) {
+  /** Leaves the run; data that is not acknowledged is kept for a while. */
+  void leave(String why, ClockReading now) {
     if (state != State.OVER) {
       state = State.OVER;
       overAt = now.nanos();
-      effects.add(new Effect.Release());
+      effects.add(new Effect.Release(why));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,22 +8,31 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The drone's side of the protocol, driven by messages and clock ticks. It serves one run after
- * another.
+ * another: of the runs that invite it, the oldest first.
+ *
+ * <p>Whatever a leader, a test or the transport does, a run holds the drone for at most {@link
+ * ProtocolTiming#hold} before its start, and as long after its planned end. Threads of the test
+ * then get {@link ProtocolTiming#unacknowledged} to end, after which the drone is unfit.
  *
  * <p>Used by one thread at a time.
  */
 public final class DroneStateMachine {
   private static final int MAX_REMEMBERED = 1_000;
 
+  private static final int MAX_INVITATIONS = 32;
+
   private final String name;
+  private final String version;
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
@@ -40,13 +50,38 @@ public final class DroneStateMachine {
         }
       };
 
+  /** The latest invitation of each run. Run ids sort by time. */
+  private final NavigableMap<String, Invited> invitations = new TreeMap<>();
+
   private @Nullable DroneSession current;
   private @Nullable DroneSession past;
 
-  /** Creates the state machine. */
+  /** Whether the test of the past run may still have threads. */
+  private boolean cleaningUp;
+
+  private boolean draining;
+  private long leftAt;
+  private DroneInfo.State state = DroneInfo.State.IDLE;
+  private long stateSince;
+
+  private record Invited(Header from, Message.Invitation invitation) {}
+
+  /**
+   * Creates the state machine.
+   *
+   * @param version of Orca, or empty
+   */
   public DroneStateMachine(
-      String process, String name, ProtocolTiming timing, Channels channels, Codec codec) {
+      String process,
+      String name,
+      String version,
+      ProtocolTiming timing,
+      Channels channels,
+      Codec codec,
+      ClockReading now) {
     this.name = name;
+    this.version = version;
+    this.stateSince = now.nanos();
     this.envelopes = new EnvelopeFactory(process);
     this.timing = timing;
     this.channels = channels;
@@ -70,7 +105,7 @@ public final class DroneStateMachine {
     return current == null ? 0 : current.offsetNanos();
   }
 
-  /** Returns the runs whose channels to subscribe to. */
+  /** Returns the runs whose heartbeats to subscribe to. */
   public Set<String> heard() {
     Set<String> heard = new HashSet<>();
     if (current != null) {
@@ -84,19 +119,22 @@ public final class DroneStateMachine {
 
   /** Handles a message from a leader. */
   public List<Effect> receive(Envelope envelope, ClockReading now) {
-    if (envelope.message() instanceof Message.Announcement announce) {
-      announced(envelope.header(), announce, now);
-    } else {
-      DroneSession session = find(envelope.header().run());
-      if (session != null) {
-        session.receive(envelope, now);
+    Header from = envelope.header();
+    switch (envelope.message()) {
+      case Message.RollCall unused -> answerRollCall(from, now);
+      case Message.Invitation invitation -> invited(new Invited(from, invitation), now);
+      default -> {
+        DroneSession session = find(from.run());
+        if (session != null) {
+          session.receive(envelope, now);
+        }
       }
     }
     return taken(now);
   }
 
   /**
-   * Refuses a run that was announced in another version of the protocol. The refusal states the
+   * Refuses a run that is announced in another version of the protocol. The refusal states the
    * leader's version, so that the leader reads it like any other.
    */
   public List<Effect> refuseVersion(Header from, ClockReading now) {
@@ -121,6 +159,10 @@ public final class DroneStateMachine {
 
   /** Does what is due. */
   public List<Effect> tick(ClockReading now) {
+    chooseRun(now);
+    if (cleaningUp && now.nanos() - leftAt >= timing.unacknowledged().toNanos()) {
+      effects.add(new Effect.Unfit());
+    }
     if (current != null) {
       current.tick(now);
     }
@@ -130,14 +172,20 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  /**
-   * The test is loaded and prepared.
-   *
-   * @param maxFactor the maximum factor for its rate; 0 for no limit
-   */
-  public List<Effect> prepared(List<String> canonical, double maxFactor, ClockReading now) {
+  /** The test of the run that the drone has left has no more threads. */
+  public void cleanedUp() {
+    cleaningUp = false;
+  }
+
+  /** Accepts no further run. */
+  public void drain() {
+    draining = true;
+  }
+
+  /** The test is loaded and prepared. */
+  public List<Effect> prepared(PreparedTest test, ClockReading now) {
     if (current != null) {
-      current.prepared(canonical, maxFactor, now);
+      current.prepared(test, now);
     }
     return tick(now);
   }
@@ -166,10 +214,10 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  /** The drone cannot take part now; it may when the run is announced again. */
-  public List<Effect> withdraw(ClockReading now) {
+  /** The drone cannot take part now; it may when it is invited again. */
+  public List<Effect> withdraw(String why, ClockReading now) {
     if (current != null && current.isUncommitted()) {
-      current.leave(now);
+      current.leave(why, now);
     }
     return taken(now);
   }
@@ -204,30 +252,84 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  private void announced(Header from, Message.Announcement announce, ClockReading now) {
-    String run = from.run();
-    Optional<Message.Refuse> before = spent.getOrDefault(run, Optional.empty());
-    if (before.isPresent()) {
-      Envelope again = envelopes.wrap(before.get(), run, from.sender(), now);
-      effects.add(new Effect.Send(channels.leader(run), again));
-    } else if (!isSpent(run) && now.wall() < announce.notAfter() && isFreeFor(run)) {
-      if (current != null) {
-        current.leave(now);
-        settle(now);
-      }
-      current = new DroneSession(from, name, envelopes, timing, channels, codec, effects);
-      effects.add(new Effect.Prepare(run, announce));
+  private void answerRollCall(Header from, ClockReading now) {
+    Optional<Message.Refuse> refusal = spent.getOrDefault(from.run(), Optional.empty());
+    Message answer = refusal.isPresent() ? refusal.get() : status(now);
+    Envelope envelope = envelopes.wrap(answer, from.run(), from.sender(), now);
+    effects.add(new Effect.Send(channels.leader(from.run()), envelope));
+  }
+
+  private Message.Status status(ClockReading now) {
+    DroneSession holder = cleaningUp ? past : current;
+    return StatusBuilder.builder()
+        .name(name)
+        .version(version)
+        .state(state)
+        .run(holder == null ? "" : holder.run())
+        .test(holder == null ? "" : holder.test())
+        .elapsedNanos(now.nanos() - stateSince)
+        .remainingNanos(holder == null ? 0 : holder.remainingNanos(now))
+        .draining(draining)
+        .nonce(now.nanos())
+        .build();
+  }
+
+  /** Keeps the invitations of the oldest runs, to be chosen from at the next tick. */
+  private void invited(Invited invited, ClockReading now) {
+    String run = invited.from().run();
+    if (isAcceptable(invited, now)) {
+      invitations.put(run, invited);
+    }
+    if (invitations.size() > MAX_INVITATIONS) {
+      invitations.pollLastEntry();
+    }
+  }
+
+  /**
+   * An invitation's age is that of the status it echoes, by this drone's own clock. So a wrong
+   * clock does no harm, and a replayed invitation is too old.
+   */
+  private boolean isAcceptable(Invited invited, ClockReading now) {
+    String run = invited.from().run();
+    long age = now.nanos() - invited.invitation().nonce();
+    boolean isCurrent = current != null && current.run().equals(run);
+    return age >= 0
+        && age <= timing.joinCounts().toNanos()
+        && !isCurrent
+        && !isSpent(run)
+        && !mustYield(run, now);
+  }
+
+  /** A run that has held the drone for too long lets other runs have it for a while. */
+  private boolean mustYield(String run, ClockReading now) {
+    return past != null
+        && past.isOverdue()
+        && past.run().equals(run)
+        && now.nanos() - leftAt < timing.unanswered().toNanos();
+  }
+
+  /** Prefers the oldest run, so that two leaders cannot hold half the drones each. */
+  private void chooseRun(ClockReading now) {
+    invitations.values().removeIf(each -> !isAcceptable(each, now));
+    if (invitations.isEmpty() || draining || cleaningUp) {
+      return;
+    }
+    String run = invitations.firstKey();
+    if (current == null) {
+      Invited oldest = invitations.pollFirstEntry().getValue();
+      String test = oldest.invitation().test();
+      current =
+          new DroneSession(
+              oldest.from(), test, name, envelopes, timing, channels, codec, effects, now);
+      effects.add(new Effect.Prepare(run, oldest.invitation()));
+    } else if (current.isUncommitted() && run.compareTo(current.run()) < 0) {
+      current.leave("run %s has waited longer".formatted(run), now);
     }
   }
 
   /** Tells whether a run must not be joined. The drone may learn this only after leaving it. */
   private boolean isSpent(String run) {
     return spent.containsKey(run) || (past != null && past.run().equals(run) && past.isSpent());
-  }
-
-  /** Prefers the older run, so that two leaders cannot hold half the drones each. */
-  private boolean isFreeFor(String run) {
-    return current == null || (current.isUncommitted() && run.compareTo(current.run()) < 0);
   }
 
   /** Retires a finished run, and stops retransmitting the batches of the one before. */
@@ -243,10 +345,28 @@ public final class DroneStateMachine {
     }
     past = current;
     current = null;
+    cleaningUp = true;
+    leftAt = now.nanos();
+  }
+
+  private DroneInfo.State currentState() {
+    if (current == null) {
+      return cleaningUp ? DroneInfo.State.FINISHING : DroneInfo.State.IDLE;
+    }
+    return switch (current.state()) {
+      case PREPARING -> DroneInfo.State.PREPARING;
+      case JOINED, ARMED -> DroneInfo.State.READY;
+      case RUNNING -> DroneInfo.State.RUNNING;
+      case STOPPED, OVER -> DroneInfo.State.FINISHING;
+    };
   }
 
   private List<Effect> taken(ClockReading now) {
     settle(now);
+    if (state != currentState()) {
+      state = currentState();
+      stateSince = now.nanos();
+    }
     List<Effect> taken = List.copyOf(effects);
     effects.clear();
     return taken;

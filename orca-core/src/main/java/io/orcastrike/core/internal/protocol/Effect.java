@@ -24,6 +24,9 @@ public sealed interface Effect {
   /** Leader: a drone has refused the run, or was refused. */
   record Refused(String drone, String reason) implements OfLeader {}
 
+  /** Leader: say why the run has no team yet. */
+  record Waiting(String reason) implements OfLeader {}
+
   /** Leader: the team is complete and starts. */
   record Go(List<TeamMember> team, long t0) implements OfLeader {}
 
@@ -37,15 +40,16 @@ public sealed interface Effect {
   record Over() implements OfLeader {}
 
   /** Drone: load the test and prepare it; then say prepared or refused. */
-  record Prepare(String run, Message.Announcement announce) implements OfDrone {}
+  record Prepare(String run, Message.Invitation invitation) implements OfDrone {}
 
   /**
    * Drone: begin at T0.
    *
    * @param t0 in monotonic nanoseconds of the drone
+   * @param leaderT0 the same instant on the leader's wall clock
    * @param leaseUntil when the current lease expires
    */
-  record Begin(int number, int of, long t0, long leaseUntil) implements OfDrone {}
+  record Begin(int number, int of, long t0, long leaderT0, long leaseUntil) implements OfDrone {}
 
   /** Drone: start nothing more. */
   record Stop() implements OfDrone {}
@@ -82,6 +86,9 @@ public sealed interface Effect {
     }
   }
 
-  /** Drone: clean up where that was not done; the drone is free. */
-  record Release() implements OfDrone {}
+  /** Drone: leave the run, and clean up where that was not done; then say cleaned up. */
+  record Release(String reason) implements OfDrone {}
+
+  /** Drone: exit, since the threads of a test do not end. */
+  record Unfit() implements OfDrone {}
 }

@@ -38,8 +38,12 @@ final class LeaderEffects {
     sendToTeam(decision, now);
   }
 
-  void announce(ClockReading now) {
-    send(role.channels().announce(), role.announce(), now);
+  void callRoll(ClockReading now) {
+    send(role.channels().announce(), new Message.RollCall(), now);
+  }
+
+  void invite(String process, long nonce, ClockReading now) {
+    sendTo(process, InvitationBuilder.builder(role.invitation()).nonce(nonce).build(), now);
   }
 
   void sendToTeam(Message message, ClockReading now) {
@@ -55,21 +59,17 @@ final class LeaderEffects {
   }
 
   private void sendTo(String process, Message message, ClockReading now) {
-    send(role.channels().drone(role.run(), process), message, now);
+    send(role.channels().drone(process), message, now);
   }
 
   /**
    * Answers a drone.
    *
    * @param peer its registry entry, or null
-   * @param isOutside whether the team started without it
+   * @param need what the run needs of a drone that is neither refused nor lost
    */
-  void answer(Header to, @Nullable RegisteredDrone peer, boolean isOutside, ClockReading now) {
-    Membership view = peer == null ? Membership.WELCOME : peer.view();
-    // A drone is surplus only once the team starts: until then the team may be re-formed.
-    if (view == Membership.WELCOME && isOutside) {
-      view = Membership.NOT_NEEDED;
-    }
+  void answer(Header to, @Nullable RegisteredDrone peer, Membership need, ClockReading now) {
+    Membership view = peer == null || peer.view() == Membership.WELCOME ? need : peer.view();
     String why = peer == null ? "" : Objects.requireNonNullElse(peer.refusal, "");
     long next = peer == null ? 1 : peer.nextBatch;
     sendTo(

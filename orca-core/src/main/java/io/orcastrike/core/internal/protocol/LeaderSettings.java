@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param run its id
  * @param process the leader's process id
- * @param announce what is announced
+ * @param invitation what drones are invited to
  * @param canonical the plan, line by line
  * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
  *     unknown
@@ -21,7 +21,7 @@ import java.util.List;
 public record LeaderSettings(
     String run,
     String process,
-    Message.Announcement announce,
+    Message.Invitation invitation,
     List<String> canonical,
     int everyone,
     LossPolicy losses,

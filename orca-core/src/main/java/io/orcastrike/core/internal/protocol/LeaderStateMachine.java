@@ -1,7 +1,10 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of the protocol, driven by messages and clock ticks.
@@ -36,8 +40,12 @@ public final class LeaderStateMachine {
   /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
   private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
 
+  /** Why the run waits is said at most once in so many roll calls. */
+  private static final int ROLL_CALLS_PER_NOTICE = 4;
+
   private final LeaderSettings role;
   private final ProtocolTiming timing;
+  private final Candidates candidates;
   private final DroneRegistry registry;
   private final LeaderEffects effects;
   private final List<String> failures = new ArrayList<>();
@@ -49,6 +57,8 @@ public final class LeaderStateMachine {
   private State state = State.ANNOUNCING;
   private Order order = Order.RUN;
   private String reason = "";
+  private String waitingFor = "";
+  private boolean prepareTimedOut;
   private boolean loadStarted;
   private long t0;
   private long startLead;
@@ -62,7 +72,7 @@ public final class LeaderStateMachine {
 
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
-  private final long quorumBy;
+  private final long announcedAt;
   private final long clockGap;
   private long abortedAt;
   private long releaseBy;
@@ -71,12 +81,13 @@ public final class LeaderStateMachine {
   public LeaderStateMachine(LeaderSettings role, ClockReading now) {
     this.role = role;
     this.timing = role.timing();
+    this.candidates = new Candidates(role.run(), timing.lostAfterHeartbeats());
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
     this.effects = new LeaderEffects(role);
     this.steering = new LoadChanges(timing.steerAhead());
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
-    this.quorumBy = now.nanos() + timing.quorumWithin().toNanos();
+    this.announcedAt = now.nanos();
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
   }
@@ -134,14 +145,26 @@ public final class LeaderStateMachine {
     return List.copyOf(losses);
   }
 
-  /** Tells whether a drone would have joined, had the test's {@code prepare} not failed. */
+  /**
+   * Tells whether a drone would have joined, had the test's {@code prepare} not failed, or taken
+   * too long.
+   */
   public boolean prepareFailed() {
-    return registry.prepareFailed();
+    return registry.prepareFailed() || prepareTimedOut;
   }
 
   /** Tells whether all data of a drone has arrived. */
   public boolean isContiguous(int drone) {
     return team.at(drone).finished && !team.at(drone).gap;
+  }
+
+  /** Tells whether a message is a batch that has been taken already. */
+  public boolean hasBatch(Envelope envelope) {
+    RegisteredDrone peer = registry.find(envelope.header().sender());
+    return peer != null
+        && envelope.message() instanceof Message.Batch batch
+        && batch.number() >= 1
+        && batch.number() < peer.nextBatch;
   }
 
   /** Tells whether a drone's heartbeats arrive. */
@@ -252,6 +275,8 @@ public final class LeaderStateMachine {
     boolean isForThisRun = from.run().equals(role.run()) && state != State.OVER;
     if (isForThisRun && envelope.message() instanceof Message.LeaderHeartbeat) {
       handleOwnHeartbeat(from, now);
+    } else if (isForThisRun && envelope.message() instanceof Message.Status status) {
+      handleStatus(from, status, now);
     } else if (isForThisRun) {
       handle(envelope, now);
     }
@@ -267,11 +292,39 @@ public final class LeaderStateMachine {
         lose(peer, why, steady(read));
         releaseWhenFinished(steady(read));
       } else {
-        reportRefusal(peer);
+        noteRefusal(peer);
         failIfQuorumUnreachable(steady(read));
       }
     }
     return effects.taken();
+  }
+
+  /** Invites the drones that have answered, if they could make the quorum. */
+  private void handleStatus(Header from, Message.Status status, ClockReading now) {
+    RegisteredDrone peer = registry.find(from.sender());
+    if (state != State.ANNOUNCING || (peer != null && peer.refusal != null)) {
+      return;
+    }
+    if (peer != null && peer.isNewMessage(from) && !status.run().equals(role.run())) {
+      registry.exclude(peer, now); // it had joined, and has left
+    }
+    candidates.add(from.sender(), status);
+    if (couldStart()) {
+      candidates.invite((process, nonce) -> effects.invite(process, nonce, now));
+    }
+  }
+
+  private boolean couldStart() {
+    return candidates.size() >= role.invitation().min();
+  }
+
+  /** A drone is surplus only once the team starts: until then the team may be formed again. */
+  private Membership need(@Nullable RegisteredDrone peer) {
+    if (state == State.ANNOUNCING && !couldStart()) {
+      return Membership.NOT_YET;
+    }
+    boolean isMember = peer != null && team.contains(peer);
+    return loadStarted && !isMember ? Membership.NOT_NEEDED : Membership.WELCOME;
   }
 
   private void handle(Envelope envelope, ClockReading now) {
@@ -281,25 +334,28 @@ public final class LeaderStateMachine {
     }
     RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
     if (peer == null) {
-      effects.answer(from, null, loadStarted, now);
+      effects.answer(from, null, need(null), now);
       return;
     }
-    reportRefusal(peer);
+    noteRefusal(peer);
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
       takeBatch(envelope, batch, true);
       markLostIfFailed(peer, batch, now);
+    } else if (news && envelope.message() instanceof Message.Join) {
+      candidates.joined(peer.process);
     } else if (news && envelope.message() instanceof Message.Confirm confirm) {
       peer.confirm(confirm.t0());
     } else if (news && envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
       takeHeartbeat(peer, heartbeat, now);
     }
-    if (news && (!loadStarted || envelope.message() instanceof Message.DroneHeartbeat)) {
+    boolean isReady = !loadStarted && !(envelope.message() instanceof Message.Preparing);
+    if (news && (isReady || envelope.message() instanceof Message.DroneHeartbeat)) {
       peer.seenAt = now.nanos();
       peer.missedHeartbeats = 0;
     }
-    effects.answer(from, peer, loadStarted && !team.contains(peer), now);
+    effects.answer(from, peer, need(peer), now);
     switch (state) {
       case ANNOUNCING -> {
         formTeam(now);
@@ -312,11 +368,12 @@ public final class LeaderStateMachine {
   }
 
   /** Reports each drone's refusal once. The limit keeps a flood from filling the sinks' queues. */
-  private void reportRefusal(RegisteredDrone peer) {
-    if (peer.refusal != null
-        && !peer.lost
-        && reportedRefusals.size() < Team.MAX_DRONES
-        && reportedRefusals.add(peer.process)) {
+  private void noteRefusal(RegisteredDrone peer) {
+    if (peer.refusal == null || peer.lost) {
+      return;
+    }
+    candidates.remove(peer.process);
+    if (reportedRefusals.size() < Team.MAX_DRONES && reportedRefusals.add(peer.process)) {
       effects.add(new Effect.Refused(peer.name, peer.refusal));
     }
   }
@@ -334,18 +391,61 @@ public final class LeaderStateMachine {
       bundleSentAt = now.nanos();
       effects.add(new Effect.SendBundle());
     }
-    if (now.nanos() >= quorumBy) {
-      fail(registry.outOfTime(role.announce().min(), missedStarts, now), now);
+    if (now.nanos() - announcedAt >= timing.quorumWithin().toNanos()) {
+      failWithoutQuorum(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
-      effects.announce(now);
+      effects.callRoll(now);
+      if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE == 0) {
+        explainWait();
+      }
+      failIfPrepareHangs(now);
     }
+  }
+
+  private void explainWait() {
+    String obstacles = String.join("; ", candidates.obstacles(role.invitation().min()));
+    if (!obstacles.isEmpty() && !obstacles.equals(waitingFor)) {
+      effects.add(new Effect.Waiting(obstacles));
+    }
+    waitingFor = obstacles;
+  }
+
+  /** Ends the run, which would otherwise block drones for as long as it waits for its quorum. */
+  private void failIfPrepareHangs(ClockReading now) {
+    List<String> stuck = candidates.preparing(timing.prepare());
+    if (!stuck.isEmpty() && now.nanos() - announcedAt >= timing.prepare().toNanos()) {
+      prepareTimedOut = true;
+      fail(
+          "loading and preparing the test took more than %s on %s; the drone's log shows where it was"
+              .formatted(Formats.duration(timing.prepare()), String.join(", ", stuck)),
+          now);
+    }
+  }
+
+  private void failWithoutQuorum(ClockReading now) {
+    int min = role.invitation().min();
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
+    parts.addAll(candidates.obstacles(min));
+    List<String> late = candidates.preparing(Duration.ZERO);
+    prepareTimedOut = !late.isEmpty();
+    if (prepareTimedOut) {
+      parts.add("still loading or preparing the test: " + String.join(", ", late));
+    }
+    if (registry.isEmpty() && candidates.size() == 0) {
+      parts.add(
+          "none answered: check that drones are running, have the leader's address and namespace,"
+              + " and trust its key");
+    }
+    fail(String.join("; ", parts), now);
   }
 
   private void formTeam(ClockReading now) {
     List<RegisteredDrone> ready = registry.ready(now);
-    if (ready.size() >= role.announce().min()) {
-      team = new Team(ready.subList(0, Math.min(ready.size(), role.announce().max())));
+    if (ready.size() >= role.invitation().min()) {
+      team = new Team(ready.subList(0, Math.min(ready.size(), role.invitation().max())));
       t0 = now.wall() + startLead;
       state = State.STARTING;
       repeatAt = now.nanos() + timing.repeat().toNanos();
@@ -456,8 +556,8 @@ public final class LeaderStateMachine {
 
   private void failIfQuorumUnreachable(ClockReading now) {
     if (state == State.ANNOUNCING
-        && registry.isQuorumUnreachable(role.everyone(), role.announce().min())) {
-      fail(registry.describe(role.announce().min(), now), now);
+        && registry.isQuorumUnreachable(role.everyone(), role.invitation().min())) {
+      fail(registry.describe(role.invitation().min(), now), now);
     }
   }
 

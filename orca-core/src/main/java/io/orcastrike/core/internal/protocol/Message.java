@@ -1,12 +1,15 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +20,58 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Message {
 
-  /** Leader to all: a run wants drones. */
+  /** Leader to all, each second until it has a team: every drone is to send its status. */
+  record RollCall() implements Message {}
+
+  /**
+   * Drone to leader: the answer to a roll call, also from a drone that is busy.
+   *
+   * @param version of Orca, or empty
+   * @param run that holds the drone, or empty
+   * @param test of that run, or empty
+   * @param elapsedNanos since the drone entered this state
+   * @param remainingNanos until its load is planned to end; 0 if it has none
+   * @param draining whether it takes no further run
+   * @param nonce the drone's monotonic clock, for an invitation to echo
+   */
   @RecordBuilder
-  record Announcement(
+  record Status(
+      String name,
+      String version,
+      DroneInfo.State state,
+      String run,
+      String test,
+      long elapsedNanos,
+      long remainingNanos,
+      boolean draining,
+      long nonce)
+      implements Message {
+    private static final int MAX_LENGTH = 200;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+    /** Makes what a hostile drone sends safe to keep and to show. */
+    public Status {
+      name = printable(name);
+      version = printable(version);
+      run = printable(run);
+      test = printable(test);
+      elapsedNanos = Math.max(0, elapsedNanos);
+      remainingNanos = Math.max(0, remainingNanos);
+    }
+
+    /** Clips a drone's text, and replaces its control characters. */
+    public static String printable(String text) {
+      return UNPRINTABLE.matcher(TextClipper.text(text, MAX_LENGTH)).replaceAll("?");
+    }
+  }
+
+  /**
+   * Leader to one drone: the run can start, and has this test.
+   *
+   * @param nonce of the status that it answers, from which the drone knows its age
+   */
+  @RecordBuilder
+  record Invitation(
       String test,
       List<LockedFile> lock,
       Map<String, String> parameters,
@@ -27,10 +79,10 @@ public sealed interface Message {
       EncodedOverrides overrides,
       int min,
       int max,
-      long notAfter)
+      long nonce)
       implements Message {
     /** Copies the collections. */
-    public Announcement {
+    public Invitation {
       lock = List.copyOf(lock);
       parameters = Map.copyOf(parameters);
       values = Map.copyOf(values);
@@ -46,6 +98,8 @@ public sealed interface Message {
   enum Membership {
     /** Joined, or in the team. */
     WELCOME,
+    /** Too few drones answer for a quorum. It may be invited again. */
+    NOT_YET,
     /** The team is complete without it. */
     NOT_NEEDED,
     /** It may not take part; the reason says why. */
@@ -116,7 +170,7 @@ public sealed interface Message {
    *
    * @param needsBundle whether it waits for the leader to send the test
    */
-  record Preparing(String name, boolean needsBundle) implements Message {}
+  record Preparing(boolean needsBundle) implements Message {}
 
   /**
    * Drone to leader: will not take part.

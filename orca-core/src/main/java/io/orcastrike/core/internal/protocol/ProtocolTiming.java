@@ -16,12 +16,15 @@ import java.util.function.UnaryOperator;
  * @param confirmBy how long before T0 all must have confirmed
  * @param goRepeat how often GO is sent until T0
  * @param late how long after T0 a drone that learns of GO still begins
- * @param joinCounts how long a JOIN stays valid
+ * @param joinCounts how long a JOIN or an invitation stays valid
  * @param quorumWithin how long to wait for a quorum
+ * @param prepare how long a leader lets a drone load and prepare the test
+ * @param hold how long a drone waits for a run to start, and how long after its planned end it
+ *     leaves a run
  * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
  * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
- *     long to wait for an aborted drone to end
+ *     long to wait for an aborted drone, or the threads of a test, to end
  * @param maxOutage how long the leader may miss its own heartbeats on the transport before it ends
  *     the run
  * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
@@ -40,6 +43,8 @@ public record ProtocolTiming(
     Duration late,
     Duration joinCounts,
     Duration quorumWithin,
+    Duration prepare,
+    Duration hold,
     Duration unanswered,
     Duration lease,
     Duration unacknowledged,
@@ -60,6 +65,8 @@ public record ProtocolTiming(
           .late(Duration.ofSeconds(2))
           .joinCounts(Duration.ofSeconds(5))
           .quorumWithin(Duration.ofSeconds(60))
+          .prepare(Duration.ofMinutes(2))
+          .hold(Duration.ofMinutes(5))
           .unanswered(Duration.ofSeconds(30))
           .lease(Duration.ofSeconds(30))
           .unacknowledged(Duration.ofSeconds(60))
@@ -72,21 +79,13 @@ public record ProtocolTiming(
 
   /** The timing within one process, without unnecessary waits. */
   public static final ProtocolTiming IN_PROCESS =
-      ProtocolTimingBuilder.builder()
-          .repeat(SWARM.repeat)
-          .heartbeat(SWARM.heartbeat)
+      ProtocolTimingBuilder.builder(SWARM)
           .startLead(Duration.ofMillis(50))
           .confirmBy(Duration.ZERO)
           .goRepeat(Duration.ofMillis(20))
           .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
-          .joinCounts(SWARM.joinCounts)
-          .quorumWithin(SWARM.quorumWithin)
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
-          .unacknowledged(SWARM.unacknowledged)
-          .maxOutage(SWARM.maxOutage)
-          .suspectAfterHeartbeats(SWARM.suspectAfterHeartbeats)
-          .lostAfterHeartbeats(SWARM.lostAfterHeartbeats)
           .keep(Duration.ofSeconds(1))
           .steerAhead(Duration.ofSeconds(1))
           .build();
@@ -102,14 +101,14 @@ public record ProtocolTiming(
   }
 
   /**
-   * Returns a copy with the durations scaled by a factor. Snapshots still cover whole seconds.
-   * {@code late} stays at least one second, which a machine needs when many processes start at
-   * once.
+   * Returns a copy with the durations scaled by a factor. Snapshots still cover whole seconds, and
+   * a test's code keeps its time to prepare. {@code late} stays at least one second, which a
+   * machine needs when many processes start at once.
    */
   public ProtocolTiming scaled(double factor) {
     UnaryOperator<Duration> scale =
         time -> Duration.ofNanos(Math.max(1_000_000, (long) (time.toNanos() * factor)));
-    return ProtocolTimingBuilder.builder()
+    return ProtocolTimingBuilder.builder(this)
         .repeat(scale.apply(repeat))
         .heartbeat(scale.apply(heartbeat))
         .startLead(scale.apply(startLead))
@@ -122,8 +121,6 @@ public record ProtocolTiming(
         .lease(scale.apply(lease))
         .unacknowledged(scale.apply(unacknowledged))
         .maxOutage(scale.apply(maxOutage))
-        .suspectAfterHeartbeats(suspectAfterHeartbeats)
-        .lostAfterHeartbeats(lostAfterHeartbeats)
         .keep(scale.apply(keep))
         .steerAhead(scale.apply(steerAhead))
         .build();

@@ -49,10 +49,9 @@ public record RunSettings(
    * Returns what drones are told of these settings.
    *
    * @param values what the test's {@code setUp} returned
-   * @param notAfter when the leader stops waiting for drones
    */
-  public Message.Announcement announcement(Map<String, String> values, long notAfter) {
-    return new Message.Announcement(
-        test, lock, parameters, values, EncodedOverrides.of(overrides), min, max, notAfter);
+  public Message.Invitation invitation(Map<String, String> values) {
+    return new Message.Invitation(
+        test, lock, parameters, values, EncodedOverrides.of(overrides), min, max, 0);
   }
 }

@@ -17,17 +17,19 @@ import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.probe.RunProbes;
-import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -46,8 +48,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the leader says is in its journal, and synced, before it says so. */
+/** What the leader says is in its journal, and synced, before it says so. Only a stop is not. */
 @Timeout(60)
 class LeaderJournalTest {
   private static final String NAMESPACE = "journalled";
@@ -60,14 +64,24 @@ class LeaderJournalTest {
   private final AtomicLong iterations = new AtomicLong();
   private Duration load = Duration.ofMillis(1_200);
   private Predicate<Message> syncFails = message -> false;
+  private Predicate<Event> stopsAt = event -> false;
+  private Leader leader;
 
   private enum What {
+    READ,
     WRITTEN,
     SYNCED,
     SENT
   }
 
   private record Event(What what, String sender, Message message) {}
+
+  private void addEvent(Event event) {
+    if (stopsAt.test(event) && events.stream().noneMatch(stopsAt)) {
+      leader.end(new StopReason(Verdict.TERMINATED, Notice.Kind.STEERING, "by hand", false));
+    }
+    events.add(event);
+  }
 
   private final class NotingLog extends JournalWriter {
     private boolean failed;
@@ -80,7 +94,7 @@ class LeaderJournalTest {
     void append(JournalEntry entry) {
       switch (entry) {
         case JournalEntry.RunStarted started ->
-            note("leader", started.settings().announcement(Map.of(), 0));
+            note("leader", started.settings().invitation(Map.of()));
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
         default -> throw new IllegalArgumentException("nobody steers: " + entry);
@@ -89,7 +103,7 @@ class LeaderJournalTest {
 
     private void note(String sender, Message message) {
       failed |= syncFails.test(message);
-      events.add(new Event(What.WRITTEN, sender, message));
+      addEvent(new Event(What.WRITTEN, sender, message));
     }
 
     @Override
@@ -97,7 +111,7 @@ class LeaderJournalTest {
       if (failed) {
         throw new FileSystemException("/runs/1", null, "no space left on device");
       }
-      events.add(new Event(What.SYNCED, "", null));
+      addEvent(new Event(What.SYNCED, "", null));
     }
   }
 
@@ -105,13 +119,13 @@ class LeaderJournalTest {
   private final class NotingTransport implements Transport {
     @Override
     public void publish(String channel, byte[] message) throws IOException {
-      noteSent(message);
+      addEvent(new Event(What.SENT, "leader", decode(message)));
       transport.publish(channel, message);
     }
 
     @Override
     public Subscription subscribe(String... channels) throws IOException {
-      return transport.subscribe(channels);
+      return new NotingSubscription(transport.subscribe(channels));
     }
 
     @Override
@@ -120,11 +134,41 @@ class LeaderJournalTest {
     }
   }
 
-  private void noteSent(byte[] bytes) throws IOException {
+  private final class NotingSubscription implements Transport.Subscription {
+    private final Transport.Subscription subscription;
+
+    NotingSubscription(Transport.Subscription subscription) {
+      this.subscription = subscription;
+    }
+
+    @Override
+    public Optional<byte[]> next(Duration timeout) throws InterruptedException {
+      Optional<byte[]> message = subscription.next(timeout);
+      message.ifPresent(bytes -> addEvent(new Event(What.READ, "", decode(bytes))));
+      return message;
+    }
+
+    @Override
+    public void add(String channel) throws IOException {
+      subscription.add(channel);
+    }
+
+    @Override
+    public void remove(String channel) {
+      subscription.remove(channel);
+    }
+
+    @Override
+    public void close() {
+      subscription.close();
+    }
+  }
+
+  private Message decode(byte[] bytes) {
     try {
-      events.add(new Event(What.SENT, "leader", codec.decode(bytes).message()));
+      return codec.decode(bytes).message();
     } catch (CodecException e) {
-      throw new IOException(e);
+      throw new AssertionError(e);
     }
   }
 
@@ -155,7 +199,7 @@ class LeaderJournalTest {
             .build();
     TestLifecycle test =
         TestLifecycle.load(loader.find(loader.name()), options, secret -> Optional.empty());
-    Leader leader =
+    leader =
         new Leader(
             "run",
             test,
@@ -208,6 +252,7 @@ class LeaderJournalTest {
     Set<Class<?>> said = new HashSet<>();
     for (Event event : events) {
       switch (event.what()) {
+        case READ -> {}
         case SYNCED -> {
           safe.addAll(written);
           safeBatches.putAll(batches);
@@ -225,11 +270,10 @@ class LeaderJournalTest {
             long acknowledged = answer.nextBatch() - 1;
             assertThat(acknowledged)
                 .isLessThanOrEqualTo(safeBatches.values().stream().reduce(0L, Math::max));
-          } else if (message instanceof Message.Announcement announcement) {
-            // The journal holds the settings from which it is made, without the deadline.
-            assertThat(safe)
-                .contains(AnnouncementBuilder.builder(announcement).notAfter(0).build());
-          } else {
+          } else if (message instanceof Message.Invitation invitation) {
+            // The journal holds the settings from which it is made, without the nonce.
+            assertThat(safe).contains(InvitationBuilder.builder(invitation).nonce(0).build());
+          } else if (!(message instanceof Message.RollCall)) {
             assertThat(safe).contains(message);
           }
         }
@@ -237,7 +281,7 @@ class LeaderJournalTest {
     }
     assertThat(said)
         .contains(
-            Message.Announcement.class,
+            Message.Invitation.class,
             Message.Start.class,
             Message.LeaderHeartbeat.class,
             Message.Acknowledgement.class);
@@ -252,6 +296,36 @@ class LeaderJournalTest {
                     (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
             .toList();
     assertThat(all).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITTEN", "SENT"})
+  void sendsStopBeforeAnyOtherWork(What what) throws Exception {
+    load = Duration.ofHours(1);
+    stopsAt = event -> event.what() == what && isBatchOrItsAcknowledgement(event.message());
+
+    RunReport report = lead();
+
+    List<Event> after = events.stream().dropWhile(stopsAt.negate()).skip(1).toList();
+    assertThat(after.getFirst()).matches(event -> isOrder(event, What.SENT, Message.Order.STOP));
+    assertThat(after).anyMatch(event -> isOrder(event, What.WRITTEN, Message.Order.STOP));
+    assertThat(after.stream().takeWhile(event -> !isOrder(event, What.SENT, Message.Order.RELEASE)))
+        .filteredOn(event -> event.what() == What.WRITTEN || event.what() == What.SYNCED)
+        .last()
+        .matches(event -> event.what() == What.SYNCED);
+    assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);
+    assertThat(report.complete()).isTrue();
+  }
+
+  private static boolean isBatchOrItsAcknowledgement(Message message) {
+    return message instanceof Message.Batch
+        || (message instanceof Message.Acknowledgement answer && answer.nextBatch() > 1);
+  }
+
+  private static boolean isOrder(Event event, What what, Message.Order order) {
+    return event.what() == what
+        && event.message() instanceof Message.LeaderHeartbeat heartbeat
+        && heartbeat.order() == order;
   }
 
   @Test

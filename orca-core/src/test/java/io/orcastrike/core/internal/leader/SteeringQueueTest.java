@@ -27,6 +27,21 @@ class SteeringQueueTest {
     assertThat(listed).hasSize(1_000);
   }
 
+  @Test
+  void tellsWhetherStopWaits() throws Exception {
+    assertThat(queue.hasStop()).isFalse();
+    FutureTask<SteeringResponse> response =
+        new FutureTask<>(() -> queue.ask(new SteeringCommand.Stop(), "test"));
+    Thread.ofVirtual().start(response);
+    while (!queue.hasStop() && !response.isDone()) {
+      Thread.yield();
+    }
+
+    assertThat(queue.hasStop()).isTrue();
+    queue.close();
+    assertThat(queue.hasStop()).isFalse();
+  }
+
   private SteeringResponse ask(SteeringCommand command) throws Exception {
     FutureTask<SteeringResponse> response = new FutureTask<>(() -> queue.ask(command, "test"));
     Thread.ofVirtual().start(response);

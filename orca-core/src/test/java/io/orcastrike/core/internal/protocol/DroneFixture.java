@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.protocol;
 
 import static io.orcastrike.core.internal.protocol.Times.CHANNELS;
 import static io.orcastrike.core.internal.protocol.Times.LEADER;
-import static io.orcastrike.core.internal.protocol.Times.PLAN;
 import static io.orcastrike.core.internal.protocol.Times.RUN;
 import static io.orcastrike.core.internal.protocol.Times.only;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,7 +18,7 @@ public abstract class DroneFixture {
 
   final Times times = new Times();
   DroneStateMachine drone =
-      new DroneStateMachine(DRONE, "north", Times.SWARM, CHANNELS, new Codec());
+      new DroneStateMachine(DRONE, "north", "1.2", Times.SWARM, CHANNELS, new Codec(), times.now());
   String run = RUN;
   String leader = LEADER;
   long number;
@@ -37,8 +36,24 @@ public abstract class DroneFixture {
     return drone.receive(new Envelope(header, message), times.now());
   }
 
-  List<Effect> announced() {
-    return hear(Times.announce(1, 1, times.in(60_000)));
+  /**
+   * Invites the drone, whose last test has no threads left. Returns what it did besides waiting.
+   */
+  List<Effect> invited() {
+    List<Effect> effects = new ArrayList<>(hear(invitation(times.now().nanos())));
+    for (int i = 0; i < 2; i++) {
+      drone.cleanedUp();
+      tick().stream().filter(effect -> !(effect instanceof Effect.Send)).forEach(effects::add);
+    }
+    return effects;
+  }
+
+  static Message.Invitation invitation(long nonce) {
+    return InvitationBuilder.builder(Times.invitation(1, 1)).nonce(nonce).build();
+  }
+
+  Message.Status status() {
+    return Times.sent(hear(new Message.RollCall()), Message.Status.class).getFirst();
   }
 
   List<Effect> answered(long nextBatch) {
@@ -75,8 +90,8 @@ public abstract class DroneFixture {
   }
 
   void joined() {
-    announced();
-    drone.prepared(PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
     answered(1);
   }
 

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
 import static io.orcastrike.core.internal.protocol.Times.LEADER;
-import static io.orcastrike.core.internal.protocol.Times.PLAN;
 import static io.orcastrike.core.internal.protocol.Times.RUN;
 import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
@@ -31,7 +30,7 @@ class DroneLeadersTest extends DroneFixture {
     joined();
     run = OLDER;
     leader = "older-leader";
-    List<Effect> effects = announced();
+    List<Effect> effects = invited();
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
     assertThat(only(effects, Effect.Prepare.class))
         .singleElement()
@@ -40,53 +39,53 @@ class DroneLeadersTest extends DroneFixture {
         .isLessThan(effects.indexOf(only(effects, Effect.Prepare.class).getFirst()));
     // Later it may join the younger one after all.
     answered(Membership.NOT_NEEDED, 1);
-    drone.prepared(PLAN, 0, times.now());
+    drone.prepared(Times.PREPARED, times.now());
     answered(Membership.NOT_NEEDED, 1);
     run = RUN;
     leader = LEADER;
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
   void switchesToOlderRunWhilePreparing() {
-    announced();
+    invited();
     run = OLDER;
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
   void doesNotSwitchToNewerRun() {
     joined();
     run = "20270101-000000-0001";
-    assertThat(announced()).isEmpty();
+    assertThat(invited()).isEmpty();
   }
 
   @Test
   void staysAfterConfirmingStart() {
     armed();
     run = OLDER;
-    assertThat(announced()).isEmpty();
+    assertThat(invited()).isEmpty();
   }
 
   @Test
   void becomesIdleWhenArmedButNotNeeded() {
     armed();
     assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.Release.class)).hasSize(1);
-    assertThat(announced()).isEmpty();
+    assertThat(invited()).isEmpty();
   }
 
   @Test
   void becomesIdleWhenRefused() {
     joined();
     assertThat(only(answered(Membership.REFUSED, 1), Effect.Release.class)).hasSize(1);
-    assertThat(announced()).isEmpty();
+    assertThat(invited()).isEmpty();
   }
 
   @Test
   void rejoinsRunThatDidNotRespond() {
     joined();
     passAlone(30);
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   /** Leaves the drone free, with a batch that nobody acknowledges. */
@@ -126,8 +125,8 @@ class DroneLeadersTest extends DroneFixture {
   void keepsUnsentDataOfOneRunOnly() {
     leftWithData();
     run = "second run";
-    announced();
-    drone.prepared(PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
     assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.SaveUnsent.class)).hasSize(1);
     assertThat(drone.heard()).containsExactly("second run");
   }

@@ -43,7 +43,7 @@ class DroneLeaseTest extends DroneFixture {
     assertThat(sent(effects, Message.Batch.class)).hasSize(2);
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
     run = "another run";
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
@@ -64,8 +64,8 @@ class DroneLeaseTest extends DroneFixture {
 
   @Test
   void measuresLeaseByLeaderClock() {
-    announced();
-    drone.prepared(io.orcastrike.core.internal.protocol.Times.PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
     long ahead = 400 * SECOND;
     answeredWith(times.now().wall() + ahead, times.now().wall());
     hear(start(times.in(403_000)));
@@ -110,7 +110,13 @@ class DroneLeaseTest extends DroneFixture {
   void startsInLeaderProcessAfterInitialFreeze() {
     drone =
         new DroneStateMachine(
-            DRONE, "north", ProtocolTiming.IN_PROCESS, Times.CHANNELS, new Codec());
+            DRONE,
+            "north",
+            "",
+            ProtocolTiming.IN_PROCESS,
+            Times.CHANNELS,
+            new Codec(),
+            times.now());
     long t0 = armed();
     times.pass(15_000);
     tick();

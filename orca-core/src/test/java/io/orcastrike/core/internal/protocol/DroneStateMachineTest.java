@@ -15,18 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class DroneStateMachineTest extends DroneFixture {
   @Test
-  void joinsOnceWhenAnnouncedTwice() {
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
-    assertThat(announced()).isEmpty();
-    List<Effect> effects = drone.prepared(PLAN, 0, times.now());
+  void joinsOnceWhenInvitedTwice() {
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+    assertThat(invited()).isEmpty();
+    List<Effect> effects = drone.prepared(Times.PREPARED, times.now());
     assertThat(sent(effects, Message.Join.class))
         .containsExactly(new Message.Join("north", PlanDigest.of(PLAN), 0));
-    assertThat(announced()).isEmpty();
-  }
-
-  @Test
-  void ignoresExpiredAnnouncement() {
-    assertThat(hear(Times.announce(1, 1, times.in(-1)))).isEmpty();
+    assertThat(invited()).isEmpty();
   }
 
   @Test
@@ -49,8 +44,8 @@ class DroneStateMachineTest extends DroneFixture {
 
   @Test
   void doesNotArmBeforeClockSync() {
-    announced();
-    drone.prepared(PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
     assertThat(hear(start(times.in(3_000)))).isEmpty();
     answered(1);
     assertThat(sent(hear(start(times.in(3_000))), Message.Confirm.class)).hasSize(1);
@@ -79,8 +74,8 @@ class DroneStateMachineTest extends DroneFixture {
 
   @Test
   void startsAtLeaderInstantUsingMonotonicClock() {
-    announced();
-    drone.prepared(PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
     // The leader's wall clock is 5 s ahead: its answers say so.
     long sentAt = times.now().wall();
     Header header =
@@ -268,9 +263,9 @@ class DroneStateMachineTest extends DroneFixture {
     joined();
     List<Effect> effects = hear(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1));
     assertThat(only(effects, Effect.Release.class)).hasSize(1);
-    assertThat(announced()).isEmpty();
+    assertThat(invited()).isEmpty();
     run = "another run";
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
@@ -303,15 +298,15 @@ class DroneStateMachineTest extends DroneFixture {
 
   @Test
   void acceptsReleaseWhilePreparing() {
-    announced();
+    invited();
     assertThat(only(order(Order.RELEASE, 0), Effect.Release.class)).hasSize(1);
-    assertThat(drone.prepared(PLAN, 0, times.now())).isEmpty();
+    assertThat(drone.prepared(Times.PREPARED, times.now())).isEmpty();
     assertThat(drone.refused("too late", true, times.now())).isEmpty();
   }
 
   @Test
   void reportsRefusalReasonAndBecomesIdle() {
-    announced();
+    invited();
     List<Effect> effects = drone.refused("policy", true, times.now());
     assertThat(sent(effects, Message.Refuse.class))
         .containsExactly(new Message.Refuse("north", "policy", true));
@@ -320,12 +315,13 @@ class DroneStateMachineTest extends DroneFixture {
 
   @Test
   void repeatsRefusalWhenAnnouncedAgain() {
-    announced();
+    invited();
     drone.refused("policy", true, times.now());
-    assertThat(sent(announced(), Message.Refuse.class))
+    assertThat(invited()).isEmpty();
+    assertThat(sent(hear(new Message.RollCall()), Message.Refuse.class))
         .containsExactly(new Message.Refuse("north", "policy", true));
     run = "another run";
-    assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test

@@ -87,7 +87,7 @@ class EncodedThresholdTest {
   private static Threshold sent(Threshold threshold) throws CodecException {
     Codec codec = new Codec();
     Message message =
-        AnnouncementBuilder.builder()
+        InvitationBuilder.builder()
             .test("")
             .overrides(
                 new EncodedOverrides(
@@ -96,6 +96,6 @@ class EncodedThresholdTest {
             .max(1)
             .build();
     Message read = codec.decode(codec.encode(new Envelope(Messages.HEADER, message))).message();
-    return ((Message.Announcement) read).overrides().thresholds().getFirst().decode();
+    return ((Message.Invitation) read).overrides().thresholds().getFirst().decode();
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -81,6 +82,16 @@ final class HostileDrone {
         new Header(Header.VERSION, Times.RUN, Times.LEADER, sender, ++number, any(number));
     byte[] bytes = CODEC.encode(new Envelope(header, message));
     return lies() ? new HostileBytes(List.of(bytes), random.nextLong()).next() : bytes;
+  }
+
+  /** Returns its answer to a roll call, without which nobody is invited. */
+  byte[] status() {
+    Header header =
+        new Header(Header.VERSION, Times.RUN, Times.LEADER, identity.secret(), ++number, 0);
+    Message status =
+        new Message.Status(
+            "hostile", "", DroneInfo.State.READY, Times.RUN, "", any(0), any(0), false, 0);
+    return CODEC.encode(new Envelope(header, status));
   }
 
   private Message message(long t0, int second) {

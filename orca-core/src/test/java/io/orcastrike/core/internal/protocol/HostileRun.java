@@ -97,14 +97,15 @@ final class HostileRun {
     Honest(int number) {
       identity = new Identity("honest-" + number);
       machine =
-          new DroneStateMachine(identity.process(), "h" + number, Times.SWARM, CHANNELS, codec);
+          new DroneStateMachine(
+              identity.process(), "h" + number, "", Times.SWARM, CHANNELS, codec, times.now());
     }
 
     void perform(List<Effect> effects) {
       for (Effect effect : effects) {
         switch (effect) {
           case Effect.Send send -> say(send.envelope());
-          case Effect.Prepare unused -> perform(machine.prepared(PLAN, 0, times.now()));
+          case Effect.Prepare unused -> perform(machine.prepared(Times.PREPARED, times.now()));
           case Effect.Begin begin -> {
             begunAt = begin.t0();
             writes = new WriteRecorder(IDS, begin.number());
@@ -176,14 +177,14 @@ final class HostileRun {
     for (int i = 0; i < HONEST; i++) {
       honest.add(new Honest(i));
     }
-    Message.Announcement announce = Times.announce(HONEST + 1, HONEST + 1, times.in(60_000));
+    Message.Invitation invitation = Times.invitation(HONEST + 1, HONEST + 1);
     LossPolicy losses = LossPolicy.carryOn(0.5);
     leader =
         new LeaderStateMachine(
             LeaderSettingsBuilder.builder()
                 .run(RUN)
                 .process(LEADER)
-                .announce(announce)
+                .invitation(invitation)
                 .canonical(PLAN)
                 .losses(losses)
                 .timing(Times.SWARM)
@@ -213,6 +214,9 @@ final class HostileRun {
   }
 
   private void beHostile() {
+    if (team.isEmpty()) {
+      hear(hostile.status());
+    }
     List<String> others = honest.stream().map(drone -> drone.identity.process()).toList();
     byte[] bytes = hostile.next(others, starts, team.isEmpty() ? -1 : (int) (elapsed() / SECOND));
     long before = threads.getCurrentThreadAllocatedBytes();
@@ -291,7 +295,7 @@ final class HostileRun {
       perform(leader.receive(send.envelope(), times.now()));
     }
     for (Honest drone : honest) {
-      String own = CHANNELS.drone(RUN, drone.identity.process());
+      String own = CHANNELS.drone(drone.identity.process());
       if (!send.channel().contains(":drone:") || send.channel().equals(own)) {
         drone.perform(drone.machine.receive(send.envelope(), times.now()));
       }

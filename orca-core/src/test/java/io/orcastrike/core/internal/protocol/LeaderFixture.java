@@ -7,6 +7,7 @@ import static io.orcastrike.core.internal.protocol.Times.RUN;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public abstract class LeaderFixture {
     return LeaderSettingsBuilder.builder()
         .run(RUN)
         .process(process)
-        .announce(Times.announce(min, max, times.in(60_000)))
+        .invitation(Times.invitation(min, max))
         .canonical(PLAN)
         .everyone(everyone)
         .losses(losses)
@@ -65,6 +66,19 @@ public abstract class LeaderFixture {
 
   List<Effect> join(String process) {
     return hear(process, new Message.Join("name of " + process, PlanDigest.of(PLAN), 0));
+  }
+
+  /** Lets idle drones answer a roll call. */
+  List<Effect> idle(String... processes) {
+    List<Effect> effects = new ArrayList<>();
+    for (String process : processes) {
+      effects.addAll(hear(process, status(process, DroneInfo.State.IDLE, "")));
+    }
+    return effects;
+  }
+
+  static Message.Status status(String name, DroneInfo.State state, String run) {
+    return new Message.Status(name, "1.2", state, run, "", 0, 0, false, 77);
   }
 
   List<Effect> tick() {

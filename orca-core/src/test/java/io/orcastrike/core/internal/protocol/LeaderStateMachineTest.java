@@ -9,6 +9,7 @@ import static io.orcastrike.core.internal.protocol.Times.only;
 import static io.orcastrike.core.internal.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
@@ -22,7 +23,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   void announcesEachSecondUntilTheDeadline() {
     List<Effect> effects = new ArrayList<>(tick());
     effects.addAll(pass(59));
-    assertThat(sent(effects, Message.Announcement.class)).hasSize(60);
+    assertThat(sent(effects, Message.RollCall.class)).hasSize(60);
     List<Effect> end = pass(1);
     assertThat(only(end, Effect.Over.class)).hasSize(1);
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
@@ -31,24 +32,25 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void sendsBundleOnceForAllWaitingDronesAndThrottlesResends() {
-    hear("a", new Message.Preparing("a", true));
-    hear("b", new Message.Preparing("b", true));
+    hear("a", new Message.Preparing(true));
+    hear("b", new Message.Preparing(true));
     assertThat(only(pass(1), Effect.SendBundle.class)).hasSize(1);
-    hear("c", new Message.Preparing("c", true));
+    hear("c", new Message.Preparing(true));
     assertThat(only(pass(3), Effect.SendBundle.class)).isEmpty();
     assertThat(only(pass(3), Effect.SendBundle.class)).hasSize(1);
-    hear("c", new Message.Preparing("c", false));
+    hear("c", new Message.Preparing(false));
     assertThat(only(pass(20), Effect.SendBundle.class)).isEmpty();
   }
 
   @Test
   void repliesOnDroneChannel() {
+    idle("a", "b");
     List<Effect> effects = join("a");
     Effect.Send answer = only(effects, Effect.Send.class).getFirst();
-    assertThat(answer.channel()).isEqualTo(CHANNELS.drone(RUN, "a"));
+    assertThat(answer.channel()).isEqualTo(CHANNELS.drone("a"));
     assertThat(sent(effects, Message.Acknowledgement.class))
         .containsExactly(
-            new Message.Acknowledgement(Membership.WELCOME, "", 1, times.now().wall(), 1));
+            new Message.Acknowledgement(Membership.WELCOME, "", 3, times.now().wall(), 1));
   }
 
   @Test
@@ -114,7 +116,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     assertThat(only(tick(), Effect.Send.class))
         .filteredOn(send -> send.envelope().message() instanceof Message.Start)
         .extracting(Effect.Send::channel)
-        .containsExactly(CHANNELS.drone(RUN, "b"));
+        .containsExactly(CHANNELS.drone("b"));
     List<Effect> effects = hear("b", new Message.Confirm(t0));
     Effect.Go go = only(effects, Effect.Go.class).getFirst();
     assertThat(go.t0()).isEqualTo(t0);
@@ -133,7 +135,7 @@ class LeaderStateMachineTest extends LeaderFixture {
       times.pass(250);
       assertThat(only(tick(), Effect.Send.class))
           .extracting(Effect.Send::channel)
-          .isEqualTo(part.stream().map(drone -> CHANNELS.drone(RUN, drone)).toList());
+          .isEqualTo(part.stream().map(drone -> CHANNELS.drone(drone)).toList());
       part.forEach(drone -> hear(drone, new Message.Confirm(t0)));
     }
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
@@ -270,10 +272,11 @@ class LeaderStateMachineTest extends LeaderFixture {
   @Test
   void reportsDronesStillPreparingAtTimeout() {
     leader = leader(3, 3, 3);
-    hear("a", new Message.Preparing("gone", false));
-    hear("c", new Message.Preparing("late", false));
+    hear("gone", status("gone", State.PREPARING, RUN));
     pass(57);
-    hear("b", new Message.Preparing("slow", false));
+    idle("a");
+    hear("b", status("slow", State.PREPARING, RUN));
+    hear("c", status("late", State.PREPARING, RUN));
     join("c");
     pass(3);
     assertThat(leader.failure().orElseThrow())

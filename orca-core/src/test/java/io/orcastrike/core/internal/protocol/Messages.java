@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -72,7 +73,7 @@ final class Messages {
   static List<Message> all() {
     MetricsSnapshot full = Slices.full();
     return List.of(
-        AnnouncementBuilder.builder()
+        InvitationBuilder.builder()
             .test(HOSTILE)
             .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
             .parameters(Map.of("a\u0000\u20ac", HOSTILE, "", ""))
@@ -95,7 +96,7 @@ final class Messages {
                                 .until(Duration.ofMinutes(9))))))
             .min(1)
             .max(1_000)
-            .notAfter(Long.MAX_VALUE)
+            .nonce(Long.MAX_VALUE)
             .build(),
         new Message.Acknowledgement(Membership.REFUSED, HOSTILE, 1, 2, 3),
         new Message.Acknowledgement(Membership.WELCOME, "", 1, -2, 1),
@@ -111,7 +112,9 @@ final class Messages {
             Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of(), Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
-        new Message.Preparing(HOSTILE, true),
+        new Message.RollCall(),
+        new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
+        new Message.Preparing(true),
         new Message.Refuse("north", HOSTILE, true),
         new Message.Confirm(Long.MIN_VALUE),
         new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, List.of()),

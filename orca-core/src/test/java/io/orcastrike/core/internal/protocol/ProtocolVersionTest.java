@@ -23,7 +23,8 @@ class ProtocolVersionTest {
           entry(8, "45ebd64ffb40ed7f"),
           entry(9, "6b24aaa8b32d3a6a"),
           entry(10, "60a34db82285ca4f"),
-          entry(11, "f335bc5d0dc5672e"));
+          entry(11, "f335bc5d0dc5672e"),
+          entry(12, "d775553474524681"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -31,8 +31,8 @@ class StartSkewTest extends DroneFixture {
   }
 
   private void join() {
-    announced();
-    drone.prepared(Times.PLAN, 0, times.now());
+    invited();
+    drone.prepared(Times.PREPARED, times.now());
   }
 
   @Test

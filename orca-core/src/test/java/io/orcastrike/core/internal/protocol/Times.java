@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.internal.load.PlanOverrides;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,8 @@ public final class Times {
   static final String RUN = "20260101-000000-0001";
   static final String LEADER = "the-leader";
   static final List<String> PLAN = List.of("plan shop", "load shoppers at 5/s", "due 0 at 0");
+  static final PreparedTest PREPARED =
+      new PreparedTest(PLAN, 0, Duration.ofMinutes(10), Duration.ofMinutes(11));
 
   /** A monotonic clock that is nowhere near the wall clock. */
   private static final long MONOTONIC = -7_000_000_000_000L;
@@ -39,14 +42,13 @@ public final class Times {
     nanos += millis * 1_000_000L;
   }
 
-  static Message.Announcement announce(int min, int max, long notAfter) {
-    return AnnouncementBuilder.builder()
+  static Message.Invitation invitation(int min, int max) {
+    return InvitationBuilder.builder()
         .test("shop")
         .parameters(Map.of("rate", "5"))
         .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
         .min(min)
         .max(max)
-        .notAfter(notAfter)
         .build();
   }
 

@@ -75,7 +75,7 @@ final class WireFormat {
         channels.heartbeat("r"),
         channels.leader("r"),
         channels.bundle("r"),
-        channels.drone("r", "d"));
+        channels.drone("d"));
   }
 
   /** Describes a type and all that it contains. */

@@ -60,7 +60,7 @@ final class SimulatedSwarm implements Transport {
     Envelope received = decode(bytes);
     leader = received.header();
     switch (received.message()) {
-      case Message.Announcement unused -> join();
+      case Message.RollCall unused -> join();
       case Message.Start start -> allSend(drone -> new Message.Confirm(start.t0()));
       case Message.LeaderHeartbeat heartbeat -> {
         echoes.add(bytes);

@@ -57,7 +57,7 @@ import picocli.CommandLine.Option;
       "",
       "Test secrets are read from this drone's ORCA_SECRET_<NAME> or _FILE.",
       "",
-      "Exit codes: 3 the server rejected the drone's user, 5 iterations ignored interruption",
+      "Exit codes: 3 the server rejected the drone's user, 5 a test's code ignored interruption",
       "and the drone must be restarted, 130 and 143 stopped by a signal."
     })
 public final class DroneCommand implements Callable<Integer> {
@@ -216,7 +216,7 @@ public final class DroneCommand implements Callable<Integer> {
     }
     boolean needsRestart = drone.await();
     if (needsRestart) {
-      console.screen().line("iterations are still running after interruption; restart the drone");
+      console.screen().line("a test's code is still running after interruption; restart the drone");
     }
     return needsRestart ? Verdict.NOT_COMPLETED.exitCode() : Verdict.PASSED.exitCode();
   }

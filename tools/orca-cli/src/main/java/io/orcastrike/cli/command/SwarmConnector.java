@@ -50,10 +50,16 @@ final class SwarmConnector {
    * as for its drones. The caller closes the transport.
    */
   Transport connectToLead(TeamOptions team) throws CliException, InterruptedException {
-    Duration max = team.quorumWithin(options);
-    Path key = team.key;
-    if (key == null) {
+    if (team.key == null) {
       warnUnsigned("--sign-with");
+    }
+    return connectSigning(team.key, team.quorumWithin(options));
+  }
+
+  /** Connects, and signs messages if there is a key. The caller closes the transport. */
+  Transport connectSigning(@Nullable Path key, Duration max)
+      throws CliException, InterruptedException {
+    if (key == null) {
       return connect(max, this::unreachable);
     }
     try {
@@ -121,13 +127,13 @@ final class SwarmConnector {
       } catch (RefusedException e) {
         throw unreachable(e);
       } catch (IOException e) {
+        if (max != null && System.nanoTime() - begin >= max.toNanos()) {
+          throw onTimeout.apply(e);
+        }
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(lastPrinted)) {
           console.screen().line("waiting for %s: %s".formatted(endpoint, reason));
           lastPrinted = reason;
-        }
-        if (max != null && System.nanoTime() - begin >= max.toNanos()) {
-          throw onTimeout.apply(e);
         }
       }
     }
@@ -141,7 +147,7 @@ final class SwarmConnector {
     }
   }
 
-  private CliException unreachable(IOException thrown) {
+  CliException unreachable(IOException thrown) {
     return new CliException(
         Verdict.NO_QUORUM,
         ErrorMessage.of(

@@ -4,7 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.RefusalPrinter;
+import io.orcastrike.cli.terminal.QuorumPrinter;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
@@ -16,6 +16,10 @@ import picocli.CommandLine.Option;
 
 /** Options for choosing and leading a team of drones. */
 public final class TeamOptions {
+  /** The description of {@code --sign-with}. */
+  public static final String SIGN_WITH =
+      "Sign messages to drones with this private key; see orca keys.";
+
   @Option(
       names = "--quorum",
       paramLabel = "N",
@@ -50,10 +54,7 @@ public final class TeamOptions {
               + " tolerates losing half the drones, or a share as in carry-on:0.3.")
   private LossPolicy losses = LossPolicy.STOP;
 
-  @Option(
-      names = "--sign-with",
-      paramLabel = "FILE",
-      description = "Sign messages to drones with this private key; see orca keys.")
+  @Option(names = "--sign-with", paramLabel = "FILE", description = SIGN_WITH)
   @Nullable
   public Path key;
 
@@ -75,7 +76,7 @@ public final class TeamOptions {
       throw LoadOptions.slip("--quorum-within: " + e.getMessage(), "orca lead --help");
     }
     builder.swarmSize(swarmSize).onLoss(losses);
-    builder.sink(new RefusalPrinter(console.screen()));
+    builder.sink(new QuorumPrinter(console.screen()));
   }
 
   /** Returns how long to wait for the quorum. */

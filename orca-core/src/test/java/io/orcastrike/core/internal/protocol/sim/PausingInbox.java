@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +67,9 @@ final class PausingInbox implements Transport {
   List<Effect> next(LeaderStateMachine machine) {
     elapsedBeforeRound = leader.elapsed();
     try {
-      return inbox.next(machine, Duration.ZERO);
+      List<Effect> effects = new ArrayList<>();
+      inbox.read(machine, Duration.ZERO, effects::addAll);
+      return effects;
     } catch (InterruptedException e) {
       throw new IllegalStateException("nothing waits here", e);
     }

@@ -11,10 +11,12 @@ import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
+import io.orcastrike.core.internal.protocol.PreparedTest;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,11 @@ final class SimDrone extends Participant {
   private final Set<String> sentBefore = new HashSet<>();
   private String run = "";
   private boolean engaged;
+
+  /** By its own clock, when the drone must have left its run, or be rid of the test's threads. */
+  private long freeBy = Long.MAX_VALUE;
+
+  private boolean hasStuckThread;
   private long preparedAt = Long.MAX_VALUE;
   private SimulatedLoad load;
   private Spec spec;
@@ -67,11 +74,12 @@ final class SimDrone extends Participant {
     this.process = process;
     this.name = name;
     this.random = random;
-    this.refuses = random.nextInt(25) == 0;
+    this.refuses = random.nextInt(25) == 0 && !world.crowded;
     this.tickNanos = (20 + random.nextInt(180)) * 1_000_000L;
     this.machine =
-        new DroneStateMachine(process, name, ProtocolTiming.SWARM, world.channels, world.codec);
-    channels.add(world.channels.announce());
+        new DroneStateMachine(
+            process, name, "", ProtocolTiming.SWARM, world.channels, world.codec, clock.now());
+    subscribe();
   }
 
   @Override
@@ -89,7 +97,7 @@ final class SimDrone extends Participant {
   }
 
   boolean isFree() {
-    return !engaged;
+    return !engaged && !hasStuckThread;
   }
 
   boolean isLoading() {
@@ -166,17 +174,24 @@ final class SimDrone extends Participant {
 
   @Override
   void tick() {
+    if (!engaged && !hasStuckThread) {
+      machine.cleanedUp();
+    }
     if (world.now() >= preparedAt) {
       preparedAt = Long.MAX_VALUE;
+      Duration length = Duration.ofSeconds(spec.seconds());
       perform(
           refuses
               ? machine.refused("policy", random.nextBoolean(), clock.now())
-              : machine.prepared(World.PLAN, 0, clock.now()));
+              : machine.prepared(new PreparedTest(World.PLAN, 0, length, length), clock.now()));
     }
     if (load != null) {
       tickLoad();
     }
     perform(machine.tick(clock.now()));
+    if (alive && clock.nanos() >= freeBy) {
+      throw new Violation("a drone is free in time", "%s is held by %s".formatted(process, run));
+    }
   }
 
   private void tickLoad() {
@@ -248,8 +263,15 @@ final class SimDrone extends Participant {
         }
         case Effect.Release release -> {
           engaged = false;
+          hasStuckThread = world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
+          freeBy = hasStuckThread ? clock.nanos() + 60 * SECOND : Long.MAX_VALUE;
           load = null;
           preparedAt = Long.MAX_VALUE;
+        }
+        case Effect.Unfit unused -> {
+          world.counts.unfit++;
+          alive = false;
+          world.at(world.now() + 2 * SECOND, () -> world.join(name, clock));
         }
         case Effect.ChangeLoad steer -> steer(steer.change());
         case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
@@ -283,12 +305,18 @@ final class SimDrone extends Participant {
     spec = world.spec(run);
     engaged = true;
     preparedAt = world.now() + random.nextLong(random.nextBoolean() ? SECOND / 10 : 2 * SECOND);
+    if (world.trait(run).hangs()) {
+      preparedAt = Long.MAX_VALUE;
+    }
+    freeBy = clock.nanos() + 330 * SECOND;
+    subscribe();
+  }
+
+  private void subscribe() {
     channels.clear();
     channels.add(world.channels.announce());
-    for (String heard : machine.heard()) {
-      channels.add(world.channels.heartbeat(heard));
-      channels.add(world.channels.drone(heard, process));
-    }
+    channels.add(world.channels.drone(process));
+    machine.heard().forEach(heard -> channels.add(world.channels.heartbeat(heard)));
   }
 
   private void begin(Effect.Begin begin) {
@@ -297,6 +325,7 @@ final class SimDrone extends Participant {
     long late = clock.nanos() - begin.t0();
     truth.check(late <= 2 * SECOND, "begins at most 2 s late", "%s by %d ns", process, late);
     trouble(world.now());
+    freeBy = clock.nanos() + (spec.seconds() + 300) * SECOND;
     t0 = begin.t0();
     overAt = 0;
     cut = 0;

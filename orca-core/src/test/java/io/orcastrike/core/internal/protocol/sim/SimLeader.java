@@ -3,11 +3,11 @@ package io.orcastrike.core.internal.protocol.sim;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.CountAggregator;
-import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.LeaderSettings;
 import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
@@ -68,22 +68,21 @@ final class SimLeader extends Participant {
   }
 
   private LeaderSettings role() {
-    Message.Announcement announce =
-        AnnouncementBuilder.builder()
+    Message.Invitation announce =
+        InvitationBuilder.builder()
             .test("test")
             .overrides(EncodedOverrides.of(new PlanOverrides(1, 1, Optional.empty())))
             .min(spec.min())
             .max(spec.max())
-            .notAfter(clock.wallNanos() + 60 * SECOND)
             .build();
     return LeaderSettingsBuilder.builder()
         .run(spec.run())
         .process("leader-" + spec.run())
-        .announce(announce)
+        .invitation(announce)
         .canonical(World.PLAN)
         .everyone(spec.everyone())
         .losses(spec.losses())
-        .timing(ProtocolTiming.SWARM)
+        .timing(ProtocolTiming.SWARM.withQuorumWithin(world.quorumWithin()))
         .channels(world.channels)
         .build();
   }

@@ -33,6 +33,7 @@ class SimulationTest {
     assertThat(counts.notSteered).isGreaterThan(SEEDS / 100);
     assertThat(counts.excess).isGreaterThan(SEEDS / 100);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
+    assertThat(counts.unfit).isGreaterThan(SEEDS / 50);
     assertThat(counts.paused).isGreaterThan(SEEDS / 10);
     assertThat(counts.faultyStores).isGreaterThan(SEEDS / 10);
     assertThat(counts.unreportedWrites).isGreaterThan(SEEDS / 25);

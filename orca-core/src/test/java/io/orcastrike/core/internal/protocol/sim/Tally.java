@@ -17,6 +17,7 @@ final class Tally {
   int notSteered;
   int excess;
   int paused;
+  int unfit;
   int faultyStores;
   int unreportedWrites;
 

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Identity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,9 @@ final class World {
   final boolean calm;
   final boolean steers;
 
+  /** Whether a dozen runs wait for the drones, and some of them can never start. */
+  final boolean crowded;
+
   /** Null unless leaders read through their real inbox, and are paused while they do. */
   final Pauses pauses;
 
@@ -42,6 +46,7 @@ final class World {
   long troubledUntil;
   private final Map<String, Truth> truths = new HashMap<>();
   private final Map<String, Spec> specs = new HashMap<>();
+  private final Map<String, Trait> traits = new HashMap<>();
   private final Map<String, Long> loadEnds = new HashMap<>();
   private final Map<String, SimDrone> drones = new HashMap<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>();
@@ -52,6 +57,19 @@ final class World {
   private long now;
   private long lastChange;
   private boolean ended;
+
+  /** What is wrong with a run of a crowded world. */
+  enum Trait {
+    SOUND,
+    ASKS_FOR_TOO_MANY,
+    HANGS,
+    HANGS_AND_IS_KILLED,
+    IGNORES_INTERRUPTS;
+
+    boolean hangs() {
+      return this != SOUND && this != ASKS_FOR_TOO_MANY;
+    }
+  }
 
   private record Event(long at, long order, Runnable action) implements Comparable<Event> {
     @Override
@@ -68,6 +86,7 @@ final class World {
     this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
     this.calm = Math.floorMod(seed, 4) == 0;
     this.steers = Math.floorMod(seed, 4) == 2;
+    this.crowded = mistake == Mistake.NONE && Math.floorMod(seed, 32) == 12;
     boolean readsForReal =
         mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND;
     this.pauses = readsForReal && Math.floorMod(seed, 16) == 8 ? new Pauses(this, seed) : null;
@@ -81,6 +100,10 @@ final class World {
       String name = situations.name(i);
       at(at, () -> join(name, clock));
     }
+    if (crowded) {
+      crowd(team);
+      return;
+    }
     int runs = random.nextInt(4) == 0 ? 2 : 1;
     boolean older = random.nextBoolean();
     for (int i = 0; i < runs; i++) {
@@ -93,8 +116,29 @@ final class World {
     }
   }
 
+  private void crowd(int team) {
+    for (int i = 0; i < 12; i++) {
+      String run = String.format(Locale.ROOT, "run-%03d", i);
+      Trait trait = Trait.values()[i % 3 == 0 ? 1 + (int) ((i / 3 + seed / 32) % 4) : 0];
+      int min = trait == Trait.ASKS_FOR_TOO_MANY ? team + 1 : 1 + random.nextInt(team);
+      Spec spec = new Spec(run, min, min, 0, 4, 3 + random.nextInt(18), LossPolicy.STOP);
+      specs.put(run, spec);
+      traits.put(run, trait);
+      at(i * SECOND + 1, () -> lead(spec));
+    }
+    changed(quorumWithin().toNanos());
+  }
+
+  Duration quorumWithin() {
+    return Duration.ofMinutes(crowded ? 15 : 1);
+  }
+
+  Trait trait(String run) {
+    return traits.getOrDefault(run, Trait.SOUND);
+  }
+
   private SkewedClock clock() {
-    long far = random.nextInt(5) == 0 ? 20 * SECOND : SECOND / 3;
+    long far = random.nextInt(5) == 0 ? 200 * SECOND : SECOND / 3;
     return new SkewedClock(
         this,
         random.nextLong(-2_000 * SECOND, 2_000 * SECOND),
@@ -119,6 +163,9 @@ final class World {
     participants.add(leader);
     counts.runs++;
     leader.live();
+    if (trait(spec.run()) == Trait.HANGS_AND_IS_KILLED) {
+      at(now + random.nextLong(90 * SECOND), () -> leader.crashSoon(0));
+    }
   }
 
   /** A new process on a drone's machine. */
@@ -213,6 +260,11 @@ final class World {
   void ended(SimLeader leader, boolean complete, String failure, boolean ordered) {
     Truth truth = truth(leader.spec.run());
     boolean went = !truth.team().isEmpty();
+    truth.check(
+        !crowded || went == (trait(leader.spec.run()) == Trait.SOUND),
+        "every sound run gets its drones",
+        "%s",
+        failure);
     counts.complete += complete ? 1 : 0;
     counts.noQuorum += went ? 0 : 1;
     boolean losing = leader.losses() > 0;

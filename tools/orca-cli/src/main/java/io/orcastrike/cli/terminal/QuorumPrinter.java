@@ -4,17 +4,22 @@ import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 
-/** Prints a line for each drone that refuses a run. */
-public record RefusalPrinter(Screen screen) implements ResultSink {
+/** Prints why a run has no quorum yet: which drones refuse it, and which are busy. */
+public record QuorumPrinter(Screen screen) implements ResultSink {
   @Override
   public String name() {
-    return "refusals";
+    return "quorum";
   }
 
   @Override
   public void refused(String drone, String reason) {
     String oneLine = reason.replaceAll("\\R *", "; ");
     screen.line(TerminalText.harmless("drone %s refused: %s".formatted(drone, oneLine)));
+  }
+
+  @Override
+  public void waiting(String reason) {
+    screen.line(TerminalText.harmless("still waiting: " + reason));
   }
 
   @Override

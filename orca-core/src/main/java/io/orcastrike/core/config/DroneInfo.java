@@ -1,0 +1,46 @@
+package io.orcastrike.core.config;
+
+import io.orcastrike.api.Experimental;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a drone of a swarm says about itself. Anyone with a drone's password can say anything, so
+ * the texts are clipped, and their control characters are replaced.
+ *
+ * <p>Immutable.
+ *
+ * @param version of Orca; empty if it is not known
+ * @param run the id of the run that holds the drone
+ * @param test of that run: its Maven coordinates, its path, or the name of its class
+ * @param since when the drone entered this state, by the caller's clock; empty if it is {@link
+ *     State#INCOMPATIBLE}
+ * @param draining whether it takes no further run, because it is about to exit
+ */
+@Experimental
+public record DroneInfo(
+    String name,
+    Optional<String> version,
+    State state,
+    Optional<String> run,
+    Optional<String> test,
+    Optional<Instant> since,
+    boolean draining) {
+
+  /** What a drone is doing. */
+  @Experimental
+  public enum State {
+    /** Waiting for a run. */
+    IDLE,
+    /** Loading a test, or calling its {@code prepare}. */
+    PREPARING,
+    /** Prepared, and waiting for the other drones of the run. */
+    READY,
+    /** Generating load. */
+    RUNNING,
+    /** Handing over results, or waiting for the test's code to end. */
+    FINISHING,
+    /** Unknown, because the drone uses another version of Orca's protocol. */
+    INCOMPATIBLE
+  }
+}

@@ -1,0 +1,109 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.DroneInfo;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the drones of a swarm what they are doing, with the roll call of a run that never starts.
+ */
+public final class DroneQuery {
+  private static final Logger LOG = LoggerFactory.getLogger(DroneQuery.class);
+
+  /** More than one, since the transport may lose a message. */
+  private static final int ROLL_CALLS = 2;
+
+  private static final int MAX_DRONES = 10_000;
+
+  private final Swarm swarm;
+  private final Clock clock;
+  private final Codec codec = new Codec();
+  private final String id = UUID.randomUUID().toString();
+  private final Map<String, DroneInfo> drones = new HashMap<>();
+
+  public DroneQuery(Swarm swarm, Clock clock) {
+    this.swarm = swarm;
+    this.clock = clock;
+  }
+
+  /** Returns the drones that answer, by name. */
+  public List<DroneInfo> ask() throws IOException, InterruptedException {
+    Channels channels = new Channels(swarm.namespace());
+    try (Transport.Subscription answers = swarm.transport().subscribe(channels.leader(id))) {
+      for (int number = 1; number <= ROLL_CALLS; number++) {
+        Header header = new Header(Header.VERSION, id, id, id, number, clock.wallNanos());
+        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall()));
+        swarm.transport().publish(channels.announce(), rollCall);
+        long end = clock.nanos() + ProtocolTiming.SWARM.heartbeat().toNanos();
+        for (long now = clock.nanos(); now < end; now = clock.nanos()) {
+          answers.next(Duration.ofNanos(end - now)).ifPresent(this::read);
+        }
+      }
+    }
+    return drones.values().stream().sorted(Comparator.comparing(DroneInfo::name)).toList();
+  }
+
+  private void read(byte[] bytes) {
+    try {
+      Envelope answer = codec.decode(bytes);
+      String sender = answer.header().sender();
+      if (drones.size() < MAX_DRONES || drones.containsKey(sender)) {
+        switch (answer.message()) {
+          case Message.Status status -> drones.put(sender, info(status));
+          case Message.Refuse refusal -> drones.put(sender, incompatible(refusal.name()));
+          default -> {} // no answer to a roll call
+        }
+      }
+    } catch (CodecException e) {
+      LOG.debug("ignoring a malformed answer to a roll call", e);
+    }
+  }
+
+  private DroneInfo info(Message.Status status) {
+    Instant since = Instant.EPOCH.plusNanos(clock.wallNanos()).minusNanos(status.elapsedNanos());
+    return new DroneInfo(
+        status.name(),
+        given(status.version()),
+        status.state(),
+        given(status.run()),
+        given(InlineAddress.parse(status.test()).map(InlineAddress::name).orElse(status.test())),
+        Optional.of(since),
+        status.draining());
+  }
+
+  /** Only a drone with another version of the protocol refuses a run that it does not know. */
+  private static DroneInfo incompatible(String name) {
+    return new DroneInfo(
+        Message.Status.printable(name),
+        Optional.empty(),
+        DroneInfo.State.INCOMPATIBLE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false);
+  }
+
+  private static Optional<String> given(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+}

@@ -1,0 +1,24 @@
+package io.orcastrike.core.internal.protocol;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What the protocol needs to know of a test that a drone has prepared.
+ *
+ * <p>Immutable.
+ *
+ * @param canonical the plan, line by line
+ * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
+ * @param duration for how long the load is planned
+ * @param maxDuration when its last iteration is cut off at the latest
+ */
+public record PreparedTest(
+    List<String> canonical, double maxFactor, Duration duration, Duration maxDuration) {
+  static final PreparedTest NONE = new PreparedTest(List.of(), 0, Duration.ZERO, Duration.ZERO);
+
+  /** Copies the plan. */
+  public PreparedTest {
+    canonical = List.copyOf(canonical);
+  }
+}

@@ -1,0 +1,136 @@
+package io.orcastrike.core.internal.protocol;
+
+import static io.orcastrike.core.internal.protocol.Times.RUN;
+import static io.orcastrike.core.internal.protocol.Times.only;
+import static io.orcastrike.core.internal.protocol.Times.sent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.config.DroneInfo.State;
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** When a leader holds drones, and what it says while it waits for them. */
+class QuorumTest extends LeaderFixture {
+  private static final Message JOIN = new Message.Join("a", PlanDigest.of(Times.PLAN), 0);
+
+  @Test
+  void invitesNobodyUntilEnoughDronesHaveAnswered() {
+    assertThat(idle("a")).isEmpty();
+
+    List<Effect> effects = hear("b", busy("b", 60));
+
+    assertThat(only(effects, Effect.Send.class))
+        .map(Effect.Send::channel)
+        .containsExactly(Times.CHANNELS.drone("a"), Times.CHANNELS.drone("b"));
+    assertThat(sent(effects, Message.Invitation.class)).allMatch(each -> each.nonce() == 77);
+  }
+
+  @Test
+  void doesNotInviteItsOwnDronesAgain() {
+    idle("a", "b");
+
+    assertThat(hear("a", status("a", State.PREPARING, RUN))).isEmpty();
+  }
+
+  @Test
+  void releasesItsDronesWhenAnotherFallsSilentAndGoesOnAnnouncing() {
+    idle("a", "b");
+    pass(15);
+    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.WELCOME);
+
+    pass(1);
+
+    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.NOT_YET);
+    assertThat(sent(pass(3), Message.RollCall.class)).hasSize(3);
+    assertThat(sent(idle("a", "c"), Message.Invitation.class)).hasSize(2);
+  }
+
+  @Test
+  void doesNotCountDronesThatRefuseOrDrain() {
+    idle("a", "b", "c");
+    hear("b", new Message.Refuse("b", "policy", false));
+    idle("b");
+    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.WELCOME);
+
+    hear("c", StatusBuilder.builder(busy("c", 60)).draining(true).build());
+
+    assertThat(answerTo("a", JOIN).view()).isEqualTo(Membership.NOT_YET);
+  }
+
+  @Test
+  void doesNotChooseDroneThatHasLeftForAnotherRun() {
+    idle("a", "b");
+    join("a");
+    hear("a", busy("a", 60));
+
+    assertThat(sent(join("b"), Message.Start.class)).isEmpty();
+  }
+
+  @Test
+  void saysWhichRunHoldsTheDrones() {
+    List<Effect> effects = new ArrayList<>();
+    for (int second = 0; second < 60; second++) {
+      for (String drone : List.of("a", "b", "c")) {
+        hear(drone, busy(drone, 260 - second));
+      }
+      effects.addAll(pass(1));
+    }
+
+    assertThat(only(effects, Effect.Waiting.class))
+        .map(Effect.Waiting::reason)
+        .containsExactly(
+            "3 drones are busy with run X, for about 4 more minutes",
+            "3 drones are busy with run X, for about 3 more minutes");
+    assertThat(leader.failure())
+        .contains("0 of 2 drones joined; 3 drones are busy with run X, for about 3 more minutes");
+  }
+
+  @Test
+  void saysThatTheSwarmIsTooSmall() {
+    pass(59);
+    idle("a");
+    pass(1);
+
+    assertThat(leader.failure())
+        .contains("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
+  }
+
+  @Test
+  void endsRunThatPreparesForMoreThanTwoMinutes() {
+    ProtocolTiming patient = Times.SWARM.withQuorumWithin(Duration.ofHours(1));
+    leader =
+        new LeaderStateMachine(
+            LeaderSettingsBuilder.builder(role(Times.LEADER, 1, 1, 0)).timing(patient).build(),
+            times.now());
+    Message.Status stuck =
+        StatusBuilder.builder(status("a", State.PREPARING, RUN))
+            .elapsedNanos(Long.MAX_VALUE)
+            .build();
+    for (int second = 0; second < 120; second++) {
+      assertThat(leader.failure()).as("whatever the drone claims").isEmpty();
+      hear("a", stuck);
+      pass(1);
+    }
+
+    assertThat(leader.failure().orElseThrow())
+        .startsWith("loading and preparing the test took more than 120 s on a;");
+    assertThat(leader.prepareFailed()).isTrue();
+  }
+
+  @Test
+  void keepsHostileStatusShortAndPrintable() {
+    Message.Status status = status("a\u001b[2J\n\u202e" + "x".repeat(9_999), State.IDLE, "\r");
+
+    assertThat(status.name()).startsWith("a?[2J??x").hasSize(200);
+    assertThat(status.run()).isEqualTo("?");
+  }
+
+  private static Message.Status busy(String name, long secondsLeft) {
+    return StatusBuilder.builder(status(name, State.RUNNING, "X"))
+        .remainingNanos(secondsLeft * 1_000_000_000L)
+        .build();
+  }
+}

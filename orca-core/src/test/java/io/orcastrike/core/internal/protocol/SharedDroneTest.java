@@ -1,0 +1,228 @@
+package io.orcastrike.core.internal.protocol;
+
+import static io.orcastrike.core.internal.protocol.Times.RUN;
+import static io.orcastrike.core.internal.protocol.Times.only;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.RandomCases;
+import io.orcastrike.core.config.DroneInfo.State;
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import io.orcastrike.core.internal.protocol.Message.Order;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How a drone that several leaders want chooses among them, and gets rid of one. */
+class SharedDroneTest extends DroneFixture {
+  private static final long SECOND = 1_000_000_000L;
+  private static final String OLDER = "20250101-000000-0001";
+  private static final String NEWER = "20270101-000000-0001";
+
+  @Test
+  void answersRollCallWithoutPreparingAnything() {
+    times.pass(7_000);
+
+    assertThat(status())
+        .isEqualTo(
+            new Message.Status(
+                "north", "1.2", State.IDLE, "", "", 7 * SECOND, 0, false, times.now().nanos()));
+    assertThat(tick()).isEmpty();
+  }
+
+  @Test
+  void tellsOtherLeadersForHowLongItIsBusy() {
+    running();
+    pass(63);
+    run = NEWER;
+
+    assertThat(status())
+        .extracting(
+            Message.Status::state,
+            Message.Status::run,
+            Message.Status::test,
+            Message.Status::elapsedNanos,
+            Message.Status::remainingNanos)
+        .containsExactly(State.RUNNING, RUN, "shop", 63 * SECOND, 540 * SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-200_000, 90_000, 86_400_000})
+  void acceptsInvitationWhateverTheClocksSay(long aheadMillis) {
+    long leaderTime = times.now().wall();
+    times.stepWall(aheadMillis);
+
+    hear(++number, leaderTime, invitation(status().nonce()));
+
+    assertThat(only(tick(), Effect.Prepare.class)).hasSize(1);
+  }
+
+  @Test
+  void ignoresReplayedInvitation() {
+    Message.Invitation recorded = invitation(status().nonce());
+    times.pass(5_001);
+
+    hear(recorded);
+    assertThat(tick()).isEmpty();
+
+    joined();
+    run = OLDER;
+    hear(recorded);
+    assertThat(only(tick(), Effect.Release.class)).isEmpty();
+  }
+
+  @Test
+  void ignoresWhatTheLeaderSentBeforeTheInvitation() {
+    number = 100;
+    joined();
+
+    assertThat(hear(99, new Message.Acknowledgement(Membership.NOT_YET, "", 1, 0, 1))).isEmpty();
+  }
+
+  @Test
+  void takesTheOldestWaitingRunWhenItBecomesFree() {
+    long t0 = running();
+    for (String waiting : List.of(NEWER, OLDER, "20280101-000000-0001")) {
+      run = waiting;
+      assertThat(invited()).isEmpty();
+    }
+    run = RUN;
+    order(Order.RELEASE, t0);
+    drone.cleanedUp();
+
+    assertThat(only(tick(), Effect.Prepare.class)).map(Effect.Prepare::run).containsExactly(OLDER);
+  }
+
+  @Test
+  void forgetsRunThatNoLongerInvites() {
+    long t0 = running();
+    run = OLDER;
+    invited();
+    run = RUN;
+    pass(6);
+    order(Order.RELEASE, t0);
+    drone.cleanedUp();
+
+    assertThat(tick()).isEmpty();
+  }
+
+  @Test
+  void leavesRunWithTooFewDronesAndReturnsWhenInvited() {
+    joined();
+
+    assertThat(only(answered(Membership.NOT_YET, 1), Effect.Release.class)).hasSize(1);
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+  }
+
+  @Test
+  void stopsPreparingThirtySecondsAfterTheLeaderDied() {
+    invited();
+    pass(5);
+
+    assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
+    assertThat(only(passAlone(1), Effect.Release.class))
+        .containsExactly(new Effect.Release("no response from the leader for 30 s"));
+  }
+
+  @Test
+  void stopsPreparingWhenTheTeamIsComplete() {
+    invited();
+
+    assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
+  void letsNewerRunGoFirstAfterWaitingFiveMinutesForAStart() {
+    joined();
+    assertThat(only(pass(299), Effect.Release.class)).isEmpty();
+    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+
+    assertThat(invited()).isEmpty();
+    run = NEWER;
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+    pass(5);
+    run = RUN;
+    assertThat(invited()).isEmpty();
+
+    run = NEWER;
+    pass(25);
+    run = RUN;
+    assertThat(only(invited(), Effect.Prepare.class)).map(Effect.Prepare::run).containsExactly(RUN);
+  }
+
+  @Test
+  void leavesRunThatNeverEnds() {
+    running();
+
+    assertThat(only(pass(16 * 60 - 1), Effect.Release.class)).isEmpty();
+    assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
+  void takesNoRunWhileThreadsOfTheLastOneRemainAndIsUnfitAfterAMinute() {
+    invited();
+    order(Order.RELEASE, 0);
+    run = NEWER;
+    hear(invitation(times.now().nanos()));
+
+    assertThat(passAlone(59)).isEmpty();
+    assertThat(status().state()).isEqualTo(State.FINISHING);
+    assertThat(status().run()).isEqualTo(RUN);
+    assertThat(passAlone(1)).containsExactly(new Effect.Unfit());
+  }
+
+  @Test
+  void takesNoRunWhileDraining() {
+    drone.drain();
+
+    assertThat(invited()).isEmpty();
+    assertThat(status().draining()).isTrue();
+  }
+
+  /** The leader says anything at any time, and the test's code may never return. */
+  @Test
+  void isFreeInTimeWhateverLeaderAndTestDo() {
+    Set<State> seen = new HashSet<>();
+    for (int seed = 0; seed < RandomCases.times(100); seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      run = "run-" + seed;
+      assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+      boolean prepares = random.nextInt(5) > 0;
+      boolean goes = random.nextBoolean();
+      boolean ends = random.nextBoolean();
+      long t0 = 0;
+      long limit = times.now().nanos() + 330 * SECOND;
+      List<Effect> effects = new ArrayList<>();
+      while (only(effects, Effect.Release.class).isEmpty()) {
+        assertThat(times.now().nanos()).as("seed %s", seed).isLessThan(limit);
+        times.pass(random.nextInt(4_000));
+        effects.clear();
+        long leaderTime = times.in(random.nextInt(-3_000, 3_000));
+        Message welcome = new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(0), 99);
+        effects.addAll(hear(++number, leaderTime, welcome));
+        State state = status().state();
+        seen.add(state);
+        switch (random.nextInt(6)) {
+          case 0 -> hear(invitation(times.now().nanos()));
+          case 1 -> hear(start(t0 = times.in(random.nextBoolean() ? 9_000 : 86_400_000)));
+          case 2 -> effects.addAll(go(goes ? t0 : 1));
+          case 3 -> effects.addAll(prepares ? drone.prepared(Times.PREPARED, times.now()) : tick());
+          default -> {
+            if (ends && state == State.RUNNING) {
+              effects.addAll(drone.ended(Slices.of(0, 1), Slices.last(Slices.sums()), times.now()));
+            }
+          }
+        }
+        if (!only(effects, Effect.Begin.class).isEmpty()) {
+          limit = times.now().nanos() + 16 * 60 * SECOND;
+        }
+        effects.addAll(tick());
+      }
+    }
+    assertThat(seen).contains(State.PREPARING, State.READY, State.RUNNING, State.FINISHING);
+  }
+}

@@ -1,0 +1,294 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.config.DroneInfo;
+import io.orcastrike.core.config.DroneInfo.State;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.core.transport.SigningKeys;
+import io.orcastrike.core.transport.SigningTransport;
+import io.orcastrike.core.transport.VerifyingTransport;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.testkit.FaultyTransport;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Drones that several teams share: no run can block them, and an operator sees who has them. */
+@Timeout(90)
+class SharedSwarmTest {
+  private final Clock clock = new FreezeProofClock();
+  private final InProcessTransport transport = new InProcessTransport();
+  private final Swarm swarm =
+      Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofMinutes(1));
+  private final ClassPathLoader loader = new ClassPathLoader(Visits::new);
+  private final List<SwarmDrone> drones = new ArrayList<>();
+  private final CountDownLatch loading = new CountDownLatch(1);
+  private final CountDownLatch hanging = new CountDownLatch(1);
+  private final Semaphore stuck = new Semaphore(0);
+
+  @TempDir Path folder;
+
+  private final class Visits implements LoadTest {
+    private String hang = "";
+
+    @Override
+    public Plan plan(Parameters parameters) {
+      hang = parameters.text("hang", "");
+      Duration length = parameters.duration("length", Duration.ofSeconds(1));
+      Duration think = parameters.duration("think", Duration.ofMillis(1));
+      LoadProfile load =
+          parameters.flag("users", false)
+              ? users(2).hold(length).grace(Duration.ofHours(8))
+              : arrivalRate(perSecond(2)).hold(length).grace(Duration.ofHours(8));
+      return Plan.named("visits")
+          .load("load", load)
+          .scenario(
+              "visit",
+              it -> {
+                it.step("page", loading::countDown);
+                it.pause(think);
+                it.step("page", () -> {});
+              })
+          .build();
+    }
+
+    @Override
+    public void prepare(DroneContext drone) throws InterruptedException {
+      hangIn("prepare");
+      if (hang.equals("politely")) {
+        hanging.countDown();
+        stuck.acquire();
+      }
+    }
+
+    @Override
+    public void cleanup() {
+      hangIn("cleanup");
+    }
+
+    private void hangIn(String method) {
+      if (hang.equals(method)) {
+        hanging.countDown();
+        stuck.acquireUninterruptibly();
+      }
+    }
+  }
+
+  @AfterEach
+  void endDrones() throws InterruptedException {
+    stuck.release(100);
+    drones.forEach(SwarmDrone::close);
+    for (SwarmDrone drone : drones) {
+      drone.await();
+    }
+    transport.close();
+  }
+
+  @Test
+  void runThatAsksForTooManyDronesHoldsNone() throws Exception {
+    start(drone("a"));
+    start(drone("b"));
+    Waiting greedy = new Waiting();
+    Run first = lead().drones(3).sink(greedy).start();
+    assertThat(greedy.reasons.take()).startsWith("the swarm has only ");
+
+    assertThat(lead().drones(2).start().await().verdict()).isEqualTo(Verdict.PASSED);
+
+    start(drone("c"));
+    assertThat(first.await().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  @Tag("machine") // a list waits for answers on the real clock
+  void waitingLeaderAndOperatorSeeWhoHasTheDrones() throws Exception {
+    start(drone("a"));
+    Run first = lead().parameter("length", "4m").start();
+    loading.await();
+    Waiting waiting = new Waiting();
+    Run second = lead().sink(waiting).start();
+
+    assertThat(waiting.reasons.take())
+        .isEqualTo("1 drone is busy with run %s, for about 4 more minutes", first.id());
+    assertThat(Orca.drones(swarm))
+        .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run, DroneInfo::test)
+        .containsExactly(
+            tuple("a", State.RUNNING, Optional.of(first.id()), Optional.of(loader.name())));
+
+    first.abort(Verdict.INTERRUPTED, "cancelled");
+    first.await();
+    assertThat(second.await().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  @Tag("machine") // a list waits for answers on the real clock
+  void listsDronesThatTrustAKeyOnlyToWhoSignsWithIt() throws Exception {
+    KeyPair keys = SigningKeys.generate();
+    Swarm wary = Swarm.on(new VerifyingTransport(transport, List.of(keys.getPublic())));
+    start(Orca.drone(loader, wary).name("wary"));
+
+    assertThat(Orca.drones(Swarm.on(transport))).isEmpty();
+    Swarm signing = Swarm.on(new SigningTransport(transport, keys.getPrivate()));
+    assertThat(Orca.drones(signing))
+        .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::run)
+        .containsExactly(tuple("wary", State.IDLE, Optional.empty()));
+  }
+
+  @Test
+  void droneIsFreeAgainWhenPrepareHangsAndTheLeaderIsGone() throws Exception {
+    start(drone("a"));
+    FaultyTransport link = new FaultyTransport(transport, 0);
+    Swarm doomed =
+        Swarm.on(link).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofHours(1));
+    Run first = lead().on(doomed).parameter("hang", "politely").start();
+    hanging.await();
+
+    link.cutOff();
+
+    assertThat(lead().start().await().verdict()).isEqualTo(Verdict.PASSED);
+    first.abort(Verdict.INTERRUPTED, "cancelled");
+    first.await();
+  }
+
+  @Test
+  void droneIsUnfitIfPrepareIgnoresInterrupts() throws Exception {
+    SwarmDrone drone = start(drone("a"));
+    Run run = lead().parameter("hang", "prepare").start();
+    hanging.await();
+
+    run.abort(Verdict.INTERRUPTED, "cancelled");
+
+    assertThat(drone.await()).isTrue();
+    run.await();
+  }
+
+  @Test
+  @Tag("machine") // waits for the real limit of a cleanup
+  void droneIsUnfitIfCleanupIgnoresInterrupts() throws Exception {
+    SwarmDrone drone = start(drone("a"));
+
+    lead().parameter("hang", "cleanup").start().await();
+
+    assertThat(drone.await()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "true"})
+  void maxDurationCutsOffTheGracePeriod(String users) throws Exception {
+    start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(2))));
+
+    RunReport report = lead().parameter("users", users).parameter("think", "1h").start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(report.reasons().getFirst().text()).contains("--max-duration of 2 s");
+    assertThat(report.warnings())
+        .as("it is the reason")
+        .doesNotContain(report.reasons().getFirst());
+    assertThat(report.totals().interrupted()).isEqualTo(2);
+    assertThat(report.totals().balanced()).isTrue();
+  }
+
+  @Test
+  void planThatEndsAtMaxDurationPassesWhateverItsGrace() throws Exception {
+    start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(1))));
+
+    RunReport report = lead().start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-200, 120})
+  void droneWithWrongClockJoinsAndLogsInTheLeadersTime(long aheadSeconds) throws Exception {
+    start(drone("a").clock(new WrongClock(clock, aheadSeconds)).requestLog(folder));
+    long before = clock.wallNanos() / 1_000_000;
+
+    Run run = lead().start();
+
+    assertThat(run.await().verdict()).isEqualTo(Verdict.PASSED);
+    long after = clock.wallNanos() / 1_000_000;
+    assertThat(
+            Files.readAllLines(folder.resolve("requests-" + run.id() + "-1.csv")).stream().skip(1))
+        .map(row -> Long.parseLong(row.substring(0, row.indexOf(','))))
+        .hasSize(4)
+        .allSatisfy(time -> assertThat(time).isBetween(before, after));
+  }
+
+  private DroneBuilder drone(String name) {
+    return Orca.drone(loader, swarm).clock(clock).name(name);
+  }
+
+  private SwarmDrone start(DroneBuilder builder) throws Exception {
+    drones.add(builder.start());
+    return drones.getLast();
+  }
+
+  private Orca.Builder lead() {
+    return Orca.test(loader, loader.name()).on(swarm).clock(clock).maxLag(Duration.ofHours(1));
+  }
+
+  private record WrongClock(Clock right, long aheadSeconds) implements Clock {
+    @Override
+    public long nanos() {
+      return right.nanos();
+    }
+
+    @Override
+    public long wallNanos() {
+      return right.wallNanos() + aheadSeconds * 1_000_000_000L;
+    }
+
+    @Override
+    public void sleepUntil(long nanos) throws InterruptedException {
+      right.sleepUntil(nanos);
+    }
+  }
+
+  private static final class Waiting implements ResultSink {
+    private final BlockingQueue<String> reasons = new LinkedBlockingQueue<>();
+
+    @Override
+    public String name() {
+      return "waiting";
+    }
+
+    @Override
+    public void waiting(String reason) {
+      reasons.add(reason);
+    }
+
+    @Override
+    public void ended(RunReport report) {}
+  }
+}
