@@ -118,7 +118,7 @@ public final class DroneBuilder {
   }
 
   /**
-   * Starts the drone, which then listens for announcements.
+   * Starts the drone, which then waits for runs.
    *
    * @throws IOException if the swarm's transport cannot be subscribed to
    */

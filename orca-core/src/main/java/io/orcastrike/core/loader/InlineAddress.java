@@ -47,7 +47,7 @@ public record InlineAddress(String name, long size, String digest) {
     return "inline:" + name + ":" + size + ":" + digest;
   }
 
-  /** Returns the address as it is announced. */
+  /** Returns the address as drones get it. */
   @Override
   public String toString() {
     return text(name, size, digest);

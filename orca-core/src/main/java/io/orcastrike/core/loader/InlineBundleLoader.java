@@ -95,7 +95,7 @@ public final class InlineBundleLoader implements TestLoader {
     return TestNotFoundException.of(
         "invalid inline test address; expected inline:NAME:SIZE:SHA-256",
         test,
-        "the address was not announced by a leader",
+        "the address does not come from a leader",
         "start the run from the test's source file");
   }
 

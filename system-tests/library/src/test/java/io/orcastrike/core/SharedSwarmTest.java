@@ -14,17 +14,25 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
 import io.orcastrike.core.transport.VerifyingTransport;
+import io.orcastrike.fixtures.Await;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.FaultyTransport;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +43,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(90)
 class SharedSwarmTest {
   private final Clock clock = new FreezeProofClock();
+  private final OwnClock own = new OwnClock(clock, new AtomicLong(), 0);
   private final InProcessTransport transport = new InProcessTransport();
   private final Swarm swarm =
       Swarm.on(transport).namespace("tests").timeScale(0.1).quorumWithin(Duration.ofMinutes(1));
@@ -71,7 +82,9 @@ class SharedSwarmTest {
       LoadProfile load =
           parameters.flag("users", false)
               ? users(2).hold(length).grace(Duration.ofHours(8))
-              : arrivalRate(perSecond(2)).hold(length).grace(Duration.ofHours(8));
+              : arrivalRate(perSecond(parameters.number("rate", 2)))
+                  .hold(length)
+                  .grace(Duration.ofHours(8));
       return Plan.named("visits")
           .load("load", load)
           .scenario(
@@ -166,6 +179,25 @@ class SharedSwarmTest {
   }
 
   @Test
+  @Tag("machine") // a list waits for answers on the real clock
+  void listsDroneOfAnotherProtocolAsIncompatible() throws Exception {
+    Channels channels = new Channels(swarm.namespace());
+    Codec codec = new Codec();
+    try (Transport.Subscription old = transport.subscribe(channels.announce())) {
+      FutureTask<List<DroneInfo>> listed = new FutureTask<>(() -> Orca.drones(swarm));
+      Thread.ofVirtual().start(listed);
+      Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
+      Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
+      Message refusal = new Message.Refuse("old\u001b", "another version", false);
+      transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
+
+      assertThat(listed.get())
+          .extracting(DroneInfo::name, DroneInfo::state)
+          .containsExactly(tuple("old?", State.INCOMPATIBLE));
+    }
+  }
+
+  @Test
   void droneIsFreeAgainWhenPrepareHangsAndTheLeaderIsGone() throws Exception {
     start(drone("a"));
     FaultyTransport link = new FaultyTransport(transport, 0);
@@ -183,23 +215,29 @@ class SharedSwarmTest {
 
   @Test
   void droneIsUnfitIfPrepareIgnoresInterrupts() throws Exception {
-    SwarmDrone drone = start(drone("a"));
+    SwarmDrone drone = start(drone("a").clock(own));
     Run run = lead().parameter("hang", "prepare").start();
     hanging.await();
 
     run.abort(Verdict.INTERRUPTED, "cancelled");
-
-    assertThat(drone.await()).isTrue();
     run.await();
+
+    assertBecomesUnfit(drone);
   }
 
   @Test
   @Tag("machine") // waits for the real limit of a cleanup
   void droneIsUnfitIfCleanupIgnoresInterrupts() throws Exception {
-    SwarmDrone drone = start(drone("a"));
+    SwarmDrone drone = start(drone("a").clock(own));
 
     lead().parameter("hang", "cleanup").start().await();
 
+    assertBecomesUnfit(drone);
+  }
+
+  private void assertBecomesUnfit(SwarmDrone drone) throws Exception {
+    Await.until(() -> !drone.isBusy());
+    own.skipped.addAndGet(Duration.ofMinutes(2).toNanos());
     assertThat(drone.await()).isTrue();
   }
 
@@ -207,23 +245,31 @@ class SharedSwarmTest {
   @ValueSource(strings = {"false", "true"})
   void maxDurationCutsOffTheGracePeriod(String users) throws Exception {
     start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(2))));
+    start(drone("b").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(2))));
 
-    RunReport report = lead().parameter("users", users).parameter("think", "1h").start().await();
+    RunReport report =
+        lead()
+            .drones(2)
+            .onLoss(LossPolicy.carryOn(0.9))
+            .parameter("users", users)
+            .parameter("think", "1h")
+            .start()
+            .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons().getFirst().text()).contains("--max-duration of 2 s");
-    assertThat(report.warnings())
-        .as("it is the reason")
-        .doesNotContain(report.reasons().getFirst());
+    assertThat(report.reasons().getFirst().text())
+        .startsWith("2 drones stopped generating load")
+        .contains("--max-duration of 2 s");
+    assertThat(report.losses()).isEmpty();
     assertThat(report.totals().interrupted()).isEqualTo(2);
     assertThat(report.totals().balanced()).isTrue();
   }
 
   @Test
   void planThatEndsAtMaxDurationPassesWhateverItsGrace() throws Exception {
-    start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(1))));
+    start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(4))));
 
-    RunReport report = lead().start().await();
+    RunReport report = lead().parameter("length", "4s").parameter("rate", "0.25").start().await();
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
   }
@@ -231,7 +277,7 @@ class SharedSwarmTest {
   @ParameterizedTest
   @ValueSource(longs = {-200, 120})
   void droneWithWrongClockJoinsAndLogsInTheLeadersTime(long aheadSeconds) throws Exception {
-    start(drone("a").clock(new WrongClock(clock, aheadSeconds)).requestLog(folder));
+    start(drone("a").clock(new OwnClock(clock, new AtomicLong(), aheadSeconds)).requestLog(folder));
     long before = clock.wallNanos() / 1_000_000;
 
     Run run = lead().start();
@@ -258,20 +304,21 @@ class SharedSwarmTest {
     return Orca.test(loader, loader.name()).on(swarm).clock(clock).maxLag(Duration.ofHours(1));
   }
 
-  private record WrongClock(Clock right, long aheadSeconds) implements Clock {
+  /** A drone's clock, which can skip time and whose date can be wrong. */
+  private record OwnClock(Clock right, AtomicLong skipped, long aheadSeconds) implements Clock {
     @Override
     public long nanos() {
-      return right.nanos();
+      return right.nanos() + skipped.get();
     }
 
     @Override
     public long wallNanos() {
-      return right.wallNanos() + aheadSeconds * 1_000_000_000L;
+      return right.wallNanos() + skipped.get() + aheadSeconds * 1_000_000_000L;
     }
 
     @Override
     public void sleepUntil(long nanos) throws InterruptedException {
-      right.sleepUntil(nanos);
+      right.sleepUntil(nanos - skipped.get());
     }
   }
 

@@ -190,6 +190,7 @@ class SwarmRunTest {
         .singleElement()
         .asString()
         .isEqualTo("drone a was lost: it was stopped");
+    assertThat(report.warnings()).doesNotContainAnyElementsOf(report.reasons());
     // One may have been interrupted before its first instruction.
     long ran = numbers.size();
     assertThat(report.totals().started()).isBetween(ran, ran + report.totals().interrupted());

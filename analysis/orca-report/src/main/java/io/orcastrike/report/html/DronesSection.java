@@ -25,7 +25,7 @@ final class DronesSection {
     boolean isWell =
         !RunTables.showsDrones(report) && report.deliveries().stream().allMatch(Delivery::complete);
     begin(html, !isWell);
-    HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report.drones(), MAX_DRONES));
+    HtmlTable.write(html, "drones-table", "Drones", RunTables.drones(report, MAX_DRONES));
     List<String> notes = new ArrayList<>();
     report.losses().forEach(loss -> notes.add(text(loss)));
     for (DroneResult drone : report.drones()) {
@@ -60,6 +60,6 @@ final class DronesSection {
   private static void begin(HtmlWriter html, boolean isOpen) {
     html.section("drones", "Drones");
     html.begin("details", "open", isOpen ? "open" : "");
-    html.element("summary", "The figures of each of Orca's own load generators");
+    html.element("summary", "Requests, lag and CPU of each drone (Orca's load generators)");
   }
 }

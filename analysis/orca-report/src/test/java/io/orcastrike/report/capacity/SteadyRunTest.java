@@ -170,7 +170,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void includesAllOverridesInAnnouncement() throws Exception {
+  void includesAllOverridesInInvitation() throws Exception {
     for (PlanOverrides overrides :
         List.of(
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),

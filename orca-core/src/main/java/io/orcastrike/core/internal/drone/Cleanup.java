@@ -142,10 +142,7 @@ public final class Cleanup {
             "orca-cleanup",
             classLoader,
             () -> {
-              for (AutoCloseable each : open) {
-                call(each::close)
-                    .ifPresent(text -> failures.add("closing " + name(each) + " failed: " + text));
-              }
+              counted(() -> closeAll(open, failures));
               return true;
             });
     try {
@@ -166,18 +163,27 @@ public final class Cleanup {
     }
   }
 
+  private void closeAll(List<AutoCloseable> open, Queue<String> failures)
+      throws InterruptedException {
+    for (AutoCloseable each : open) {
+      call(each::close)
+          .ifPresent(text -> failures.add("closing " + name(each) + " failed: " + text));
+    }
+  }
+
+  private void counted(TestCodeRunner.Action action) throws Exception {
+    calls.incrementAndGet();
+    try {
+      action.run();
+    } finally {
+      calls.decrementAndGet();
+    }
+  }
+
   /** Returns what went wrong, as text. */
   private Optional<String> call(TestCodeRunner.Action action) throws InterruptedException {
-    TestCodeRunner.Action counted =
-        () -> {
-          calls.incrementAndGet();
-          try {
-            action.run();
-          } finally {
-            calls.decrementAndGet();
-          }
-        };
-    return TestCodeRunner.call("orca-cleanup", classLoader, limit, () -> false, counted)
+    return TestCodeRunner.call(
+            "orca-cleanup", classLoader, limit, () -> false, () -> counted(action))
         .map(thrown -> TestCodeRunner.text(thrown, mask));
   }
 

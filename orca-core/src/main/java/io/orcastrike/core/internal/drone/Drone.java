@@ -42,7 +42,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private final DroneSettings settings;
   private final Identity identity;
-  private final Transport.Subscription announcements;
+  private final Transport.Subscription rollCalls;
   private final Transport.Subscription inbox;
   private final Channels channels;
   private final Codec codec = new Codec();
@@ -69,7 +69,7 @@ public final class Drone implements Runnable, AutoCloseable {
   private long endsBy;
 
   /**
-   * Creates a drone and subscribes to announcements.
+   * Creates a drone and subscribes to roll calls and invitations.
    *
    * @param secret of its identity
    * @throws IOException if the transport cannot be subscribed to
@@ -84,7 +84,7 @@ public final class Drone implements Runnable, AutoCloseable {
         new DroneStateMachine(
             process, settings.name(), version, settings.timing(), channels, codec, now());
     this.inbox = settings.transport().subscribe(channels.drone(process));
-    this.announcements = settings.transport().subscribe(channels.announce());
+    this.rollCalls = settings.transport().subscribe(channels.announce());
   }
 
   @Override
@@ -102,7 +102,7 @@ public final class Drone implements Runnable, AutoCloseable {
       release("the drone is exiting");
       perform(machine.giveUpData(now()));
       busy = false;
-      announcements.close();
+      rollCalls.close();
       inbox.close();
       awaitGivenUp();
     }
@@ -110,7 +110,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private void answerRollCalls() throws InterruptedException {
     for (int i = 0; i < MAX_ROLL_CALLS_PER_TICK; i++) {
-      Optional<byte[]> message = announcements.next(Duration.ZERO);
+      Optional<byte[]> message = rollCalls.next(Duration.ZERO);
       if (message.isEmpty()) {
         return;
       }
@@ -161,14 +161,14 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   /** Handles a message. On the channel that reaches all drones, only roll calls count. */
-  private void receive(byte[] bytes, boolean announced) {
+  private void receive(byte[] bytes, boolean isToAll) {
     try {
       Envelope envelope = codec.decode(bytes);
-      if (envelope.message() instanceof Message.RollCall == announced) {
+      if (envelope.message() instanceof Message.RollCall == isToAll) {
         perform(machine.receive(envelope, now()));
       }
     } catch (CodecException e) {
-      if (announced && e instanceof VersionException) {
+      if (isToAll && e instanceof VersionException) {
         e.from().ifPresent(this::refuseVersion);
       } else {
         dropped.add(String.valueOf(e.getMessage()));
@@ -211,7 +211,7 @@ public final class Drone implements Runnable, AutoCloseable {
         MetricsSnapshot snapshot = current.lastSnapshot();
         Message.FinalReport last = current.last();
         if (!last.endless().isEmpty()) {
-          unfit = true;
+          becomeUnfit();
         }
         LOG.info(
             "drone {} finished generating load for run {}{}",
@@ -236,13 +236,20 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
         case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
         case Effect.Release release -> release(release.reason());
-        case Effect.Unfit unused -> unfit = true;
+        case Effect.Unfit unused -> becomeUnfit();
         case Effect.OfLeader unused -> {}
         case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));
         case Effect.Follow follow -> onRun(current -> current.follow(follow));
         case Effect.SaveUnsent keep -> settings.unsent().keep(keep.held());
       }
     }
+  }
+
+  private void becomeUnfit() {
+    if (!unfit) {
+      LOG.error("drone {} must be restarted: the test of run {} ignores interrupts", name(), runId);
+    }
+    unfit = true;
   }
 
   private void onRun(Consumer<DroneRun> action) {

@@ -43,6 +43,7 @@ final class DroneRun {
   private final long startSkewMicros;
   private @Nullable FutureTask<List<String>> cleanup;
   private String failure = "";
+  private boolean atLimit;
   private long loadEnd;
   private int cut;
 
@@ -134,9 +135,10 @@ final class DroneRun {
 
   /** A load that ends just at the limit, with no iteration running, has lost nothing. */
   private void endAtLimit(Duration limit) {
-    if (load.inFlight() > 0 || load.hasStartsAfter(t0 + limit.toNanos())) {
+    if (failure.isEmpty() && (load.inFlight() > 0 || load.hasStartsAfter(t0 + limit.toNanos()))) {
+      atLimit = true;
       abort(
-          "it cut off the load at its --max-duration of %s; shorten the plan or its iterations, or raise that limit"
+          "the load was cut off at the drone's --max-duration of %s; shorten the plan or its iterations, or raise that limit"
               .formatted(Formats.duration(limit)));
     }
   }
@@ -185,6 +187,7 @@ final class DroneRun {
     return FinalReportBuilder.builder()
         .failure(
             load.failure().map(thrown -> TestCodeRunner.text(thrown, test.mask())).orElse(failure))
+        .atLimit(atLimit)
         .sums(sums.build())
         .notReached(load.notReached())
         .endless(load.endless())

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
@@ -97,11 +98,13 @@ public final class LimitRules {
 
   /** Returns what the limits leave of a plan that does not violate them. */
   static PreparedTest applied(DroneLimits limits, RunPlan plan) {
-    Duration longest = plan.durationWithGrace();
+    Duration longest = plan.maxDuration();
+    boolean isTimed =
+        plan.schedules().stream().noneMatch(each -> each.profile() instanceof Iterations);
     return new PreparedTest(
         plan.canonical(),
         maxFactor(limits, plan),
-        plan.duration(),
+        isTimed ? plan.duration() : Duration.ZERO,
         limits.maxDuration().filter(max -> max.compareTo(longest) < 0).orElse(longest));
   }
 

@@ -96,7 +96,7 @@ public final class LeaderInbox implements AutoCloseable {
     try {
       Envelope received = decode(leader, bytes);
       effects.accept(leader.receive(received, now.get()));
-      return BASE_BYTES
+      return Math.max(BASE_BYTES, bytes.length)
           + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
     } catch (CodecException e) {
       drop(e);

@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -273,14 +274,22 @@ final class ReportAssembler {
           .forEach(schedule -> failures.addAll(schedule.rowsRanOut(load.team().size())));
     }
     List<Integer> lost = load.machine().losses().stream().map(Loss::drone).toList();
+    Map<String, List<String>> stopped = new LinkedHashMap<>();
     for (int i = 0; i < load.team().size(); i++) {
       Message.FinalReport last = load.finalReports().get(i);
       if (last != null && !last.failure().isEmpty() && !lost.contains(i)) {
-        failures.add(
-            "drone %s stopped generating load: %s"
-                .formatted(load.team().get(i).name(), last.failure()));
+        stopped.computeIfAbsent(last.failure(), why -> new ArrayList<>()).add(load.names().get(i));
       }
     }
+    stopped.forEach(
+        (why, names) ->
+            failures.add(
+                "%s stopped generating load: %s"
+                    .formatted(
+                        names.size() == 1
+                            ? "drone " + names.getFirst()
+                            : Formats.plural(names.size(), "drone"),
+                        why)));
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
   }
 

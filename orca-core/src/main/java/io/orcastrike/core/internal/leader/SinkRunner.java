@@ -78,7 +78,9 @@ final class SinkRunner {
   }
 
   void waiting(String reason) {
-    calls.add(new Call("wait for drones", false, () -> sink.waiting(reason)));
+    if (calls.size() < MAX_WAITING) {
+      calls.add(new Call("wait for drones", false, () -> sink.waiting(reason)));
+    }
   }
 
   void started(RunInfo info) {

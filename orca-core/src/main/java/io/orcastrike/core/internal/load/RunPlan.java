@@ -31,6 +31,9 @@ public final class RunPlan {
   private static final double WARM_UP_RATE = 20;
   private static final Duration MIN_LEAD = Duration.ofMillis(400);
 
+  /** More than a leader takes to start a workload after another, even if a drone was lost. */
+  private static final Duration MAX_NOTICE = Duration.ofMinutes(1);
+
   private static final int SAMPLED_DUE_TIMES = 16;
 
   private final Plan plan;
@@ -174,6 +177,18 @@ public final class RunPlan {
   /** Returns when the last iteration is cut at the latest. */
   public Duration durationWithGrace() {
     return latest(schedule -> schedule.end() + schedule.grace().deadline());
+  }
+
+  /**
+   * Returns when the last iteration is cut at the latest, however late each waiting workload can
+   * still start: after its predecessor's grace period, and the leader's notice.
+   */
+  public Duration maxDuration() {
+    return schedules.stream()
+        .filter(Schedule::waits)
+        .map(follower -> schedule(follower.workload().after().orElseThrow()))
+        .map(before -> MAX_NOTICE.plusNanos(before.grace().deadline()))
+        .reduce(durationWithGrace(), Duration::plus);
   }
 
   /**

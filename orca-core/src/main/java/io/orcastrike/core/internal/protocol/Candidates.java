@@ -7,15 +7,18 @@ import static java.util.stream.Collectors.toList;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneInfo;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The drones that answer a leader's roll calls and could join its run, whether idle or busy.
+ * The drones that answer a leader's roll calls and have not refused its run, whether idle or busy.
  * Silence is counted in roll calls, so that a leader that was paused forgets nobody.
  *
  * <p>Used by one thread at a time.
@@ -46,12 +49,9 @@ final class Candidates {
 
   /** Notes a drone's answer. */
   void add(String process, Message.Status status) {
-    boolean isOurs = status.run().equals(run);
-    if (status.draining() && !isOurs) {
-      remove(process);
-    } else if (all.size() < DroneRegistry.MAX_DRONES || all.containsKey(process)) {
+    if (all.size() < DroneRegistry.MAX_DRONES || all.containsKey(process)) {
       all.put(process, new Candidate(status, rollCalls));
-      if (!isOurs) {
+      if (!isOurs(status) && !status.draining()) {
         uninvited.put(process, status.nonce());
       }
     }
@@ -80,8 +80,13 @@ final class Candidates {
     return rollCalls;
   }
 
-  int size() {
-    return all.size();
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  /** Tells whether there are enough drones for a quorum, counting those that are busy. */
+  boolean reach(int quorum) {
+    return statuses().filter(this::couldJoin).count() >= quorum;
   }
 
   /** Passes on the process and the nonce of each drone that is due an invitation. */
@@ -90,31 +95,38 @@ final class Candidates {
     uninvited.clear();
   }
 
-  /** Returns the names of the drones that have been preparing this run for at least so long. */
-  List<String> preparing(Duration min) {
-    return statuses()
-        .filter(each -> each.run().equals(run) && each.state() == DroneInfo.State.PREPARING)
-        .filter(each -> each.elapsedNanos() >= min.toNanos())
-        .map(Message.Status::name)
-        .limit(DroneRegistry.MAX_NAMED)
-        .toList();
+  /** Names the drones that have been preparing this run for at least so long, if any. */
+  Optional<String> preparing(Duration min) {
+    List<String> names =
+        names(
+            each ->
+                isOurs(each)
+                    && each.state() == DroneInfo.State.PREPARING
+                    && each.elapsedNanos() >= min.toNanos());
+    return names.isEmpty() ? Optional.empty() : Optional.of(listed(names));
   }
 
-  /** Says why these drones are not enough for a quorum now; empty if nothing is in the way. */
+  /** Says why these drones cannot make a quorum now; empty if nothing is in the way. */
   List<String> obstacles(int quorum) {
-    if (!all.isEmpty() && all.size() < quorum) {
-      String names =
-          statuses()
-              .map(Message.Status::name)
-              .sorted()
-              .limit(DroneRegistry.MAX_NAMED)
-              .collect(joining(", "));
-      return List.of(
-          "the swarm has only %s for this run (%s)"
-              .formatted(Formats.plural(all.size(), "drone"), names));
+    if (!reach(quorum)) {
+      List<String> usable = names(this::couldJoin);
+      List<String> exiting = names(each -> !couldJoin(each));
+      List<String> obstacles = new ArrayList<>();
+      if (!usable.isEmpty()) {
+        obstacles.add(
+            "the swarm has only %s for this run (%s)"
+                .formatted(Formats.plural(usable.size(), "drone"), listed(usable)));
+      }
+      if (!exiting.isEmpty()) {
+        obstacles.add("about to exit: " + listed(exiting));
+      }
+      return obstacles;
+    }
+    if (statuses().filter(each -> couldJoin(each) && !isBusy(each)).count() >= quorum) {
+      return List.of();
     }
     return statuses()
-        .filter(each -> !each.run().isEmpty() && !each.run().equals(run))
+        .filter(each -> couldJoin(each) && isBusy(each))
         .collect(groupingBy(Message.Status::run, TreeMap::new, toList()))
         .values()
         .stream()
@@ -134,6 +146,26 @@ final class Candidates {
             drones.size() == 1 ? "is" : "are",
             drones.getFirst().run(),
             remaining == 0 ? "" : ", for " + time);
+  }
+
+  private boolean isOurs(Message.Status status) {
+    return status.run().equals(run);
+  }
+
+  private boolean isBusy(Message.Status status) {
+    return !status.run().isEmpty() && !isOurs(status);
+  }
+
+  private boolean couldJoin(Message.Status status) {
+    return !status.draining() || isOurs(status);
+  }
+
+  private List<String> names(Predicate<Message.Status> selected) {
+    return statuses().filter(selected).map(Message.Status::name).sorted().toList();
+  }
+
+  private static String listed(List<String> names) {
+    return names.stream().limit(DroneRegistry.MAX_NAMED).collect(joining(", "));
   }
 
   private Stream<Message.Status> statuses() {

@@ -62,7 +62,7 @@ final class DroneRegistry {
     if (peers.size() < MAX_DRONES) {
       switch (envelope.message()) {
         case Message.Join join -> join(process, join, now);
-        case Message.Refuse refuse -> refuse(process, refuse, now);
+        case Message.Refuse refuse -> refuse(process, refuse, open, now);
         default -> {} // not relevant here
       }
     }
@@ -88,11 +88,13 @@ final class DroneRegistry {
         member.process(), process -> new RegisteredDrone(member, null, now.nanos()));
   }
 
-  /** Notes a drone that will not take part. */
-  void refuse(String process, Message.Refuse refuse, ClockReading now) {
+  /** Notes a drone that will not take part. It may have joined, left, and failed to return. */
+  private void refuse(String process, Message.Refuse refuse, boolean open, ClockReading now) {
     prepareFailed |= refuse.prepareFailed();
     TeamMember member = new TeamMember(process, refuse.name(), 0);
-    peers.putIfAbsent(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));
+    if (open || !peers.containsKey(process)) {
+      peers.put(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));
+    }
   }
 
   /** Leaves a drone out until it is heard of again. */

@@ -223,9 +223,12 @@ final class DroneSession {
     long extra = state == State.ARMED ? timing.unanswered().toNanos() : 0;
     if (state != State.OVER && now.nanos() - leaveAt >= extra) {
       overdue = true;
-      String what =
-          begun ? "it is still not over %s after its planned end" : "it did not start within %s";
-      leave(what.formatted(Formats.duration(timing.hold())), now);
+      leave(
+          begun
+              ? "it is not over %s after its latest end"
+                  .formatted(Formats.duration(timing.overrun()))
+              : "it did not start within " + Formats.duration(timing.hold()),
+          now);
     }
   }
 
@@ -453,7 +456,6 @@ final class DroneSession {
     for (String workload : finished) {
       Long instant = heartbeat.finished().get(workload);
       if (instant != null && followed.add(workload)) {
-        leaveAt += timing.unacknowledged().toNanos(); // more than the leader's notice of the start
         effects.add(new Effect.Follow(workload, instant));
       }
     }
@@ -485,7 +487,7 @@ final class DroneSession {
       heartbeatAt = now.nanos();
       acknowledgedAt = now.nanos();
       startedAt = now.nanos() + startsIn;
-      leaveAt = now.nanos() + prepared.maxDuration().plus(timing.hold()).toNanos();
+      leaveAt = now.nanos() + prepared.maxDuration().plus(timing.overrun()).toNanos();
       skew = new StartSkew(offset.nanos(), offset.bound(now.wall()));
       effects.add(new Effect.Begin(place, teamSize, startedAt, t0, leaseUntil));
     }

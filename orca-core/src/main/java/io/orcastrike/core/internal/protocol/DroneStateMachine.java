@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * another: of the runs that invite it, the oldest first.
  *
  * <p>Whatever a leader, a test or the transport does, a run holds the drone for at most {@link
- * ProtocolTiming#hold} before its start, and as long after its planned end. Threads of the test
- * then get {@link ProtocolTiming#unacknowledged} to end, after which the drone is unfit.
+ * ProtocolTiming#hold} before its start (plus {@link ProtocolTiming#unanswered} if the drone has
+ * just confirmed one), and {@link ProtocolTiming#overrun} after its latest end. Threads of the test
+ * then get {@link ProtocolTiming#prepare} to end, after which the drone is unfit.
  *
  * <p>Used by one thread at a time.
  */
@@ -160,7 +161,7 @@ public final class DroneStateMachine {
   /** Does what is due. */
   public List<Effect> tick(ClockReading now) {
     chooseRun(now);
-    if (cleaningUp && now.nanos() - leftAt >= timing.unacknowledged().toNanos()) {
+    if (cleaningUp && now.nanos() - leftAt >= timing.prepare().toNanos()) {
       effects.add(new Effect.Unfit());
     }
     if (current != null) {

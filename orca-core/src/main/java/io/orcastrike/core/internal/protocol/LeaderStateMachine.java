@@ -315,7 +315,7 @@ public final class LeaderStateMachine {
   }
 
   private boolean couldStart() {
-    return candidates.size() >= role.invitation().min();
+    return candidates.reach(role.invitation().min());
   }
 
   /** A drone is surplus only once the team starts: until then the team may be formed again. */
@@ -413,12 +413,12 @@ public final class LeaderStateMachine {
 
   /** Ends the run, which would otherwise block drones for as long as it waits for its quorum. */
   private void failIfPrepareHangs(ClockReading now) {
-    List<String> stuck = candidates.preparing(timing.prepare());
-    if (!stuck.isEmpty() && now.nanos() - announcedAt >= timing.prepare().toNanos()) {
+    Optional<String> stuck = candidates.preparing(timing.prepare());
+    if (stuck.isPresent() && now.nanos() - announcedAt >= timing.prepare().toNanos()) {
       prepareTimedOut = true;
       fail(
           "loading and preparing the test took more than %s on %s; the drone's log shows where it was"
-              .formatted(Formats.duration(timing.prepare()), String.join(", ", stuck)),
+              .formatted(Formats.duration(timing.prepare()), stuck.get()),
           now);
     }
   }
@@ -429,12 +429,10 @@ public final class LeaderStateMachine {
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     parts.addAll(candidates.obstacles(min));
-    List<String> late = candidates.preparing(Duration.ZERO);
-    prepareTimedOut = !late.isEmpty();
-    if (prepareTimedOut) {
-      parts.add("still loading or preparing the test: " + String.join(", ", late));
-    }
-    if (registry.isEmpty() && candidates.size() == 0) {
+    Optional<String> late = candidates.preparing(Duration.ZERO);
+    prepareTimedOut = late.isPresent();
+    late.ifPresent(names -> parts.add("still loading or preparing the test: " + names));
+    if (registry.isEmpty() && candidates.isEmpty()) {
       parts.add(
           "none answered: check that drones are running, have the leader's address and namespace,"
               + " and trust its key");
@@ -580,11 +578,15 @@ public final class LeaderStateMachine {
     merge.ifPresent(effects::add);
   }
 
-  /** Marks a drone as lost if its final report shows that it failed early. */
+  /**
+   * Marks a drone as lost if its final report shows that it failed early. Reaching its limit is no
+   * loss that a run could carry on from.
+   */
   private void markLostIfFailed(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
     Message.FinalReport last = batch.last();
     boolean isRunning = state == State.RUNNING && order == Order.RUN;
-    if (last != null && !last.failure().isEmpty() && isRunning && peer.finished && !peer.lost) {
+    boolean hasFailed = last != null && !last.failure().isEmpty() && !last.atLimit();
+    if (last != null && hasFailed && isRunning && peer.finished && !peer.lost) {
       lose(peer, last.failure(), now);
     }
   }

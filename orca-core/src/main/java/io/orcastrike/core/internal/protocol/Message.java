@@ -234,6 +234,7 @@ public sealed interface Message {
    * A drone's report at the end of its load.
    *
    * @param failure the failure that ended the load early, or empty
+   * @param atLimit whether that failure is the drone's limit on the duration
    * @param sums how much it recorded, for comparison
    * @param notReached its iterations that were never due, by workload
    * @param endless its iterations that did not end although interrupted, by workload
@@ -250,6 +251,7 @@ public sealed interface Message {
   @RecordBuilder
   record FinalReport(
       String failure,
+      boolean atLimit,
       MetricsChecksum sums,
       Map<String, Long> notReached,
       Map<String, Long> endless,

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param canonical the plan, line by line
  * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
- * @param duration for how long the load is planned
+ * @param duration for how long the load is planned; zero if it ends after a number of iterations
  * @param maxDuration when its last iteration is cut off at the latest
  */
 public record PreparedTest(

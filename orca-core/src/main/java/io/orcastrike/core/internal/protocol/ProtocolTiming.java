@@ -18,13 +18,16 @@ import java.util.function.UnaryOperator;
  * @param late how long after T0 a drone that learns of GO still begins
  * @param joinCounts how long a JOIN or an invitation stays valid
  * @param quorumWithin how long to wait for a quorum
- * @param prepare how long a leader lets a drone load and prepare the test
- * @param hold how long a drone waits for a run to start, and how long after its planned end it
- *     leaves a run
+ * @param prepare how long a leader lets a drone load and prepare the test; also how long its
+ *     threads may go on after the drone has left, since a surplus drone leaves in the middle of
+ *     that
+ * @param hold how long a drone waits for a run to start; long, since the run may wait for drones
+ *     that are busy
+ * @param overrun how long after the latest end of its plan a drone leaves a run
  * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
  * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
- *     long to wait for an aborted drone, or the threads of a test, to end
+ *     long to wait for an aborted drone to end
  * @param maxOutage how long the leader may miss its own heartbeats on the transport before it ends
  *     the run
  * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
@@ -45,6 +48,7 @@ public record ProtocolTiming(
     Duration quorumWithin,
     Duration prepare,
     Duration hold,
+    Duration overrun,
     Duration unanswered,
     Duration lease,
     Duration unacknowledged,
@@ -66,7 +70,8 @@ public record ProtocolTiming(
           .joinCounts(Duration.ofSeconds(5))
           .quorumWithin(Duration.ofSeconds(60))
           .prepare(Duration.ofMinutes(2))
-          .hold(Duration.ofMinutes(5))
+          .hold(Duration.ofHours(1))
+          .overrun(Duration.ofMinutes(5))
           .unanswered(Duration.ofSeconds(30))
           .lease(Duration.ofSeconds(30))
           .unacknowledged(Duration.ofSeconds(60))

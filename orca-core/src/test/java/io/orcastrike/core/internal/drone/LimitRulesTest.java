@@ -54,6 +54,20 @@ class LimitRulesTest {
   }
 
   @Test
+  void allowsForTheGracePeriodOfAWorkloadThatAnotherFollows() {
+    LoadProfile journeys = arrivalRate(perSecond(1)).hold(MINUTE).grace(Duration.ofHours(2));
+    Plan.Builder plan = plan(journeys);
+    plan.load("later", arrivalRate(perSecond(1)).hold(Duration.ofHours(3)).grace(MINUTE))
+        .startAfter("load 0")
+        .scenario("scenario", it -> {});
+
+    assertThat(LimitRules.applied(DroneLimits.NONE, shaped(plan, 1)).maxDuration())
+        .isBetween(Duration.ofMinutes(301), Duration.ofMinutes(330));
+    assertThat(LimitRules.applied(limits(0, 0, MINUTE), shaped(plan, 1)).maxDuration())
+        .isEqualTo(MINUTE);
+  }
+
+  @Test
   void limitsTotalScaledRate() {
     DroneLimits limits = limits(110, 0, Duration.ZERO);
     assertThat(broken(limits, plan(HUNDRED), 1.1)).isEmpty();

@@ -311,6 +311,7 @@ class LeaderJournalTest {
     assertThat(after).anyMatch(event -> isOrder(event, What.WRITTEN, Message.Order.STOP));
     assertThat(after.stream().takeWhile(event -> !isOrder(event, What.SENT, Message.Order.RELEASE)))
         .filteredOn(event -> event.what() == What.WRITTEN || event.what() == What.SYNCED)
+        .anyMatch(event -> isOrder(event, What.WRITTEN, Message.Order.RELEASE))
         .last()
         .matches(event -> event.what() == What.SYNCED);
     assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);

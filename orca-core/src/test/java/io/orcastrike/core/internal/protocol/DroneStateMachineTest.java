@@ -314,7 +314,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void repeatsRefusalWhenAnnouncedAgain() {
+  void repeatsRefusalAtEachRollCall() {
     invited();
     drone.refused("policy", true, times.now());
     assertThat(invited()).isEmpty();

@@ -61,6 +61,34 @@ class QuorumTest extends LeaderFixture {
   }
 
   @Test
+  void acceptsRefusalFromDroneThatHadJoined() {
+    idle("a", "b");
+    join("a");
+
+    List<Effect> effects = hear("a", new Message.Refuse("a", "prepare failed", true));
+
+    assertThat(only(effects, Effect.Refused.class)).hasSize(1);
+    assertThat(sent(join("b"), Message.Start.class)).isEmpty();
+  }
+
+  @Test
+  void namesDronesThatAreAboutToExit() {
+    pass(59);
+    hear("a", StatusBuilder.builder(busy("a", 60)).draining(true).build());
+    pass(1);
+
+    assertThat(leader.failure()).contains("0 of 2 drones joined; about to exit: a");
+  }
+
+  @Test
+  void doesNotBlameBusyDronesIfEnoughAreIdle() {
+    idle("a", "b");
+    hear("c", busy("c", 60));
+
+    assertThat(only(pass(10), Effect.Waiting.class)).isEmpty();
+  }
+
+  @Test
   void doesNotChooseDroneThatHasLeftForAnotherRun() {
     idle("a", "b");
     join("a");

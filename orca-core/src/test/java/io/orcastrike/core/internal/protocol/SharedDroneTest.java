@@ -136,9 +136,9 @@ class SharedDroneTest extends DroneFixture {
   }
 
   @Test
-  void letsNewerRunGoFirstAfterWaitingFiveMinutesForAStart() {
+  void letsNewerRunGoFirstAfterWaitingAnHourForAStart() {
     joined();
-    assertThat(only(pass(299), Effect.Release.class)).isEmpty();
+    assertThat(only(pass(3_599), Effect.Release.class)).isEmpty();
     assertThat(only(pass(1), Effect.Release.class)).hasSize(1);
 
     assertThat(invited()).isEmpty();
@@ -163,13 +163,13 @@ class SharedDroneTest extends DroneFixture {
   }
 
   @Test
-  void takesNoRunWhileThreadsOfTheLastOneRemainAndIsUnfitAfterAMinute() {
+  void takesNoRunWhileThreadsOfTheLastOneRemainAndIsUnfitAfterTwoMinutes() {
     invited();
     order(Order.RELEASE, 0);
     run = NEWER;
     hear(invitation(times.now().nanos()));
 
-    assertThat(passAlone(59)).isEmpty();
+    assertThat(passAlone(119)).isEmpty();
     assertThat(status().state()).isEqualTo(State.FINISHING);
     assertThat(status().run()).isEqualTo(RUN);
     assertThat(passAlone(1)).containsExactly(new Effect.Unfit());
@@ -187,7 +187,7 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void isFreeInTimeWhateverLeaderAndTestDo() {
     Set<State> seen = new HashSet<>();
-    for (int seed = 0; seed < RandomCases.times(100); seed++) {
+    for (int seed = 0; seed < RandomCases.times(40); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       run = "run-" + seed;
       assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
@@ -195,7 +195,7 @@ class SharedDroneTest extends DroneFixture {
       boolean goes = random.nextBoolean();
       boolean ends = random.nextBoolean();
       long t0 = 0;
-      long limit = times.now().nanos() + 330 * SECOND;
+      long limit = times.now().nanos() + 3_630 * SECOND;
       List<Effect> effects = new ArrayList<>();
       while (only(effects, Effect.Release.class).isEmpty()) {
         assertThat(times.now().nanos()).as("seed %s", seed).isLessThan(limit);

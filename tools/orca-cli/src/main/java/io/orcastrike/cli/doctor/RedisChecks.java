@@ -76,14 +76,13 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   }
 
   /**
-   * Checks this machine's clock against that of Redis. Drones start together despite clock offsets,
-   * but a run's announcement expires after a minute by the drone's clock.
+   * Checks this machine's clock against that of Redis. Drones work despite a wrong clock, but a
+   * leader's clock dates its result and orders its run among others.
    *
    * @param clock empty if access is denied
    */
   record ClockCheck(Optional<ServerClock> clock) implements Check {
     private static final Duration VISIBLE = Duration.ofSeconds(1);
-    private static final Duration TOO_FAR = Duration.ofSeconds(30);
     private static final String REMEDY =
         "synchronize the clocks of both machines: chronyc tracking";
 
@@ -104,10 +103,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
         return List.of(Diagnosis.ok("clock", figure));
       }
       return List.of(
-          surely.compareTo(TOO_FAR) > 0
-              ? Diagnosis.trouble(
-                  "clock", figure, REMEDY + "; drones will reject announcements as expired")
-              : Diagnosis.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
+          Diagnosis.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
     }
   }
 

@@ -126,7 +126,7 @@ class ReadingsTest {
     found(clock(Duration.ofMillis(-3), Duration.ofMillis(1)), Level.OK, "3.00 ms ahead of");
     found(clock(Duration.ofMillis(1_500), second), Level.OK, "1,500 ms behind");
     found(clock(Duration.ofSeconds(20), second), Level.WARNING, "20,000 ms");
-    found(clock(Duration.ofSeconds(-40), second), Level.TROUBLE, "40,000 ms ahead of");
+    found(clock(Duration.ofSeconds(-40), second), Level.WARNING, "40,000 ms ahead of");
     found(new ClockCheck(Optional.empty()), Level.OK, "unknown");
   }
 

@@ -58,9 +58,13 @@ public final class RunTables {
 
   /** A drone with its p95, which is too costly to compute for each comparison. */
   private record Ranked(DroneResult drone, long p95) {
-    static Ranked of(DroneResult drone) {
+    static Ranked of(DroneResult drone, boolean byLag) {
       long withoutSuccess = drone.failedRequests() > 0 ? Long.MAX_VALUE : 0;
-      return new Ranked(drone, drone.requestTimes().percentile(95).orElse(withoutSuccess));
+      return new Ranked(
+          drone,
+          byLag
+              ? drone.lagMicros(95).orElse(0)
+              : drone.requestTimes().percentile(95).orElse(withoutSuccess));
     }
   }
 
@@ -123,8 +127,9 @@ public final class RunTables {
   }
 
   /** Returns the drones; if there are too many, the most notable ones. */
-  public static Table<DroneResult> drones(List<DroneResult> drones, int max) {
-    return Table.first(max, drones.size() > max ? notableFirst(drones) : drones, "more")
+  public static Table<DroneResult> drones(RunReport report, int max) {
+    List<DroneResult> drones = report.drones();
+    return Table.first(max, drones.size() > max ? notableFirst(report) : drones, "more")
         .name("drone", DroneResult::name)
         .word("data", DroneResult::state)
         .detail()
@@ -148,10 +153,13 @@ public final class RunTables {
         .detail();
   }
 
-  /** Puts incomplete drones first, then those that had only failures, and then the slowest. */
-  private static List<DroneResult> notableFirst(List<DroneResult> drones) {
-    return drones.stream()
-        .map(Ranked::of)
+  /**
+   * Puts incomplete drones first, then those that had only failures, and then the slowest. If the
+   * drones were too slow for a valid run, their lag counts instead.
+   */
+  private static List<DroneResult> notableFirst(RunReport report) {
+    return report.drones().stream()
+        .map(drone -> Ranked.of(drone, report.verdict() == Verdict.INVALID))
         .sorted(
             Comparator.comparing((Ranked each) -> each.drone().state())
                 .thenComparingLong(Ranked::p95)

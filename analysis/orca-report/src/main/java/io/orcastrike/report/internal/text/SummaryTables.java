@@ -123,7 +123,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
 
   List<String> drones() {
     Table<DroneResult> table =
-        RunTables.drones(report.drones(), MAX_DRONES)
+        RunTables.drones(report, MAX_DRONES)
             .withoutDetails()
             .text("", drone -> isComplete(drone) ? "" : "incomplete data");
     List<String> lines =

@@ -264,7 +264,7 @@ final class SimDrone extends Participant {
         case Effect.Release release -> {
           engaged = false;
           hasStuckThread = world.trait(run) == World.Trait.IGNORES_INTERRUPTS;
-          freeBy = hasStuckThread ? clock.nanos() + 60 * SECOND : Long.MAX_VALUE;
+          freeBy = hasStuckThread ? clock.nanos() + 120 * SECOND : Long.MAX_VALUE;
           load = null;
           preparedAt = Long.MAX_VALUE;
         }
@@ -308,7 +308,7 @@ final class SimDrone extends Participant {
     if (world.trait(run).hangs()) {
       preparedAt = Long.MAX_VALUE;
     }
-    freeBy = clock.nanos() + 330 * SECOND;
+    freeBy = clock.nanos() + 3_630 * SECOND;
     subscribe();
   }
 

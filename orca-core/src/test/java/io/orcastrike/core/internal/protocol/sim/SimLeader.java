@@ -68,7 +68,7 @@ final class SimLeader extends Participant {
   }
 
   private LeaderSettings role() {
-    Message.Invitation announce =
+    Message.Invitation invitation =
         InvitationBuilder.builder()
             .test("test")
             .overrides(EncodedOverrides.of(new PlanOverrides(1, 1, Optional.empty())))
@@ -78,7 +78,7 @@ final class SimLeader extends Participant {
     return LeaderSettingsBuilder.builder()
         .run(spec.run())
         .process("leader-" + spec.run())
-        .invitation(announce)
+        .invitation(invitation)
         .canonical(World.PLAN)
         .everyone(spec.everyone())
         .losses(spec.losses())

@@ -121,7 +121,8 @@ final class World {
       String run = String.format(Locale.ROOT, "run-%03d", i);
       Trait trait = Trait.values()[i % 3 == 0 ? 1 + (int) ((i / 3 + seed / 32) % 4) : 0];
       int min = trait == Trait.ASKS_FOR_TOO_MANY ? team + 1 : 1 + random.nextInt(team);
-      Spec spec = new Spec(run, min, min, 0, 4, 3 + random.nextInt(18), LossPolicy.STOP);
+      int seconds = i == 1 ? 400 : 3 + random.nextInt(18);
+      Spec spec = new Spec(run, min, min, 0, 1, seconds, LossPolicy.STOP);
       specs.put(run, spec);
       traits.put(run, trait);
       at(i * SECOND + 1, () -> lead(spec));
@@ -130,7 +131,7 @@ final class World {
   }
 
   Duration quorumWithin() {
-    return Duration.ofMinutes(crowded ? 15 : 1);
+    return Duration.ofMinutes(crowded ? 25 : 1);
   }
 
   Trait trait(String run) {
