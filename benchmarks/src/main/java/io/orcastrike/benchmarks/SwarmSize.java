@@ -34,8 +34,10 @@ import java.util.stream.Stream;
  * is needed.
  */
 public final class SwarmSize {
-  private static final int SECONDS = 20;
-  private static final int SKIPPED = 5;
+  private static final int SECONDS = 75;
+
+  /** Until then, the JIT compiler can take more processor time than the leader. */
+  private static final int SKIPPED = 55;
 
   private SwarmSize() {}
 
