@@ -180,7 +180,7 @@ public final class RunPlan {
   }
 
   /**
-   * Returns when the last iteration is cut at the latest, however late each waiting workload can
+   * Returns a time by which the last iteration has been cut, however late each waiting workload can
    * still start: after its predecessor's grace period, and the leader's notice.
    */
   public Duration maxDuration() {

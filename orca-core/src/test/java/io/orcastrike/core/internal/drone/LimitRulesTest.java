@@ -62,7 +62,8 @@ class LimitRulesTest {
         .scenario("scenario", it -> {});
 
     assertThat(LimitRules.applied(DroneLimits.NONE, shaped(plan, 1)).maxDuration())
-        .isBetween(Duration.ofMinutes(301), Duration.ofMinutes(330));
+        .as("the last request of a journey has a grace period of its own")
+        .isBetween(Duration.ofHours(2 + 2 + 3), Duration.ofHours(9));
     assertThat(LimitRules.applied(limits(0, 0, MINUTE), shaped(plan, 1)).maxDuration())
         .isEqualTo(MINUTE);
   }
