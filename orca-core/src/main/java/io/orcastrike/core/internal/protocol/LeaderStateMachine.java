@@ -43,6 +43,9 @@ public final class LeaderStateMachine {
   /** Why the run waits is said at most once in so many roll calls. */
   private static final int ROLL_CALLS_PER_NOTICE = 4;
 
+  /** An outage loses all drones at once. */
+  private static final int MAX_NAMED_FAILURES = 5;
+
   private final LeaderSettings role;
   private final ProtocolTiming timing;
   private final Candidates candidates;
@@ -137,7 +140,11 @@ public final class LeaderStateMachine {
 
   /** Returns why the run cannot begin or go on, where that is so. */
   public Optional<String> failure() {
-    return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
+    int more = failures.size() - MAX_NAMED_FAILURES;
+    return failures.stream()
+        .limit(MAX_NAMED_FAILURES)
+        .reduce((all, next) -> all + "; " + next)
+        .map(text -> more > 0 ? "%s; and %s more".formatted(text, Formats.count(more)) : text);
   }
 
   /** Returns the drones lost so far, in order. */

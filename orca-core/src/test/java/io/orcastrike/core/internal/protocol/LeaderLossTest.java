@@ -221,4 +221,16 @@ class LeaderLossTest extends LeaderFixture {
     }
     assertThat(loss.instant()).isBetween((25 + 15 - 1) * SECOND, (25 + 15 + 1) * SECOND);
   }
+
+  @Test
+  void namesOnlyTheFirstOfManyLostDrones() {
+    running("a", "b", "c", "d", "e", "f", "g");
+
+    pass(20);
+
+    assertThat(leader.failure().orElseThrow())
+        .contains("name of e was lost")
+        .doesNotContain("name of f")
+        .endsWith("; and 2 more");
+  }
 }
