@@ -120,7 +120,7 @@ final class Candidates {
       if (!exiting.isEmpty()) {
         obstacles.add("about to exit: " + listed(exiting));
       }
-      return obstacles;
+      return List.copyOf(obstacles);
     }
     if (statuses().filter(each -> couldJoin(each) && !isBusy(each)).count() >= quorum) {
       return List.of();
