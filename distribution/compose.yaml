@@ -4,7 +4,7 @@
 #   docker compose --file distribution/compose.yaml up --detach --scale drone=3
 #   docker compose --file distribution/compose.yaml run --rm leader /opt/orca/samples/shop.jar --quorum 3 --param target=http://target:8080
 #
-# With Elasticsearch and Kibana, which take 2 GB more: --profile elastic. See docs/how-to/containers.md.
+# With Elasticsearch and Kibana, which take 3 GB more: --profile elastic. See docs/how-to/containers.md.
 
 x-orca: &orca
   image: ${ORCA_IMAGE:-orca}
@@ -99,7 +99,7 @@ services:
     security_opt: ["no-new-privileges:true"]
     ports:
       - "127.0.0.1:5601:5601"
-    mem_limit: 1g
+    mem_limit: 2g # the least that Elastic recommends; with 1 GB, Kibana 9.4 can run out of heap as it starts
     depends_on:
       elasticsearch:
         condition: service_healthy

@@ -8,7 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The index templates, which define how documents are stored. */
+/**
+ * The index templates, which define how documents are stored.
+ *
+ * <p>They declare every field that a dashboard uses. Otherwise a field would exist only once a
+ * document has had it, and until then Kibana would show an error instead of the panel.
+ */
 final class IndexTemplates {
   static final String METRICS = "orca-metrics";
   static final String LOGS = "orca-logs";
@@ -63,7 +68,7 @@ final class IndexTemplates {
         .put("match_mapping_type", "string")
         .putObject("mapping")
         .put("type", "keyword")
-        .put("ignore_above", 1024);
+        .put("ignore_above", Mapping.MAX_KEYWORD_LENGTH);
     return strings;
   }
 
@@ -80,35 +85,41 @@ final class IndexTemplates {
 
   private ObjectNode metrics() {
     return common()
-        .type(Fields.TARGET_MEAN, "double")
-        .type(Fields.TARGET_MAX, "double")
-        .type(Fields.FINDING_SHARE, "double")
-        .type(Fields.TIME_MS, Mapping.HISTOGRAM)
+        .keywords(Fields.AGENT_ID, Fields.SERIES_KIND, Fields.OUTCOME, Fields.EVENT_OUTCOME)
+        .keywords(Fields.SUMMARY_KIND, Fields.VERDICT, Fields.THRESHOLD, Fields.THRESHOLD_STATE)
+        .fields("boolean", Fields.WARM_UP)
+        .fields("text", Fields.NOTE, Fields.REASONS)
+        .fields("long", Fields.COUNT, Fields.USERS, Fields.HEAP_MB)
+        .fields("long", Fields.DRONES_TEAM, Fields.DRONES_LOST)
+        .fields("long", Fields.ITERATIONS_STARTED, Fields.ITERATIONS_DROPPED)
+        .fields("long", Fields.ITERATIONS_SUCCEEDED, Fields.ITERATIONS_FAILED)
+        .fields("long", Fields.ITERATIONS_INTERRUPTED, Fields.ITERATIONS_NOT_REACHED)
+        .fields("long", Fields.ITERATIONS_UNDELIVERED)
+        .fields("long", Fields.THRESHOLDS_FAILED, Fields.THRESHOLD_FIRST_BREACH_S)
+        .fields("double", Fields.THRESHOLD_OBSERVED, Fields.SCALE, Fields.DURATION_S)
+        .fields("double", Fields.RATE_TARGET, Fields.RATE_ACHIEVED)
+        .fields("double", Fields.RATE_REQUESTS, Fields.RATE_ERRORS)
+        .fields("double", Fields.CPU_SHARE, Fields.GC_SHARE)
+        .fields("double", Fields.TARGET_MEAN, Fields.TARGET_MAX, Fields.FINDING_SHARE)
+        .fields(Mapping.HISTOGRAM, Fields.TIME_MS)
+        .statistics(Fields.TIME, Fields.REQUESTS_TIME, Fields.ITERATIONS_TIME)
+        .statistics(Fields.LAG, Fields.DRONE_LAG, Fields.DRONE_PROBE)
         .properties();
   }
 
   private ObjectNode events() {
-    return common().type(Fields.MESSAGE, "match_only_text").properties();
+    return common()
+        .keywords(Fields.ACTION, Fields.LOG_LEVEL, Fields.ERROR_MESSAGE)
+        .fields("long", Fields.ERROR_COUNT)
+        .fields("match_only_text", Fields.MESSAGE)
+        .properties();
   }
 
   private Mapping common() {
     return new Mapping(missing)
-        .type(Fields.TIMESTAMP, "date")
-        .type(Fields.STREAM_TYPE, "constant_keyword")
-        .type(Fields.DATASET, "constant_keyword")
-        .type(Fields.NAMESPACE, "constant_keyword")
-        .type(Fields.NOTE, "text")
-        .type(Fields.REASONS, "text")
-        .type(Fields.COUNT, "long")
-        .type(Fields.SCALE, "double")
-        .type(Fields.DURATION_S, "double")
-        .type(Fields.RATE_TARGET, "double")
-        .type(Fields.RATE_ACHIEVED, "double")
-        .type(Fields.RATE_REQUESTS, "double")
-        .type(Fields.RATE_ERRORS, "double")
-        .type(Fields.CPU_SHARE, "double")
-        .type(Fields.GC_SHARE, "double")
-        .type(Fields.THRESHOLD_BOUND, "double")
-        .type(Fields.THRESHOLD_OBSERVED, "double");
+        .fields("date", Fields.TIMESTAMP)
+        .fields("constant_keyword", Fields.STREAM_TYPE, Fields.DATASET, Fields.NAMESPACE)
+        .keywords(Fields.TEST, Fields.RUN, Fields.SCENARIO, Fields.STEP, Fields.AGENT_NAME)
+        .fields("double", Fields.THRESHOLD_BOUND);
   }
 }

@@ -8,6 +8,9 @@ import java.util.Set;
 final class Mapping {
   static final String HISTOGRAM = "histogram";
 
+  /** Longer values are stored but not indexed; without a limit, a document could be rejected. */
+  static final int MAX_KEYWORD_LENGTH = 1024;
+
   private final ObjectNode properties = JsonNodeFactory.instance.objectNode();
   private final Set<String> missing;
 
@@ -33,14 +36,33 @@ final class Mapping {
     };
   }
 
-  /** Sets the type of a field. */
-  Mapping type(String field, String type) {
-    if (!missing.contains(type)) {
-      field(field).put("type", type);
-    } else if (type.equals(HISTOGRAM)) {
-      field(field).put("type", "object").put("enabled", false);
-    } else {
-      field(field).put("type", substitute(type));
+  /** Declares fields of one type. */
+  Mapping fields(String type, String... names) {
+    for (String name : names) {
+      if (!missing.contains(type)) {
+        field(name).put("type", type);
+      } else if (type.equals(HISTOGRAM)) {
+        field(name).put("type", "object").put("enabled", false);
+      } else {
+        field(name).put("type", substitute(type));
+      }
+    }
+    return this;
+  }
+
+  /** Declares fields of text to filter and group by. */
+  Mapping keywords(String... names) {
+    for (String name : names) {
+      field(name).put("type", "keyword").put("ignore_above", MAX_KEYWORD_LENGTH);
+    }
+    return this;
+  }
+
+  /** Declares the statistics that dashboards show, below each prefix. */
+  Mapping statistics(String... prefixes) {
+    for (String prefix : prefixes) {
+      fields(
+          "double", prefix + ".p50_ms", prefix + ".p95_ms", prefix + ".p99_ms", prefix + ".max_ms");
     }
     return this;
   }

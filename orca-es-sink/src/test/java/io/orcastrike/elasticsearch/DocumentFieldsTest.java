@@ -34,6 +34,10 @@ class DocumentFieldsTest {
   /** A metadata field, which no query names. */
   private static final String DOC_COUNT = "_doc_count";
 
+  /** The types that a template may leave to the first document that has the field. */
+  private static final Set<Schema.Type> DETECTED =
+      Set.of(Schema.Type.KEYWORD, Schema.Type.BOOLEAN, Schema.Type.LONG, Schema.Type.DOUBLE);
+
   @Test
   void fieldsOfARealRunAreInTheSchema() {
     List<JsonNode> documents = new ArrayList<>(RealRun.shared().events());
@@ -89,25 +93,14 @@ class DocumentFieldsTest {
                     String path = "/" + field.replace(".", "/properties/");
                     String kept = mapping.at(path).path("type").asText();
                     used.add(field);
-                    assertThat(kept).as(dataset + ": " + field).isIn(kinds(type));
+                    if (!kept.isEmpty() || !DETECTED.contains(type)) {
+                      assertThat(kept).as(dataset + ": " + field).isIn(type.mappings());
+                    }
                   });
             });
 
     assertThat(mapped.values())
         .allSatisfy(mapping -> assertThat(used).containsAll(leaves(mapping, "")));
-  }
-
-  /** How a template may keep a type; empty: it leaves it to what the first document has. */
-  private static List<String> kinds(Schema.Type type) {
-    return switch (type) {
-      case DATE -> List.of("date");
-      case KEYWORD -> List.of("", "keyword", "constant_keyword");
-      case TEXT -> List.of("text", "match_only_text");
-      case BOOLEAN -> List.of("", "boolean");
-      case LONG -> List.of("", "long");
-      case DOUBLE -> List.of("", "double");
-      case HISTOGRAM -> List.of("histogram");
-    };
   }
 
   private static List<String> leaves(JsonNode properties, String before) {

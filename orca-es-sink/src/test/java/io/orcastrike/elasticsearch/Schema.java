@@ -11,6 +11,7 @@ import static io.orcastrike.elasticsearch.Schema.Type.TEXT;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,6 +38,15 @@ public final class Schema {
     /** Whether there can be a bucket for each value. */
     public boolean isTerm() {
       return this == KEYWORD || this == BOOLEAN;
+    }
+
+    /** Returns the types that a template may declare for such a field. */
+    List<String> mappings() {
+      return switch (this) {
+        case KEYWORD -> List.of("keyword", "constant_keyword");
+        case TEXT -> List.of("text", "match_only_text");
+        default -> List.of(name().toLowerCase(Locale.ROOT));
+      };
     }
   }
 
@@ -161,5 +171,10 @@ public final class Schema {
   /** Returns the type of a field, if documents of the data set have it. */
   public static Optional<Type> type(String dataset, String field) {
     return Optional.ofNullable(DATASETS.getOrDefault(dataset, Map.of()).get(field));
+  }
+
+  /** Returns the type of a field, if documents of any data set have it. */
+  public static Optional<Type> type(String field) {
+    return DATASETS.keySet().stream().flatMap(dataset -> type(dataset, field).stream()).findFirst();
   }
 }
