@@ -38,6 +38,11 @@ final class Collector {
     this.timeout = timeout;
   }
 
+  /** Returns the same collector with a timeout of at most the given one. */
+  Collector within(Duration max) {
+    return timeout.compareTo(max) <= 0 ? this : new Collector(url, headers, gzip, max);
+  }
+
   /** Sends one request, with up to two retries, and waits no longer than the timeout. */
   void send(List<MetricData> metrics) throws IOException, InterruptedException {
     ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();

@@ -15,52 +15,84 @@ import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.SumData;
 import io.opentelemetry.sdk.resources.Resource;
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.core.internal.export.Increase;
 import io.orcastrike.core.internal.export.MetricWriter;
+import io.orcastrike.otlp.Baseline.Series;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Collects points that cover a whole run, by metric. Of equal attributes, the last point wins. */
+/** Collects the points of one push, by metric. Of equal attributes, the last point wins. */
 final class MetricSet implements MetricWriter {
   private static final double MICROS_PER_SECOND = 1e6;
 
+  /** The percentiles that become gauges, by their attribute {@code quantile}. */
+  private static final Map<String, Double> PERCENTILES =
+      Map.of("0.5", 50.0, "0.95", 95.0, "0.99", 99.0, "1", 100.0);
+
+  private final Map<Name, Map<Attributes, LongPointData>> counts = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, LongPointData>> sums = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, DoublePointData>> gauges = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, ExponentialHistogramPointData>> histograms =
       new LinkedHashMap<>();
   private final InstrumentationScopeInfo scope;
-  private final String plan;
+  private final Attributes run;
+  private final Baseline previous;
+  private final Baseline current;
+  private final boolean delta;
   private final long start;
   private final long end;
 
-  MetricSet(RunReport report) {
+  /**
+   * Creates an empty set.
+   *
+   * @param elapsed the time of its points, from the start of the load
+   * @param previous the last push that the collector accepted
+   * @param delta whether sums and histograms cover only the time since then
+   */
+  MetricSet(RunInfo info, Duration elapsed, Baseline previous, boolean delta) {
     this.scope =
-        InstrumentationScopeInfo.builder("io.orcastrike")
-            .setVersion(report.info().orcaVersion())
-            .build();
-    this.plan = report.info().plan();
-    this.start = ChronoUnit.NANOS.between(Instant.EPOCH, report.info().startedAt());
-    this.end = start + report.elapsed().toNanos();
+        InstrumentationScopeInfo.builder("io.orcastrike").setVersion(info.orcaVersion()).build();
+    // Not every receiver turns the resource's attributes into labels.
+    this.run = Attributes.builder().put("plan", info.plan()).put("run.id", info.runId()).build();
+    this.previous = previous;
+    this.current = new Baseline(elapsed, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    this.delta = delta;
+    long loadStart = ChronoUnit.NANOS.between(Instant.EPOCH, info.startedAt());
+    this.start = loadStart + (delta ? previous.elapsed().toNanos() : 0);
+    this.end = loadStart + elapsed.toNanos();
+  }
+
+  /** Returns the totals that were written. */
+  Baseline baseline() {
+    return current;
   }
 
   @Override
   public void count(String name, String unit, Map<String, String> attributes, long count) {
-    Attributes its = withPlan(attributes);
-    points(sums, name, unit).put(its, new Points.Count(start, end, its, count));
+    total(points(counts, name, unit), series(name, attributes), count);
   }
 
   @Override
   public void sum(String name, Map<String, String> attributes, long sum) {
-    count(name, "", attributes, sum);
+    total(points(sums, name, ""), series(name, attributes), sum);
+  }
+
+  private void total(Map<Attributes, LongPointData> points, Series series, long total) {
+    current.sums().put(series, total);
+    long value = delta ? total - previous.sums().getOrDefault(series, 0L) : total;
+    points.put(series.attributes(), new Points.Count(start, end, series.attributes(), value));
   }
 
   @Override
@@ -71,21 +103,44 @@ final class MetricSet implements MetricWriter {
   /** Sets a gauge, unless the value is infinite or NaN. */
   void gauge(String name, String unit, Map<String, String> attributes, double value) {
     if (Double.isFinite(value)) {
-      Attributes its = withPlan(attributes);
+      Attributes its = withRun(attributes);
       points(gauges, name, unit).put(its, new Points.Value(start, end, its, value));
     }
   }
 
   @Override
   public void times(String name, Map<String, String> attributes, Distribution micros) {
-    SortedMap<Double, Long> counts = new TreeMap<>();
-    micros.buckets().forEach(each -> counts.put(each.upTo() / MICROS_PER_SECOND, each.count()));
-    histogram(name, "s", attributes, counts, micros.sum() / MICROS_PER_SECOND);
+    Series series = series(name, attributes);
+    current.times().put(series, micros);
+    Distribution added =
+        Increase.between(previous.times().getOrDefault(series, Distribution.EMPTY), micros);
+    percentiles(name + ".overall", attributes, micros);
+    percentiles(name + ".interval", attributes, added);
+
+    Distribution sent = delta ? added : micros;
+    SortedMap<Double, Long> seconds = new TreeMap<>();
+    sent.buckets().forEach(each -> seconds.put(each.upTo() / MICROS_PER_SECOND, each.count()));
+    histogram(name, "s", attributes, seconds, sent.sum() / MICROS_PER_SECOND);
+  }
+
+  /** Sets gauges, which unlike histograms look the same in every receiver. */
+  private void percentiles(String name, Map<String, String> attributes, Distribution micros) {
+    PERCENTILES.forEach(
+        (quantile, percent) -> {
+          Map<String, String> its = CommonMetrics.with(attributes, "quantile", quantile);
+          micros
+              .percentile(percent)
+              .ifPresent(value -> gauge(name, "s", its, value / MICROS_PER_SECOND));
+        });
   }
 
   @Override
   public void distribution(String name, Map<String, String> attributes, CustomValues values) {
-    histogram(name, "", attributes, CommonMetrics.counts(values), values.sum());
+    Series series = series(name, attributes);
+    current.distributions().put(series, values);
+    CustomValues earlier = previous.distributions().get(series);
+    CustomValues sent = delta && earlier != null ? Increase.between(earlier, values) : values;
+    histogram(name, "", attributes, CommonMetrics.counts(sent), sent.sum());
   }
 
   /** Sets a histogram from the count of each value, unless there are none. */
@@ -96,7 +151,7 @@ final class MetricSet implements MetricWriter {
       SortedMap<Double, Long> counts,
       double sum) {
     if (!counts.isEmpty()) {
-      Attributes its = withPlan(attributes);
+      Attributes its = withRun(attributes);
       long count = counts.values().stream().mapToLong(Long::longValue).sum();
       points(histograms, name, unit)
           .put(
@@ -113,9 +168,13 @@ final class MetricSet implements MetricWriter {
     }
   }
 
-  /** Adds the plan, and leaves out empty attributes, such as the parent of most steps. */
-  private Attributes withPlan(Map<String, String> attributes) {
-    AttributesBuilder all = Attributes.builder().put("plan", plan);
+  private Series series(String name, Map<String, String> attributes) {
+    return new Series(name, withRun(attributes));
+  }
+
+  /** Adds the run, and leaves out empty attributes, such as the parent of most steps. */
+  private Attributes withRun(Map<String, String> attributes) {
+    AttributesBuilder all = run.toBuilder();
     attributes.forEach(
         (name, value) -> {
           if (!value.isEmpty()) {
@@ -130,8 +189,18 @@ final class MetricSet implements MetricWriter {
     return metrics.computeIfAbsent(new Name("orca." + name, unit), key -> new LinkedHashMap<>());
   }
 
-  List<MetricData> toList(Resource resource, AggregationTemporality temporality) {
+  List<MetricData> toList(Resource resource) {
+    AggregationTemporality temporality =
+        delta ? AggregationTemporality.DELTA : AggregationTemporality.CUMULATIVE;
     List<MetricData> all = new ArrayList<>();
+    counts.forEach(
+        (name, points) ->
+            all.add(
+                metric(
+                    resource,
+                    name,
+                    MetricDataType.LONG_SUM,
+                    new Sum(points.values(), temporality, true))));
     sums.forEach(
         (name, points) ->
             all.add(
@@ -139,7 +208,7 @@ final class MetricSet implements MetricWriter {
                     resource,
                     name,
                     MetricDataType.LONG_SUM,
-                    new Sum(points.values(), temporality))));
+                    new Sum(points.values(), temporality, false))));
     gauges.forEach(
         (name, points) ->
             all.add(
@@ -174,13 +243,10 @@ final class MetricSet implements MetricWriter {
       implements MetricData {}
 
   private record Sum(
-      Collection<LongPointData> getPoints, AggregationTemporality getAggregationTemporality)
-      implements SumData<LongPointData> {
-    @Override
-    public boolean isMonotonic() {
-      return getPoints.stream().allMatch(point -> point.getValue() >= 0);
-    }
-  }
+      Collection<LongPointData> getPoints,
+      AggregationTemporality getAggregationTemporality,
+      boolean isMonotonic)
+      implements SumData<LongPointData> {}
 
   private record Gauge(Collection<DoublePointData> getPoints)
       implements GaugeData<DoublePointData> {}

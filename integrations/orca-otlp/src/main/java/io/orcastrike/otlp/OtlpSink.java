@@ -1,35 +1,55 @@
 package io.orcastrike.otlp;
 
+import static java.util.Objects.requireNonNull;
+
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Exports a run's metrics once, when it has ended, by OTLP over HTTP; see
- * docs/how-to/opentelemetry.md. If the export fails, the run gets a warning and keeps its verdict.
+ * Pushes a run's metrics by OTLP over HTTP, every ten seconds and when the run has ended; see
+ * docs/how-to/opentelemetry.md. If a push fails, the run gets a warning and keeps its verdict, and
+ * the next push makes up for it. Use one sink per run.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(OtlpSink.to("http://collector:4318").build()).start();
  * }</pre>
  *
- * <p>Immutable; one sink may serve many runs.
+ * <p>Used by one thread at a time.
  */
 @Experimental
 public final class OtlpSink implements ResultSink {
   static final String PATH = "/v1/metrics";
 
+  private static final Duration PERIOD = Duration.ofSeconds(10);
+
   private final Collector collector;
   private final Map<String, String> attributes;
   private final boolean delta;
+  private final Set<String> pushedThresholds = new HashSet<>();
+  private @Nullable RunInfo info;
+  private Duration lastAttempt = Duration.ZERO;
+  private Baseline accepted = Baseline.START;
 
   private OtlpSink(Builder builder) {
     this.collector =
@@ -59,6 +79,15 @@ public final class OtlpSink implements ResultSink {
    */
   public static Optional<Builder> fromEnvironment(Map<String, String> variables) {
     return new Variables(variables).endpoint().map(url -> new Builder(url).environment(variables));
+  }
+
+  /** Returns a Grafana dashboard, as JSON, for these metrics under Prometheus's names. */
+  public static String grafanaDashboard() {
+    try (InputStream file = OtlpSink.class.getResourceAsStream("grafana.json")) {
+      return new String(requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException("reading grafana.json", e);
+    }
   }
 
   /** Parses a URL. Errors do not repeat it, since it may hold a secret. */
@@ -91,21 +120,60 @@ public final class OtlpSink implements ResultSink {
     return "otlp";
   }
 
+  @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
+  @Override
+  public void started(RunInfo info) {
+    this.info = info;
+  }
+
   /**
-   * Exports the metrics.
+   * Pushes the metrics so far, if ten seconds of the run have passed since the last attempt. While
+   * it waits for the collector, the leader drops progress updates, so nothing piles up.
+   *
+   * @throws IOException if the collector did not accept them in time
+   */
+  @Override
+  public void progressed(Progress progress) throws IOException, InterruptedException {
+    if (info != null && progress.elapsed().toSeconds() >= lastAttempt.plus(PERIOD).toSeconds()) {
+      lastAttempt = progress.elapsed();
+      MetricSet metrics = newPush(info, lastAttempt);
+      RunMetrics.write(progress, metrics);
+      progress.thresholds().forEach(threshold -> pushedThresholds.add(threshold.expression()));
+      collector.within(PERIOD).send(metrics.toList(RunMetrics.resource(info, attributes)));
+      accepted = metrics.baseline();
+    }
+  }
+
+  /**
+   * Pushes the final metrics.
    *
    * @throws IOException if the collector did not accept them within the timeout
    */
   @Override
   public void ended(RunReport report) throws IOException, InterruptedException {
-    collector.send(RunMetrics.of(report, attributes, delta));
+    // Pushes go on after the load has ended, and receivers need the final points to be the latest.
+    Duration time = Collections.max(List.of(report.elapsed(), lastAttempt.plusSeconds(1)));
+    MetricSet metrics = newPush(report.info(), time);
+    RunMetrics.write(report, metrics);
+    collector.send(metrics.toList(RunMetrics.resource(report.info(), attributes)));
+  }
+
+  private MetricSet newPush(RunInfo run, Duration time) {
+    MetricSet metrics = new MetricSet(run, time, accepted, delta);
+    // A default threshold is listed only while it fails, but a receiver keeps its last state.
+    pushedThresholds.forEach(expression -> CommonMetrics.clearThreshold(expression, metrics));
+    return metrics;
   }
 
   /** Configures a sink. Later calls override earlier ones. Not thread-safe. */
   @Experimental
   public static final class Builder {
-    /** The leader waits 60 s for a sink. */
-    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(50);
+    /** The leader waits 60 s for a sink, which may first have to finish an earlier push. */
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(45);
 
     private static final Pattern HEADER_NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
     private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~]*");
@@ -161,8 +229,8 @@ public final class OtlpSink implements ResultSink {
     }
 
     /**
-     * Sets how long the export may take, including retries; 10 s by default. Zero, and anything
-     * above 50 s, means 50 s.
+     * Sets how long a push may take, including retries; 10 s by default. Zero, and anything above
+     * 45 s, means 45 s. Only the final push gets more than 10 s.
      *
      * @throws IllegalArgumentException if it is negative
      */
@@ -180,13 +248,16 @@ public final class OtlpSink implements ResultSink {
       return this;
     }
 
-    /** Sets whether sums and histograms are marked as deltas; by default they are cumulative. */
+    /**
+     * Sets whether sums and histograms hold only what is new since the last push that the collector
+     * accepted; by default they are cumulative.
+     */
     public Builder delta(boolean value) {
       delta = value;
       return this;
     }
 
-    /** Creates the sink. */
+    /** Creates a sink for one run. */
     public OtlpSink build() {
       return new OtlpSink(this);
     }

@@ -1,42 +1,45 @@
 package io.orcastrike.otlp;
 
-import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
-import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.resources.ResourceBuilder;
 import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
-/** Turns a report into the {@link CommonMetrics}, and those that only OpenTelemetry receives. */
+/** Turns a run into the {@link CommonMetrics}, and those that only OpenTelemetry receives. */
 final class RunMetrics {
   private final MetricSet metrics;
 
-  private RunMetrics(RunReport report) {
-    this.metrics = new MetricSet(report);
+  private RunMetrics(MetricSet metrics) {
+    this.metrics = metrics;
   }
 
-  /** Returns the metrics. The attributes are added to the resource, and override the run's own. */
-  static List<MetricData> of(RunReport report, Map<String, String> attributes, boolean delta) {
-    RunMetrics run = new RunMetrics(report);
-    CommonMetrics.write(report, run.metrics);
-    run.metrics.gauge("elapsed", "s", Map.of(), (double) report.elapsed().toNanos() / 1e9);
+  /** Writes the metrics of a run so far. */
+  static void write(Progress progress, MetricSet metrics) {
+    CommonMetrics.write(progress, metrics);
+    new RunMetrics(metrics).elapsed(progress.elapsed());
+  }
+
+  /** Writes the metrics of a run that has ended. */
+  static void write(RunReport report, MetricSet metrics) {
+    CommonMetrics.write(report, metrics);
+    RunMetrics run = new RunMetrics(metrics);
+    run.elapsed(report.elapsed());
     report.targetSeries().forEach(run::target);
     report.findings().forEach(run::finding);
-    return run.metrics.toList(
-        resource(report.info(), attributes),
-        delta ? AggregationTemporality.DELTA : AggregationTemporality.CUMULATIVE);
   }
 
-  private static Resource resource(RunInfo info, Map<String, String> attributes) {
+  /** Returns the run's resource. The attributes are added to it, and override the run's own. */
+  static Resource resource(RunInfo info, Map<String, String> attributes) {
     ResourceBuilder resource =
         Resource.getDefault().toBuilder()
             .put("service.name", info.plan())
@@ -51,6 +54,10 @@ final class RunMetrics {
   private static String tagKey(String name) {
     String key = "orca.tag." + URLEncoder.encode(name, StandardCharsets.UTF_8);
     return key.substring(0, Math.min(key.length(), 255));
+  }
+
+  private void elapsed(Duration elapsed) {
+    metrics.gauge("elapsed", "s", Map.of(), (double) elapsed.toNanos() / 1e9);
   }
 
   private void target(TargetSeries series) {

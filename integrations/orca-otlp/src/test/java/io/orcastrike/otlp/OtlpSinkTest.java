@@ -55,7 +55,7 @@ class OtlpSinkTest extends ResultSinkContract {
 
   @Override
   protected ResultSink sink() {
-    return OtlpSink.to(collector.url()).timeout(Duration.ofSeconds(50)).build();
+    return OtlpSink.to(collector.url()).timeout(Duration.ofSeconds(45)).build();
   }
 
   @Override
@@ -99,12 +99,12 @@ class OtlpSinkTest extends ResultSinkContract {
 
     Request request = export(RunReportData.toBuilder(report));
 
-    assertThat(request.values("orca.iterations", Map.of())).containsExactly(7.0);
-    assertThat(request.values("orca.requests", Map.of())).containsExactly(19.0);
+    assertThat(request.values("orca.iterations", Map.of())).containsExactly(7.0, 0.0);
+    assertThat(request.values("orca.requests", Map.of())).containsExactly(19.0, 0.0);
     assertThat(request.values("orca.steps", Map.of("kind", "request")))
-        .containsExactlyInAnyOrder(2.0, 10.0, 7.0);
-    assertThat(request.values("orca.steps", Map.of("kind", "group"))).containsExactly(5.0);
-    assertThat(request.values("orca.steps", Map.of("parent", "pay"))).containsExactly(10.0);
+        .containsExactlyInAnyOrder(2.0, 10.0, 7.0, 0.0, 0.0, 0.0);
+    assertThat(request.values("orca.steps", Map.of("kind", "group"))).containsExactly(5.0, 0.0);
+    assertThat(request.values("orca.steps", Map.of("parent", "pay"))).containsExactly(10.0, 0.0);
     assertThat(request.histograms("orca.requests.duration")).hasSize(1);
     assertThat(request.histograms("orca.steps.duration"))
         .extracting(point -> Request.map(point.getAttributesList()))
@@ -113,7 +113,7 @@ class OtlpSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void exportsOnceWithTheTimesOfTheRun() throws Exception {
+  void exportsShortRunOnceWithItsTimes() throws Exception {
     try (ResultSink sink = sink()) {
       sink.started(REPORT.info());
       sink.progressed(SampleReports.progress(REPORT, 1));
@@ -147,7 +147,16 @@ class OtlpSinkTest extends ResultSinkContract {
     assertThat(request.histograms(name)).hasSize(1);
     ExponentialHistogramDataPoint point = request.histograms(name).getFirst();
     assertThat(Request.map(point.getAttributesList()))
-        .isEqualTo(Map.of("plan", "shop", "scenario", "buy", "outcome", "succeeded"));
+        .isEqualTo(
+            Map.of(
+                "plan",
+                "shop",
+                "run.id",
+                REPORT.info().runId(),
+                "scenario",
+                "buy",
+                "outcome",
+                "succeeded"));
     assertThat(point.getCount()).isEqualTo(count);
     assertThat(point.getSum())
         .isCloseTo((double) LongStream.of(micros).sum() / 1e6, withinPercentage(0.1));

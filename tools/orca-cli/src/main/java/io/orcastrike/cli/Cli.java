@@ -11,6 +11,7 @@ import io.orcastrike.cli.command.DroneCommand;
 import io.orcastrike.cli.command.DronesCommand;
 import io.orcastrike.cli.command.EsCommand;
 import io.orcastrike.cli.command.FindCommand;
+import io.orcastrike.cli.command.GrafanaCommand;
 import io.orcastrike.cli.command.ImportCommand;
 import io.orcastrike.cli.command.KeysCommand;
 import io.orcastrike.cli.command.KibanaCommand;
@@ -139,6 +140,7 @@ final class Cli {
     commands.put("doctor", () -> new DoctorCommand(console));
     commands.put("acl", () -> new AclCommand(console));
     commands.put("keys", () -> new KeysCommand(console));
+    commands.put("grafana", () -> new GrafanaCommand(console));
     commands.put(
         "es", () -> new CommandLine(new EsCommand()).addSubcommand(new EsCommand.Setup(console)));
     commands.put(

@@ -32,6 +32,9 @@ public final class CommonMetrics {
   public static void write(Progress progress, MetricWriter out) {
     CommonMetrics metrics = new CommonMetrics(out);
     metrics.totals(progress.totals());
+    if (!progress.recent().isEmpty()) {
+      out.gauge("users", Map.of(), (double) progress.recent().getLast().users());
+    }
     progress.thresholds().forEach(metrics::threshold);
     progress.measured().children().forEach(metrics::scenario);
     progress.checks().forEach(metrics::check);
@@ -44,6 +47,7 @@ public final class CommonMetrics {
     CommonMetrics metrics = new CommonMetrics(out);
     metrics.outcome(report);
     metrics.totals(report.totals());
+    out.gauge("users", Map.of(), 0);
     report.thresholds().forEach(metrics::threshold);
     report.measured().children().forEach(metrics::scenario);
     report.checks().forEach(metrics::check);
@@ -88,6 +92,13 @@ public final class CommonMetrics {
     }
   }
 
+  /** Writes that a threshold is in none of the states, as a default that is no longer breached. */
+  public static void clearThreshold(String expression, MetricWriter out) {
+    for (ThresholdResult.State state : ThresholdResult.State.values()) {
+      out.gauge("threshold.state", Map.of("threshold", expression, "state", word(state)), 0);
+    }
+  }
+
   private void scenario(Stats scenario) {
     Map<String, String> its = Map.of("scenario", scenario.name());
     figures("request", its, scenario);
@@ -115,13 +126,14 @@ public final class CommonMetrics {
   private void figures(String unit, Map<String, String> its, Stats node) {
     outcome(unit, with(its, "outcome", "succeeded"), node.succeeded(), node.times());
     outcome(unit, with(its, "outcome", "failed"), node.failed(), node.failureTimes());
-    outcome(unit, with(its, "outcome", "interrupted"), node.interrupted(), Distribution.EMPTY);
+    if (node.interrupted() > 0) {
+      outcome(unit, with(its, "outcome", "interrupted"), node.interrupted(), Distribution.EMPTY);
+    }
   }
 
+  /** Writes a count of 0 too, since {@code rate()} misses the first failures of a new series. */
   private void outcome(String unit, Map<String, String> its, long count, Distribution micros) {
-    if (count > 0) {
-      out.count(unit + "s", "{" + unit + "}", its, count);
-    }
+    out.count(unit + "s", "{" + unit + "}", its, count);
     if (!micros.isEmpty()) {
       out.times(unit + "s.duration", its, micros);
     }

@@ -28,6 +28,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.otlp.OtlpSink;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.ProgressLog;
@@ -36,7 +37,6 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
@@ -214,14 +214,14 @@ public final class FindCommand implements Callable<Integer> {
     private final CapacityFinder finder;
     private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
-    private final Optional<ResultSink> otlp;
+    private final Optional<OtlpSink.Builder> otlp;
 
     Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard)
         throws CliException {
       this.finder = finder;
       this.inline = inline;
       this.guard = guard;
-      this.otlp = output.otlp.sink(console, output.sinks);
+      this.otlp = output.otlp.builder(console, output.sinks);
     }
 
     @Override
@@ -233,7 +233,7 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public void starting(Orca.Builder run) {
       inline.ifPresent(jar -> run.sink(new BundleSaver(jar, finder::trialFolder)));
-      otlp.ifPresent(run::sink);
+      otlp.ifPresent(builder -> run.sink(builder.build()));
       try {
         output.sinks.sinks(console, finder::trialFolder).forEach(run::sink);
       } catch (CliException e) {

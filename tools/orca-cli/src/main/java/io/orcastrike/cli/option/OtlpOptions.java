@@ -3,7 +3,6 @@ package io.orcastrike.cli.option;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.otlp.OtlpSink;
-import io.orcastrike.spi.ResultSink;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,22 +17,23 @@ public final class OtlpOptions {
       paramLabel = "URL",
       converter = UrlConverter.class,
       description =
-          "Export the run's metrics to an OpenTelemetry collector, e.g. http://localhost:4318."
-              + " The OTEL_ variables apply too.")
+          "Push the run's metrics every 10 s to an OpenTelemetry collector, e.g."
+              + " http://localhost:4318. The OTEL_ variables apply too.")
   @Nullable String url;
 
   /**
-   * Returns the sink, if the option or the variables ask for one. It may serve many runs. Without
-   * the option, unusable variables only cost a warning: they may be meant for another program.
+   * Returns a builder of sinks, if the option or the variables ask for an export. Without the
+   * option, unusable variables only cost a warning: they may be meant for another program.
    */
-  public Optional<ResultSink> sink(Console console, SinkOptions target) throws CliException {
+  public Optional<OtlpSink.Builder> builder(Console console, SinkOptions target)
+      throws CliException {
     Map<String, String> variables = console.environment();
     try {
       Optional<OtlpSink.Builder> builder =
           url == null
               ? OtlpSink.fromEnvironment(variables)
               : Optional.of(OtlpSink.to(url).environment(variables));
-      return builder.map(sink -> build(sink, target));
+      return builder.map(sink -> describe(sink, target));
     } catch (IllegalArgumentException e) {
       if (url != null) {
         throw LoadOptions.slip("--otlp: " + e.getMessage(), "correct the variable, or unset it");
@@ -43,7 +43,7 @@ public final class OtlpOptions {
     }
   }
 
-  private static OtlpSink build(OtlpSink.Builder sink, SinkOptions target) {
+  private static OtlpSink.Builder describe(OtlpSink.Builder sink, SinkOptions target) {
     Map.of(
             "service.name", target.service,
             "service.version", target.serviceVersion,
@@ -54,7 +54,7 @@ public final class OtlpOptions {
                 sink.attribute(name, value);
               }
             });
-    return sink.build();
+    return sink;
   }
 
   /** Rejects a URL with a password before anything can print it. */

@@ -72,11 +72,17 @@ class OtlpOptionsTest {
   }
 
   @Test
+  void printsDashboardForPushedMetrics() {
+    assertThat(console.run("grafana")).isZero();
+    assertThat(console.out()).startsWith("{").contains("orca_requests_total").endsWith("}\n");
+  }
+
+  @Test
   void warnsOfUnsupportedProtocol() throws Exception {
     console
         .with("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4317")
         .with("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc");
-    assertThat(new OtlpOptions().sink(console.console(), new SinkOptions())).isEmpty();
+    assertThat(new OtlpOptions().builder(console.console(), new SinkOptions())).isEmpty();
     assertThat(console.err()).contains("warning:", "grpc is not supported; use http/protobuf");
   }
 
@@ -85,7 +91,7 @@ class OtlpOptionsTest {
     OtlpOptions options = new OtlpOptions();
     options.url = "http://127.0.0.1:4318";
     console.with("OTEL_EXPORTER_OTLP_TIMEOUT", "soon");
-    assertThatThrownBy(() -> options.sink(console.console(), new SinkOptions()))
+    assertThatThrownBy(() -> options.builder(console.console(), new SinkOptions()))
         .isInstanceOf(CliException.class)
         .hasMessageContaining("OTEL_EXPORTER_OTLP_TIMEOUT");
   }
