@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** Puts a secret of its own into every place it can. The parameter "fail" names a method to fail. */
+/**
+ * Puts a secret of its own into every place it can. The parameter "fail" names a method to fail.
+ */
 public class Planted implements LoadTest {
   private final Ledger orders = Ledger.named("orders");
   private final Ledger mails = Ledger.named("mails");
@@ -30,8 +32,17 @@ public class Planted implements LoadTest {
         .threshold(Metric.counter("counter ***").above(0))
         .threshold(Metric.counter(fails("threshold") ? secret("counter") : "of drone ***").above(0))
         .verify(orders, Duration.ZERO, (run, found) -> found.accept(secret("id")))
-        .verify(mails, Duration.ZERO, (run, found) -> { throw exception("reader"); })
-        .finalCheck("stock", run -> { throw new AssertionError(secret("assertion")); })
+        .verify(
+            mails,
+            Duration.ZERO,
+            (run, found) -> {
+              throw exception("reader");
+            })
+        .finalCheck(
+            "stock",
+            run -> {
+              throw new AssertionError(secret("assertion"));
+            })
         .finalCheck("journal", run -> keepJournal())
         .build();
   }
@@ -48,41 +59,62 @@ public class Planted implements LoadTest {
     String url = parameters.text("url");
     failIf("prepare");
     http = Http.to(url).header("X-Key", secret("header")).sharedConnections(2).open(drone);
-    proxied = Http.to(url).proxy(url.replace("//", "//ann:" + encoded("proxy").replace("+", "%20") + "@")).sharedConnections(2).open(drone);
+    proxied =
+        Http.to(url)
+            .proxy(url.replace("//", "//ann:" + encoded("proxy").replace("+", "%20") + "@"))
+            .sharedConnections(2)
+            .open(drone);
     sockets = WebSockets.builder().open(drone);
-    drone.closeAtEnd(() -> { throw exception("cleanup"); });
+    drone.closeAtEnd(
+        () -> {
+          throw exception("cleanup");
+        });
     drone.result(secret("result"), secret("result"));
   }
 
   private void iterate(Iteration it) throws Exception {
     HttpUser user = http.user(it);
     it.step("step " + secret("step"), () -> it.check("check " + secret("check"), false));
-    it.step("x".repeat(185) + secret("clipped"), () -> it.forClient().trace(secret("trace")));
+    it.step("x".repeat(185) + secret("clipped"), () -> {});
     it.recordPhase("timed", secret("phase"), Duration.ofMillis(1));
     it.count("counter " + secret("counter"), 1);
     it.record("value " + secret("distribution"), 1);
     drone.count("of drone " + secret("background"), 1);
     it.write(orders, id -> user.get("/orders?api_key=" + encoded("query")));
-    it.userState("state", () -> (AutoCloseable) () -> { throw exception("state"); });
+    it.userState(
+        "state",
+        () ->
+            (AutoCloseable)
+                () -> {
+                  throw exception("state");
+                });
 
     ignoreFailure(() -> user.get("/keys/" + encoded("path").replace("%2F", "%2f")));
     ignoreFailure(() -> user.request().bearer(secret("bearer")).get("/denied"));
     ignoreFailure(() -> user.request().basicAuth("ann", secret("basic")).get("/denied"));
     ignoreFailure(() -> user.request().form("password", secret("form")).post("/denied"));
     ignoreFailure(() -> proxied.user(it).get("/denied"));
-    ignoreFailure(() -> user.request().body(encoded("resource").getBytes(UTF_8), "text/plain").withResources().post("/page"));
+    ignoreFailure(
+        () ->
+            user.request()
+                .body(encoded("resource").getBytes(UTF_8), "text/plain")
+                .withResources()
+                .post("/page"));
     ignoreFailure(
         () ->
             user.request()
                 .json("{\"key\":\"%s\"}".formatted("x".repeat(45) + secret("json")))
                 .require(HttpCheck.json("/key", secret("expected")))
                 .post("/orders"));
-    AccessToken token = http.oauth(parameters.text("url") + "/token", "ann", secret("oauth")).token();
+    AccessToken token =
+        http.oauth(parameters.text("url") + "/token", "ann", secret("oauth")).token();
     ignoreFailure(() -> user.step("log in").bearer(token).get("/denied"));
     ignoreFailure(
         () ->
             Stomp.connect(
-                sockets.open(user, "/stomp?key=" + encoded("socket")), "passcode", secret("stomp")));
+                sockets.open(user, "/stomp?key=" + encoded("socket")),
+                "passcode",
+                secret("stomp")));
     throw exception("iteration");
   }
 

@@ -398,7 +398,7 @@ public record DebugRun(
           new IterationEvent.Count(mask.apply(count.name()), count.amount());
       case IterationEvent.Value value ->
           new IterationEvent.Value(mask.apply(value.name()), value.value(), value.isShare());
-      case IterationEvent.Trace trace -> new IterationEvent.Trace(mask.apply(trace.id()));
+      case IterationEvent.Trace trace -> trace;
       case IterationEvent.Connection connection ->
           new IterationEvent.Connection(
               mask.apply(connection.protocol()),

@@ -130,8 +130,11 @@ record EarlierIteration(RunReport run, String workload, long number) {
   private Optional<ErrorGroup.Example> recorded() {
     return Stream.concat(
             run.errors().stream().flatMap(group -> group.examples().stream()),
-            run.slowest().stream()
-                .map(slow -> new ErrorGroup.Example(slow.workload(), slow.number(), slow.user())))
+            Stream.concat(run.slowest().stream(), run.slowestTraced().stream())
+                .map(
+                    slow ->
+                        new ErrorGroup.Example(
+                            slow.workload(), slow.number(), slow.user(), slow.trace())))
         .filter(each -> each.workload().equals(workload) && each.number() == number)
         .findFirst();
   }

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
+import io.orcastrike.core.internal.text.TraceLinks;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
@@ -138,6 +139,7 @@ public final class Orca {
     Clock clock = Clock.system();
     JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
     String note = "";
+    String traceUrl = "";
     double scale = 1;
     double pauseScale = 1;
     int drones = 1;
@@ -319,6 +321,20 @@ public final class Orca {
     }
 
     /**
+     * Makes the trace ids in the report links to a tracing system.
+     *
+     * @param template an http or https URL with {@code {traceId}} in place of the id, such as
+     *     {@code http://localhost:16686/trace/{traceId}}
+     * @throws IllegalArgumentException if it is no such URL, or has a user name or password
+     */
+    @Experimental
+    public Builder traceUrl(String template) {
+      TraceLinks.check(template);
+      traceUrl = template;
+      return this;
+    }
+
+    /**
      * Sets the tolerated drone delay. Timings are accepted as measured if the 99th percentile of
      * the delays is within this limit. A limit above one second also ignores iterations that a
      * drone dropped for being late. The default, zero, takes all drone delay into account.
@@ -431,6 +447,7 @@ public final class Orca {
               new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
           .tags(tags)
           .note(note)
+          .traceUrl(traceUrl)
           .maxLag(maxLag)
           .losses(losses)
           .min(drones)

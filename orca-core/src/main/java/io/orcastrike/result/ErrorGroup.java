@@ -30,7 +30,7 @@ public interface ErrorGroup {
   /** Returns the beginning of one response, its status line first; empty: none is known. */
   String response();
 
-  /** Returns up to three iterations that had this error, lowest number first. */
+  /** Returns up to three iterations that had this error: traced ones first, then by number. */
   List<Example> examples();
 
   /** The maximum number of examples in a group. */
@@ -44,12 +44,14 @@ public interface ErrorGroup {
    * @param workload the workload's name
    * @param number of the iteration in its workload
    * @param user that ran it
+   * @param trace its trace id; empty if it was not traced
    */
-  record Example(String workload, long number, long user) {
+  record Example(String workload, long number, long user, String trace) {
 
-    /** The lowest number first. */
+    /** Traced iterations first, and then the lowest number. */
     public static final Comparator<Example> ORDER =
-        Comparator.comparingLong(Example::number)
+        Comparator.comparing((Example example) -> example.trace.isEmpty())
+            .thenComparingLong(Example::number)
             .thenComparing(Example::workload)
             .thenComparingLong(Example::user);
 

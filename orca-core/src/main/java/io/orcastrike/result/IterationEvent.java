@@ -35,7 +35,7 @@ public sealed interface IterationEvent {
   @Experimental
   record Exchange(Supplier<String> text) implements IterationEvent {}
 
-  /** A trace id was set. */
+  /** The iteration was chosen for tracing, and its calls send this trace id. */
   @Experimental
   record Trace(String id) implements IterationEvent {}
 

@@ -1,9 +1,11 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The description of a run, available when its load starts.
@@ -55,6 +57,10 @@ public interface RunInfo {
 
   /** Returns free text, as given. */
   String note();
+
+  /** Returns the URL of a trace, with {@code {traceId}} in place of its id, if one was given. */
+  @Experimental
+  Optional<String> traceUrl();
 
   /** Returns the limit up to which drone delays are ignored. */
   Duration maxLag();

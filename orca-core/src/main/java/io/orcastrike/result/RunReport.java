@@ -73,6 +73,13 @@ public interface RunReport {
   @Experimental
   List<SlowIteration> slowest();
 
+  /**
+   * Returns the slowest traced iterations of each scenario, slowest first, excluding warm-up. Those
+   * with errors are among the examples of the errors.
+   */
+  @Experimental
+  List<SlowIteration> slowestTraced();
+
   /** Returns the checks, in the order of the plan's scenarios and then of their names. */
   List<CheckResult> checks();
 

@@ -36,7 +36,7 @@ public interface SlowIteration {
   /** Returns how it ended. */
   IterationOutcome outcome();
 
-  /** Returns the trace id set outside of steps; empty if none. */
+  /** Returns the trace id of its calls; empty if it was not traced. */
   String trace();
 
   /** Returns the steps in start order; only the longest if there are too many. */
@@ -79,9 +79,6 @@ public interface SlowIteration {
 
     /** Returns the time from its start to its end. */
     long tookMicros();
-
-    /** Returns the trace id; empty if none. */
-    String trace();
   }
 
   /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */

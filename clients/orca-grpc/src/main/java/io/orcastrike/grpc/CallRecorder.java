@@ -30,7 +30,6 @@ final class CallRecorder {
   final AtomicLong sentBytes = new AtomicLong();
 
   final AtomicLong receivedBytes = new AtomicLong();
-  private @Nullable String trace;
   private long begin;
   private long firstArrival;
   private long lastArrival;
@@ -47,7 +46,7 @@ final class CallRecorder {
   }
 
   void started(Metadata headers, GrpcClient.Connection connection) {
-    trace = settings.addTo(headers);
+    settings.addTo(headers, iteration);
     built.sent();
     connection.started(iteration);
     begin = System.nanoTime();
@@ -132,9 +131,6 @@ final class CallRecorder {
   }
 
   private void describe(Status status) {
-    if (trace != null) {
-      iteration.forClient().trace(trace);
-    }
     iteration
         .forClient()
         .exchange(

@@ -7,11 +7,10 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,23 +72,11 @@ record CallSettings(
     return new CallFailure(status, method.getFullMethodName(), target, origin);
   }
 
-  /** Adds the headers to those of a call, and returns its trace id, if any. */
-  @Nullable String addTo(Metadata sent) {
+  /** Adds the headers to those of an iteration's call. */
+  void addTo(Metadata sent, Iteration iteration) {
     sent.merge(headers);
-    if (!traced) {
-      return null;
+    if (traced && !sent.containsKey(TRACEPARENT)) {
+      iteration.forClient().traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
     }
-    String own = sent.get(TRACEPARENT);
-    if (own != null) {
-      String[] fields = own.split("-", -1);
-      return fields.length > 1 ? fields[1] : null;
-    }
-    String id = randomHex() + randomHex();
-    sent.put(TRACEPARENT, "00-" + id + "-" + randomHex() + "-01");
-    return id;
-  }
-
-  private static String randomHex() {
-    return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
   }
 }

@@ -103,8 +103,11 @@ public final class GrpcBuilder {
   }
 
   /**
-   * Sends a W3C {@code traceparent} with a new, sampled trace id on each call, and reports the id
-   * to the iteration. If you set that header yourself, it is sent and its id is reported.
+   * Asks the target to trace a few iterations, whose trace ids the report then lists. In each half
+   * second, a drone chooses one iteration of each scenario: the first to make its first call with a
+   * traced client. All such calls of that iteration send a W3C {@code traceparent} header with the
+   * same trace id, and other iterations send none. If you set that header yourself, it is sent
+   * unchanged.
    */
   public GrpcBuilder traced() {
     traced = true;

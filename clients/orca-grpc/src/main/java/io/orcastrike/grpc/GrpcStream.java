@@ -101,10 +101,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   GrpcStream<Q, R> open(@Nullable Q onlyRequest)
       throws IOException, InterruptedException, TimeoutException {
     Metadata headers = new Metadata();
-    String trace = settings.addTo(headers);
-    if (trace != null) {
-      state.iteration().forClient().trace(trace);
-    }
+    settings.addTo(headers, state.iteration());
     state.onClose(this::cancel);
     state.iteration().forClient().onEnd(this::awaitStatusUnlessKept);
     connection.started(state.iteration());

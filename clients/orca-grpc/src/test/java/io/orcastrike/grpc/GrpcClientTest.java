@@ -348,13 +348,22 @@ class GrpcClientTest {
   }
 
   @Test
+  void leavesOwnTraceparentUnchanged() {
+    call(channel(builder().traced()).header("traceparent", "mine"), "a OK");
+
+    assertThat(requireNonNull(server.headers.peek()).getAll(key("traceparent")))
+        .containsExactly("mine");
+    assertThat(it.trace()).isEmpty();
+  }
+
+  @Test
   void sendsHeadersAndTraceId() {
     call(channel(builder().header("a", "1").header("b", "2").traced()).header("b", "3"), "a OK");
     Metadata sent = requireNonNull(server.headers.peek());
     assertThat(sent.getAll(key("a"))).containsExactly("1");
     assertThat(sent.getAll(key("b"))).containsExactly("3");
     assertThat(sent.get(key("traceparent")))
-        .matches("00-" + it.traces().getFirst() + "-[0-9a-f]{16}-01");
+        .matches("00-" + it.trace().orElseThrow() + "-[0-9a-f]{16}-01");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> builder().header("a", "secret\n"))
         .withMessageNotContaining("secret");

@@ -4,7 +4,6 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.http.HttpSettings.Owner;
-import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.json.ObjectMapping;
@@ -71,7 +70,7 @@ public final class HttpBuilder {
   private boolean http2;
   private boolean gzip = true;
   private boolean parts = true;
-  private Tracing tracing = Tracing.NONE;
+  private boolean traced;
 
   HttpBuilder(String url) {
     this.url = url;
@@ -310,22 +309,14 @@ public final class HttpBuilder {
   }
 
   /**
-   * Sends {@code traceparent}, asking the target to keep each trace; as {@link #traced(boolean)}.
+   * Asks the target to trace a few iterations, whose trace ids the report then lists. In each half
+   * second, a drone chooses one iteration of each scenario: the first to make its first call with a
+   * traced client. All such calls of that iteration send a W3C {@code traceparent} header with the
+   * same trace id, and other iterations send none. If you set that header yourself, it is sent
+   * unchanged.
    */
   public HttpBuilder traced() {
-    return traced(true);
-  }
-
-  /**
-   * Sends a W3C {@code traceparent} header with a new trace id on each call, and reports the id to
-   * the iteration. You can then find errors and the slowest iterations in the target's traces. If
-   * you set the header yourself, your value is sent and its id is reported.
-   *
-   * @param sampled whether the target is asked to keep each trace, which adds overhead; otherwise
-   *     the target decides
-   */
-  public HttpBuilder traced(boolean sampled) {
-    tracing = sampled ? Tracing.SAMPLED : Tracing.UNSAMPLED;
+    traced = true;
     return this;
   }
 
@@ -531,7 +522,7 @@ public final class HttpBuilder {
         .maxBody(maxBody)
         .json(json == null ? new BuiltInCodec() : json)
         .parts(parts)
-        .tracing(tracing)
+        .traced(traced)
         .build();
   }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * @param maxBody the most bytes of a body that are kept
  * @param json converts objects to JSON and back
  * @param parts whether the phases of steps are recorded
- * @param tracing whether calls send a trace header
+ * @param traced whether the calls of traced iterations send a trace header
  */
 @RecordBuilder
 record HttpSettings(
@@ -45,7 +45,7 @@ record HttpSettings(
     long maxBody,
     JsonCodec json,
     boolean parts,
-    Tracing tracing) {
+    boolean traced) {
 
   private static final int MAX_REDIRECTS = 100;
 
@@ -73,12 +73,5 @@ record HttpSettings(
     return allowed.isEmpty()
         || other.equals(origin)
         || allowed.stream().anyMatch(each -> other.equals(each) || other.isUpgradeOf(each));
-  }
-
-  /** Whether calls send a trace header, and whether the trace is sampled. */
-  enum Tracing {
-    NONE,
-    SAMPLED,
-    UNSAMPLED
   }
 }

@@ -11,6 +11,7 @@ import io.orcastrike.api.client.RequestDetails;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -135,7 +136,9 @@ final class NoIteration implements Iteration, ClientIteration {
   public void responded(String status, long sentBytes, long receivedBytes) {}
 
   @Override
-  public void trace(String id) {}
+  public Optional<String> traceparent() {
+    return Optional.empty();
+  }
 
   @Override
   public void describe(Supplier<RequestDetails> details) {}

@@ -2,14 +2,12 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.Traffic;
-import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.encoding.ContentDecoder;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.encoding.RequestHead;
-import io.orcastrike.http.internal.encoding.Traceparent;
 import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.PhaseTimings;
@@ -38,8 +36,8 @@ final class RedirectingExchange {
   private final StepTimings parts = new StepTimings();
   private final long begin = System.nanoTime();
 
-  /** The trace header to add; null if tracing is off or the test sets its own. */
-  private @Nullable Traceparent trace;
+  /** The trace header to add; null if the call is not traced or the test sets its own. */
+  private @Nullable String trace;
 
   RedirectingExchange(HttpCall call, Route route, String target) {
     this.call = call;
@@ -143,18 +141,10 @@ final class RedirectingExchange {
   }
 
   private void beginTrace() {
-    if (settings.tracing() == Tracing.NONE) {
-      return;
-    }
-    String written = DefaultHeaders.first(call.headers(), Traceparent.NAME);
-    if (written == null) {
-      written = defaults.first(Traceparent.NAME);
-    }
-    if (written == null) {
-      trace = Traceparent.fresh(settings.tracing() == Tracing.SAMPLED);
-      iteration.trace(trace.id());
-    } else {
-      iteration.trace(Traceparent.of(written).id());
+    if (settings.traced()
+        && !DefaultHeaders.isAmong(call.headers(), "traceparent")
+        && !defaults.has("traceparent")) {
+      trace = iteration.traceparent().orElse(null);
     }
   }
 

@@ -29,7 +29,7 @@ class TracedTest {
   }
 
   @Test
-  void startsNewTracePerCallAndRecordsItsId() throws Exception {
+  void sendsTraceIdOfIterationWithEachCall() throws Exception {
     try (Http http = http().traced().open()) {
       http.user(it).get("/a");
       http.user(it).step("b").form("x", 1).post("/b");
@@ -38,18 +38,8 @@ class TracedTest {
     List<String> sent = sent();
     assertThat(sent)
         .hasSize(2)
-        .allMatch(value -> value.matches("00-[0-9a-f]{32}-[0-9a-f]{16}-01"))
+        .allMatch(value -> value.matches("00-" + it.trace().orElseThrow() + "-[0-9a-f]{16}-01"))
         .doesNotHaveDuplicates();
-    assertThat(it.traces()).isEqualTo(sent.stream().map(value -> value.split("-")[1]).toList());
-  }
-
-  @Test
-  void marksTracesAsSampledByDefault() throws Exception {
-    try (Http http = http().traced(false).open()) {
-      http.user(it).get("/");
-    }
-
-    assertThat(sent().get(0)).endsWith("-00");
   }
 
   @Test
@@ -62,7 +52,7 @@ class TracedTest {
     }
 
     assertThat(sent()).containsExactly(GIVEN, "mine");
-    assertThat(it.traces()).containsExactly("4bf92f3577b34da6a3ce929d0e0e4736", "mine");
+    assertThat(it.trace()).isEmpty();
   }
 
   @Test
@@ -79,7 +69,7 @@ class TracedTest {
 
     assertThat(sent()).hasSize(2);
     assertThat(sent().get(0)).isEqualTo(sent().get(1));
-    assertThat(it.traces()).hasSize(1);
+    assertThat(sent().get(0)).contains(it.trace().orElseThrow());
   }
 
   @Test
@@ -89,7 +79,7 @@ class TracedTest {
     }
 
     assertThat(sent()).containsOnlyNulls();
-    assertThat(it.traces()).isEmpty();
+    assertThat(it.trace()).isEmpty();
   }
 
   private HttpBuilder http() {

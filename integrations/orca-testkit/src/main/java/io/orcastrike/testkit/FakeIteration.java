@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -112,9 +113,9 @@ public final class FakeIteration implements Iteration, AutoCloseable {
         .toList();
   }
 
-  /** Returns the reported trace ids, in order. */
-  public List<String> traces() {
-    return all(IterationEvent.Trace.class).map(IterationEvent.Trace::id).toList();
+  /** Returns the trace id, once a client has asked for it. A fake iteration is always traced. */
+  public Optional<String> trace() {
+    return all(IterationEvent.Trace.class).map(IterationEvent.Trace::id).findFirst();
   }
 
   /** Returns the pauses, in order. */

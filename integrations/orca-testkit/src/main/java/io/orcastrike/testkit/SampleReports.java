@@ -326,10 +326,7 @@ public final class SampleReports {
           .tookMicros(9_990 + scenario)
           .outcome(IterationOutcome.SUCCEEDED)
           .trace(clipped())
-          .steps(
-              List.of(
-                  new SlowStepData(
-                      clipped(), false, IterationOutcome.FAILED, 100, 7_000, clipped())))
+          .steps(List.of(new SlowStepData(clipped(), false, IterationOutcome.FAILED, 100, 7_000)))
           .build();
     }
 

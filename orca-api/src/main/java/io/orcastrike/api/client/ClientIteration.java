@@ -3,6 +3,7 @@ package io.orcastrike.api.client;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -111,13 +112,14 @@ public interface ClientIteration {
   void responded(String status, long sentBytes, long receivedBytes);
 
   /**
-   * Sets the trace id that the system under test uses for the current work. The id is attached to
-   * the current step, or else to the iteration. Reports show it with errors and the slowest
-   * iterations, so you can look up their traces. The last id wins, and an empty id clears it.
+   * Returns the value of the W3C {@code traceparent} header for one call, or empty if the iteration
+   * is not traced. All values of an iteration have the same trace id, and ask the target to record
+   * the trace. Reports list that id, so call this only for a call that will send the header.
    *
-   * @param id at most 200 characters of it are kept
+   * <p>The first call decides for the whole iteration. In each half second of the run, a drone
+   * traces the first iteration of each scenario that asks.
    */
-  void trace(String id);
+  Optional<String> traceparent();
 
   /**
    * Logs a request and its response for debugging. {@code orca check --once -v} shows the text, and

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The implementation of {@link RunInfo}. */
 @RecordBuilder
@@ -25,6 +26,7 @@ public record RunInfoData(
     Map<String, String> parameters,
     Map<String, String> tags,
     String note,
+    Optional<String> traceUrl,
     Duration maxLag,
     List<String> drones,
     String orcaVersion,

@@ -50,6 +50,7 @@ public record RunReportData(
     List<LedgerResult> ledgers,
     List<ErrorGroup> errors,
     List<SlowIteration> slowest,
+    List<SlowIteration> slowestTraced,
     List<CheckResult> checks,
     List<ConnectionResult> connections,
     Map<String, Long> counters,
@@ -76,6 +77,7 @@ public record RunReportData(
     ledgers = List.copyOf(ledgers);
     errors = List.copyOf(errors);
     slowest = List.copyOf(slowest);
+    slowestTraced = List.copyOf(slowestTraced);
     checks = List.copyOf(checks);
     connections = List.copyOf(connections);
     counters = inOrder(counters);

@@ -5,17 +5,11 @@ import io.orcastrike.result.SlowIteration;
 
 /** The implementation of {@link SlowIteration.Step}. */
 public record SlowStepData(
-    String name,
-    boolean phase,
-    IterationOutcome outcome,
-    long beganMicros,
-    long tookMicros,
-    String trace)
+    String name, boolean phase, IterationOutcome outcome, long beganMicros, long tookMicros)
     implements SlowIteration.Step {
   /** Validates the values, which may come from the network. */
   public SlowStepData {
     SlowIterationData.checkLength("name", name);
-    SlowIterationData.checkLength("trace", trace);
     SlowIterationData.check("tookMicros", tookMicros);
   }
 }

@@ -83,7 +83,7 @@ class RepeatedIterationTest {
     return it -> {
       Inputs inputs =
           new Inputs(
-              new ErrorGroup.Example(workload, it.number(), it.user()),
+              new ErrorGroup.Example(workload, it.number(), it.user(), ""),
               workload + " " + scenario,
               feeders.stream().map(it::row).toList(),
               it.random().nextLong());
@@ -193,7 +193,7 @@ class RepeatedIterationTest {
 
       assertThat(run.await().errors())
           .flatExtracting(ErrorGroup::examples)
-          .containsExactly(new ErrorGroup.Example("load", 2, 0));
+          .containsExactly(new ErrorGroup.Example("load", 2, 0, ""));
     }
   }
 

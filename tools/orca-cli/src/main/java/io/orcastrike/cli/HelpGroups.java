@@ -16,7 +16,7 @@ final class HelpGroups {
   private static final List<Group> COMMANDS =
       List.of(
           new Group("Write and run a test", ""),
-          new Group("Work with results", "report compare sink es kibana"),
+          new Group("Work with results", "report compare sink grafana es kibana"),
           new Group(
               "Run a test on several machines", "kubernetes lead drone drones doctor keys acl"),
           new Group("Set up your shell", "completion"));
@@ -42,7 +42,7 @@ final class HelpGroups {
           new Group(
               "Choose and connect drones",
               "max-drones quorum-within swarm-size on-loss sign-with namespace trust-certificates"),
-          new Group("Label and print the result", "tag note json quiet fetch-within"),
+          new Group("Label and print the result", "tag note trace-url json quiet fetch-within"),
           new Group(
               "Send results elsewhere",
               "live-port prometheus otlp sink sink-required service service-version environment"

@@ -86,7 +86,7 @@ public final class Examples {
               70,
               List.of("IOException: timeout after 10 s", "IOException: reset"),
               "",
-              List.of(new ErrorGroup.Example("buyers", 48_213, 13))),
+              List.of(new ErrorGroup.Example("buyers", 48_213, 13, ""))),
           new ErrorGroupData(
               new ErrorKey("browse", "", "io.orcastrike.http.HttpStatusException", 503, ""),
               87,
@@ -110,8 +110,7 @@ public final class Examples {
               .trace("")
               .steps(
                   List.of(
-                      new SlowStepData(
-                          "card", false, IterationOutcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
+                      new SlowStepData("card", false, IterationOutcome.FAILED, 20_000, 1_810_000)))
               .build());
 
   /** Latencies from 1 ms in equal steps, so that percentiles are plain. */

@@ -68,6 +68,10 @@ final class HtmlTable {
           html.element("td", text, "align", side, "dir", column.isNumeric() ? "" : "auto");
       case Cell.Code(String text) ->
           html.begin("td", "align", side).element("code", text, "dir", "ltr").end();
+      case Cell.Link(String text, String url) -> {
+        html.begin("td", "align", side).begin("a", "href", url, "rel", "noreferrer");
+        html.element("code", text, "dir", "ltr").end().end();
+      }
       case Cell.Figure(String text, double value) -> number(html, text, value, "");
       case Cell.Share(double value, boolean isHigh) ->
           number(html, Formats.percentNumber(value), value, isHigh ? "high" : "");

@@ -95,6 +95,7 @@ public final class ReportPage {
     LedgersSection.write(html, report.ledgers());
     TargetSection.write(html, report);
     SlowestSection.write(html, report);
+    TracesSection.write(html, report);
     ConnectionsSection.write(html, report.connections());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);

@@ -102,6 +102,7 @@ final class RandomReports {
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
         .slowest(list(full ? max : few(), this::slow))
+        .slowestTraced(list(full ? max : few(), this::slow))
         .connections(
             list(
                 () ->
@@ -172,8 +173,7 @@ final class RandomReports {
                         random.nextBoolean(),
                         IterationOutcome.values()[random.nextInt(3)],
                         micros(),
-                        micros(),
-                        text())))
+                        micros())))
         .moreSteps(whole())
         .build();
   }
@@ -198,6 +198,7 @@ final class RandomReports {
         .parameters(map(this::text))
         .tags(map(this::text))
         .note(text())
+        .traceUrl(Optional.of(text()))
         .maxLag(Duration.ofNanos(random.nextLong(1L << 52)))
         .drones(names)
         .orcaVersion(text())
@@ -281,7 +282,7 @@ final class RandomReports {
         whole(),
         list(this::text),
         text(),
-        list(() -> new ErrorGroup.Example(text(), whole(), whole())));
+        list(() -> new ErrorGroup.Example(text(), whole(), whole(), text())));
   }
 
   private DroneResult drone() {

@@ -118,6 +118,7 @@ public final class MadeUpRun {
         .thresholds(thresholds(any))
         .errors(names.stream().limit(100).map(this::error).toList())
         .slowest(names.stream().limit(200).map(this::slow).toList())
+        .slowestTraced(names.stream().limit(200).map(this::slow).toList())
         .drones(sample.drones().stream().map(drone -> late(drone, lag)).toList())
         .timeline(timeline())
         .build();
@@ -226,13 +227,18 @@ public final class MadeUpRun {
         seconds - 2,
         List.of("refused: " + name, name + " 1", name + " 2"),
         "HTTP/1.1 503 Service Unavailable\n" + name,
-        List.of(new ErrorGroup.Example(name, 48_213, 13)));
+        List.of(
+            new ErrorGroup.Example(
+                name,
+                48_213,
+                13,
+                name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH)))));
   }
 
   private SlowIteration slow(String name) {
     String text = name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
     SlowIteration.Step step =
-        new SlowStepData(text, false, IterationOutcome.FAILED, 1_000, 1_869_000, text);
+        new SlowStepData(text, false, IterationOutcome.FAILED, 1_000, 1_869_000);
     return SlowIterationDataBuilder.builder()
         .workload("load")
         .scenario(name)

@@ -229,10 +229,10 @@ public final class IterationRun {
                 && workload.schedule().ignoresInterrupted());
     recorder.ended(call, warm, delay());
     steps.recordUnnamed(call, warm);
-    if (recorder.isSlow(warm, call.took())) {
-      recorder.slow(number, user.number(), call, steps.trail());
+    if (!warm) {
+      recorder.keepIfSlow(number, user.number(), call, steps.trace(), steps.trail());
     }
-    steps.recordError(null, failure, steps.trail().trace());
+    steps.recordError(null, failure);
   }
 
   /** Tells whether it was due in the warm-up. Its outcome belongs to the time in which it ends. */

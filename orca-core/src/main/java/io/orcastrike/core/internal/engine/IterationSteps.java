@@ -20,12 +20,16 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,6 +63,9 @@ final class IterationSteps implements ClientIteration {
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
+
+  /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
+  private volatile @Nullable String trace;
 
   IterationSteps(
       IterationRun run,
@@ -123,7 +130,8 @@ final class IterationSteps implements ClientIteration {
       return;
     }
     record(mark, call);
-    recordError(mark.step(), thrown, trail.end(mark, call));
+    trail.end(mark, call);
+    recordError(mark.step(), thrown);
   }
 
   /** Records a call of a request or a group. */
@@ -236,7 +244,7 @@ final class IterationSteps implements ClientIteration {
   private void recordShared(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
     Call call = endedAgo(0, workload.clock().nanos() - mark.begin(), failure);
     recordRequest(mark, call);
-    recordError(mark.step(), failure, "");
+    recordError(mark.step(), failure);
     listener.requestRecorded(name, call.took(), failure);
   }
 
@@ -261,7 +269,7 @@ final class IterationSteps implements ClientIteration {
     if (!run.hasEnded()) {
       StepRecorder.Mark mark = trail.request(name, call, reply, workload.clock().nanos());
       record(mark, mark.call(call));
-      recordError(mark.step(), call.failure(), trail.trace());
+      recordError(mark.step(), call.failure());
     }
     listener.requestRecorded(name, call.took(), call.failure());
   }
@@ -282,7 +290,7 @@ final class IterationSteps implements ClientIteration {
       ScenarioRecorder.Step step = recorder.phase(request, phase);
       recorder.recordPhase(step, call);
       trail.phase(step, call);
-      recordError(step, call.failure(), trail.trace());
+      recordError(step, call.failure());
     }
     listener.phaseRecorded(request, phase, call.took(), call.failure());
   }
@@ -297,13 +305,12 @@ final class IterationSteps implements ClientIteration {
   void recordStuck(StepRecorder.@Nullable Mark step, Throwable failure, long now) {
     for (StepRecorder.Mark mark = step; mark != null; mark = mark.group()) {
       record(mark, mark.call(failure, now));
-      recordError(mark.step(), failure, trail.trace());
+      recordError(mark.step(), failure);
     }
   }
 
   /** Records an error of a step or else of the iteration, unless it has been counted. */
-  void recordError(
-      ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure, String trace) {
+  void recordError(ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure) {
     if (failure != null && step != null) {
       failedAt = OptionalLong.of(workload.clock().nanos());
     }
@@ -313,7 +320,7 @@ final class IterationSteps implements ClientIteration {
     if (!workload.schedule().hasDueTimes()) {
       workload.counts().error(run.user().number());
     }
-    recorder.error(step, failure, trace, run.number(), run.user().number());
+    recorder.error(step, failure, trace(), run.number(), run.user().number());
   }
 
   @Override
@@ -337,9 +344,32 @@ final class IterationSteps implements ClientIteration {
   }
 
   @Override
-  public void trace(String id) {
-    trail.trace(id);
-    listener.happened(new IterationEvent.Trace(id));
+  public Optional<String> traceparent() {
+    String known = trace;
+    String id = known == null ? decideTrace() : known;
+    return id.isEmpty() ? Optional.empty() : Optional.of("00-" + id + "-" + randomId() + "-01");
+  }
+
+  private synchronized String decideTrace() {
+    String id = trace;
+    if (id == null) {
+      id = recorder.claimTrace(workload.clock().nanos()) ? randomId() + randomId() : "";
+      trace = id;
+      if (!id.isEmpty()) {
+        listener.happened(new IterationEvent.Trace(id));
+      }
+    }
+    return id;
+  }
+
+  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated run would reuse ids. */
+  private static String randomId() {
+    return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | 1);
+  }
+
+  /** Returns the trace id, or an empty string if no call has been traced. */
+  String trace() {
+    return Objects.requireNonNullElse(trace, "");
   }
 
   @Override

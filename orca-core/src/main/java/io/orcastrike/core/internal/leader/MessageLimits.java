@@ -213,6 +213,7 @@ final class MessageLimits {
 
   private void check(ErrorGroup.Example example, String scenario) {
     checkIteration(example.workload(), scenario, example.number(), example.user());
+    text("trace id", example.trace(), SlowIteration.MAX_TEXT_LENGTH);
   }
 
   private void checkIteration(String workload, String scenario, long number, long user) {

@@ -156,6 +156,7 @@ final class ReportAssembler {
         .parameters(settings.masked().parameters())
         .tags(settings.tags())
         .note(settings.note())
+        .traceUrl(Optional.of(settings.traceUrl()).filter(url -> !url.isEmpty()))
         .maxLag(settings.maxLag())
         .drones(load.map(RunningLoad::names).orElse(List.of()))
         .orcaVersion(OrcaVersion.ofHost().orElse("development"))

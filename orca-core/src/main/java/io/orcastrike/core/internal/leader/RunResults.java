@@ -243,6 +243,7 @@ public final class RunResults {
         .thresholds(evaluation.thresholds())
         .errors(aggregation.errorGroups())
         .slowest(aggregation.slowest())
+        .slowestTraced(aggregation.slowestTraced())
         .checks(order().checks(aggregation.checks()))
         .connections(run.whole().connections())
         .counters(aggregation.counters())

@@ -26,8 +26,8 @@ public final class ErrorSamples {
   }
 
   /**
-   * Returns the examples with the lowest numbers. The result does not depend on the order of
-   * merging, or on how the iterations were divided among drones.
+   * Returns the first examples in their order. The result does not depend on the order of merging,
+   * or on which drone sent which.
    */
   public static List<ErrorGroup.Example> merge(
       List<ErrorGroup.Example> some, List<ErrorGroup.Example> others) {

@@ -39,6 +39,7 @@ public final class MetricsAggregator {
   private final ErrorAggregator errors = new ErrorAggregator();
   private final ConnectionAggregator connections = new ConnectionAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
+  private final SlowIterationAggregator slowTraced = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
@@ -65,7 +66,8 @@ public final class MetricsAggregator {
     snapshot.distributions().forEach(this::add);
     snapshot.connections().forEach(connections::add);
     errors.add(snapshot);
-    slow.add(snapshot);
+    snapshot.slowest().forEach(slow::add);
+    snapshot.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
     snapshot
         .longest()
         .forEach(
@@ -170,6 +172,10 @@ public final class MetricsAggregator {
 
   List<SlowIteration> slowest() {
     return slow.slowest();
+  }
+
+  List<SlowIteration> slowestTraced() {
+    return slowTraced.slowest();
   }
 
   /** Returns the times of one series, without searching all series. */

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * @param counters custom counters, excluding warm-up
  * @param distributions custom distributions, excluding warm-up
  * @param errors by group
- * @param slowest iterations among their scenario's slowest on the drone so far, excluding warm-up
+ * @param slowest iterations among their scenario's slowest on the drone so far, traced and untraced
+ *     ones apart, excluding warm-up
  * @param writes to the ledgers, warm-up included
  * @param drone the drone's own stats
  */

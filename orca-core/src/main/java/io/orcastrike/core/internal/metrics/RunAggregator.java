@@ -207,6 +207,11 @@ public final class RunAggregator {
     return whole.slowest();
   }
 
+  /** Returns the slowest traced iterations of each scenario, the slowest first. */
+  public List<SlowIteration> slowestTraced() {
+    return whole.slowestTraced();
+  }
+
   /** Returns the timeline. */
   public List<Interval> intervals() {
     return timeline.intervals();

@@ -20,11 +20,7 @@ public final class SlowIterationAggregator {
 
   private record Key(String workload, String scenario) {}
 
-  public void add(MetricsSnapshot snapshot) {
-    snapshot.slowest().forEach(this::add);
-  }
-
-  private void add(SlowIteration iteration) {
+  public void add(SlowIteration iteration) {
     Key key = new Key(iteration.workload(), iteration.scenario());
     if (scenarios.size() >= MAX_SCENARIOS && !scenarios.containsKey(key)) {
       return;

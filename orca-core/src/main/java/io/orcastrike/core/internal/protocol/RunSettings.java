@@ -17,6 +17,7 @@ import java.util.Map;
  *
  * @param test the address at which drones find the test
  * @param lock its exact files
+ * @param traceUrl the template of links to traces; empty if none
  * @param min how many drones must join
  * @param max how many may
  */
@@ -28,6 +29,7 @@ public record RunSettings(
     PlanOverrides overrides,
     Map<String, String> tags,
     String note,
+    String traceUrl,
     Duration maxLag,
     LossPolicy losses,
     int min,

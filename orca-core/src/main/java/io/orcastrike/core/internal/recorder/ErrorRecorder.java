@@ -4,10 +4,8 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.ErrorSamples;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,16 +47,11 @@ public final class ErrorRecorder {
     this.reader = reader;
   }
 
-  /**
-   * Counts an error.
-   *
-   * @param trace the trace id, or an empty string
-   */
-  void add(
-      String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
+  /** Counts an error. */
+  void add(String scenario, String step, Throwable error, ErrorGroup.Example iteration) {
     ErrorKey key = reader.key(scenario, step, error);
     String message = reader.message(error);
-    boolean isFirst = count(key, message, trace, iteration);
+    boolean isFirst = count(key, message, iteration);
     // Called once, outside the lock: it is test code and may be slow.
     String response = isFirst ? reader.response(error) : "";
     if (!response.isEmpty()) {
@@ -72,7 +65,7 @@ public final class ErrorRecorder {
   }
 
   /** Returns whether the error is the first of a group. */
-  private boolean count(ErrorKey key, String message, String trace, ErrorGroup.Example iteration) {
+  private boolean count(ErrorKey key, String message, ErrorGroup.Example iteration) {
     lock.lock();
     try {
       Group group = groups.get(key);
@@ -91,17 +84,12 @@ public final class ErrorRecorder {
       group.offer(iteration);
       if (ErrorSamples.isNew(message, group.samples)) {
         group.samples.add(message);
-        group.newSamples.add(trace.isEmpty() ? message : traced(message, trace));
+        group.newSamples.add(message);
       }
       return isFirst;
     } finally {
       lock.unlock();
     }
-  }
-
-  private static String traced(String message, String trace) {
-    return "%s (trace %s)"
-        .formatted(message, TextClipper.text(trace, SlowIteration.MAX_TEXT_LENGTH));
   }
 
   List<MetricsSnapshot.Failures> cut() {

@@ -308,9 +308,8 @@ public final class MetricsRecorder {
     return Math.max(0, (nanos - t0) / 1_000);
   }
 
-  void error(
-      String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
-    errors.add(scenario, step, error, withoutSecrets(trace), iteration);
+  void error(String scenario, String step, Throwable error, ErrorGroup.Example iteration) {
+    errors.add(scenario, step, error, iteration);
   }
 
   /** Masks a name, unless a threshold has it: there it can match a secret only by chance. */

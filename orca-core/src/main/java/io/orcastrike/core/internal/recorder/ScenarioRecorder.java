@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class ScenarioRecorder {
   private static final Logger EXCHANGES = LoggerFactory.getLogger("io.orcastrike.exchanges");
   private static final int LOGGED_ITERATIONS = 10;
+  private static final long TRACE_INTERVAL_MICROS = 500_000;
   private static final int KINDS = Kind.values().length;
   private static final int OUTCOMES = IterationOutcome.values().length;
 
@@ -40,7 +42,9 @@ public final class ScenarioRecorder {
   private final String workload;
   private final String scenario;
   private final MeasuredPeriod period;
-  private final SlowIterationRecorder slowest = new SlowIterationRecorder();
+  private final SlowIterationRecorder slowestUntraced = new SlowIterationRecorder();
+  private final SlowIterationRecorder slowestTraced = new SlowIterationRecorder();
+  private final AtomicLong lastTracedInterval = new AtomicLong(-1);
   private final LongAccumulator longestMicros = new LongAccumulator(Math::max, -1);
   private final StepOrder order = new StepOrder();
 
@@ -288,7 +292,7 @@ public final class ScenarioRecorder {
   }
 
   List<SlowIteration> cutSlowest() {
-    return slowest.cut();
+    return Stream.concat(slowestUntraced.cut().stream(), slowestTraced.cut().stream()).toList();
   }
 
   /** Counts a check, except during warm-up. */
@@ -303,13 +307,24 @@ public final class ScenarioRecorder {
     recorder.connection(scenario, event);
   }
 
-  /** Tells whether an iteration is among the slowest; those of a warm-up are not. */
-  public boolean isSlow(boolean warm, long tookNanos) {
-    return !warm && slowest.admits(tookNanos / 1_000);
+  /** Tells whether to trace an iteration, which is so for the first to ask in each half second. */
+  public boolean claimTrace(long now) {
+    long interval = recorder.micros(now) / TRACE_INTERVAL_MICROS;
+    long last = lastTracedInterval.get();
+    return interval > last && lastTracedInterval.compareAndSet(last, interval);
   }
 
-  /** Keeps what a slow iteration did. */
-  public void slow(long number, long user, Call call, StepRecorder trail) {
+  /**
+   * Keeps what an iteration did, if it is among the slowest. Traced iterations compete only with
+   * each other, since few of the slowest are traced.
+   *
+   * @param trace the trace id, or an empty string
+   */
+  public void keepIfSlow(long number, long user, Call call, String trace, StepRecorder trail) {
+    SlowIterationRecorder slowest = trace.isEmpty() ? slowestUntraced : slowestTraced;
+    if (!slowest.admits(call.took / 1_000)) {
+      return;
+    }
     StepRecorder.RecordedSteps recorded =
         trail.recorded(call.outcome, call.begin, call.end, recorder::name);
     slowest.add( // the leader knows the drone's index
@@ -321,7 +336,7 @@ public final class ScenarioRecorder {
             .beganMicros(recorder.micros(call.begin))
             .tookMicros(Math.max(0, call.took / 1_000))
             .outcome(call.outcome)
-            .trace(recorded.trace())
+            .trace(trace)
             .steps(recorded.steps())
             .moreSteps(recorded.more())
             .build());
@@ -347,7 +362,6 @@ public final class ScenarioRecorder {
         scenario,
         step == null ? "" : step.name(),
         error,
-        trace,
-        new ErrorGroup.Example(workload, number, user));
+        new ErrorGroup.Example(workload, number, user, trace));
   }
 }

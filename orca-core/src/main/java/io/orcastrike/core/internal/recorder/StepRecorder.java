@@ -52,7 +52,6 @@ public final class StepRecorder {
   private ScenarioRecorder.@Nullable Step previous;
   private @Nullable Thread owner;
   private volatile @Nullable ConcurrentSteps others;
-  private String trace = "";
 
   /** By how much the iteration started after it was due. */
   private long delay;
@@ -97,7 +96,6 @@ public final class StepRecorder {
     private long tookNanos;
     private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
-    private String trace = "";
     private @Nullable Supplier<RequestDetails> details;
 
     private Mark(ScenarioRecorder.Step step, @Nullable Mark around, long begin) {
@@ -329,12 +327,8 @@ public final class StepRecorder {
     open(mark.around);
   }
 
-  /**
-   * Notes that a step ends, the one that the thread began last.
-   *
-   * @return the id of its trace, or an empty string
-   */
-  public String end(Mark mark, ScenarioRecorder.Call call) {
+  /** Notes that a step ends, the one that the thread began last. */
+  public void end(Mark mark, ScenarioRecorder.Call call) {
     mark.step.ended(call.outcome(), call.took() - mark.delay);
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
@@ -344,7 +338,6 @@ public final class StepRecorder {
       mark.group.progressed(call.end());
     }
     open(mark.around);
-    return mark.trace;
   }
 
   /** Notes when the response of the thread's open step arrived. */
@@ -465,22 +458,6 @@ public final class StepRecorder {
     return others;
   }
 
-  /** Sets the trace id of the thread's open step, or else of the iteration. */
-  public void trace(String id) {
-    Mark mark = open();
-    if (mark == null) {
-      trace = id;
-    } else {
-      mark.trace = id;
-    }
-  }
-
-  /** Returns the current trace id, or an empty string. */
-  public String trace() {
-    Mark mark = (Mark) OPEN.getAcquire(this);
-    return mark == null ? trace : mark.trace;
-  }
-
   /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
   public Optional<Mark> overduePoll(long now) {
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
@@ -519,7 +496,7 @@ public final class StepRecorder {
   /**
    * Returns the iteration's steps. Open steps are timed up to now.
    *
-   * @param mask takes secrets out of names and trace ids
+   * @param mask takes secrets out of names
    */
   RecordedSteps recorded(
       IterationOutcome outcome, long start, long now, UnaryOperator<String> mask) {
@@ -547,31 +524,24 @@ public final class StepRecorder {
               .sorted(Comparator.comparingLong(SlowIteration.Step::beganMicros))
               .toList();
       long all = running.size() + own.all + beside.ended.all;
-      return new RecordedSteps(
-          clipped(mask.apply(trace)), longest, Math.max(0, all - longest.size()));
+      return new RecordedSteps(longest, Math.max(0, all - longest.size()));
     }
   }
 
   /**
    * What an iteration did.
    *
-   * @param trace of the iteration, outside of steps
    * @param more how many steps were omitted
    */
-  record RecordedSteps(String trace, List<SlowIteration.Step> steps, long more) {}
+  record RecordedSteps(List<SlowIteration.Step> steps, long more) {}
 
   private static SlowIteration.Step step(
       Mark mark, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
-        clipped(mask.apply(mark.step.name())),
+        TextClipper.text(mask.apply(mark.step.name()), SlowIteration.MAX_TEXT_LENGTH),
         mark.isPhase,
         outcome,
         (mark.begin - mark.delay - start) / 1_000,
-        Math.max(0, tookNanos / 1_000),
-        clipped(mask.apply(mark.trace)));
-  }
-
-  private static String clipped(String text) {
-    return TextClipper.text(text, SlowIteration.MAX_TEXT_LENGTH);
+        Math.max(0, tookNanos / 1_000));
   }
 }

@@ -297,8 +297,7 @@ class IterationRunTest {
     MetricsSnapshot snapshot =
         run(
             it -> {
-              it.forClient().trace("of all");
-              it.step("pay", () -> it.forClient().trace("4bf92f35"));
+              it.step("pay", () -> {});
               it.recordPhase("pay", "first byte", Duration.ofMillis(70));
             });
 
@@ -308,33 +307,11 @@ class IterationRunTest {
             slow -> {
               assertThat(slow.scenario()).isEqualTo(snapshot.series().get(0).key().scenario());
               assertThat(slow.outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
-              assertThat(slow.trace()).isEqualTo("of all");
+              assertThat(slow.trace()).isEmpty();
               assertThat(slow.steps())
                   .extracting(SlowIteration.Step::name)
                   .containsExactlyInAnyOrder("pay", "pay > first byte");
-              assertThat(slow.steps())
-                  .extracting(SlowIteration.Step::trace)
-                  .containsExactlyInAnyOrder("4bf92f35", "");
             });
-  }
-
-  @Test
-  void attachesStepTraceToErrors() {
-    MetricsSnapshot snapshot =
-        run(
-            it ->
-                it.step(
-                    "pay",
-                    () -> {
-                      it.forClient().trace("4bf92f35");
-                      throw new IOException("no");
-                    }));
-
-    assertThat(snapshot.errors().get(0).samples())
-        .singleElement()
-        .asString()
-        .startsWith("IOException: no")
-        .endsWith("(trace 4bf92f35)");
   }
 
   private static MetricsSnapshot run(Scenario body) {

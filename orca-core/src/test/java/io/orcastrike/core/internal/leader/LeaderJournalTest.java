@@ -192,6 +192,7 @@ class LeaderJournalTest {
             .parameters(Map.of("rate", "5"))
             .overrides(new PlanOverrides(7, 1, Optional.empty()))
             .note("")
+            .traceUrl("")
             .maxLag(Duration.ofHours(1))
             .losses(LossPolicy.STOP)
             .min(DRONES)

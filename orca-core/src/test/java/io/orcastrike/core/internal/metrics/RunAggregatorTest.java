@@ -8,8 +8,10 @@ import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.SlowIterationData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +64,27 @@ class RunAggregatorTest {
       assertThat(many.series().get(i).times().encoded())
           .isEqualTo(one.series().get(i).times().encoded());
     }
+  }
+
+  @Test
+  void keepsSlowestTracedIterationsBesideSlowerOnes() {
+    RunAggregator aggregation = new RunAggregator(2);
+    Slices untraced = Slices.second(0);
+    Slices traced = Slices.second(0);
+    for (long number = 1; number <= 7; number++) {
+      untraced.slow(100 + number, 1_000 + number);
+      SlowIteration fast = Slices.second(0).slow(number, number).build().slowest().getFirst();
+      traced.slow(SlowIterationData.toBuilder(fast).trace("4bf9").build());
+    }
+    aggregation.add(0, untraced.build(), true);
+    aggregation.add(1, traced.build(), true);
+
+    assertThat(aggregation.slowest())
+        .extracting(SlowIteration::number)
+        .containsExactly(107L, 106L, 105L, 104L, 103L);
+    assertThat(aggregation.slowestTraced())
+        .extracting(SlowIteration::number)
+        .containsExactly(7L, 6L, 5L, 4L, 3L);
   }
 
   @Test

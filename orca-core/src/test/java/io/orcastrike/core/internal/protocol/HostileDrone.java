@@ -232,7 +232,7 @@ final class HostileDrone {
   }
 
   private ErrorGroup.Example example() {
-    return new ErrorGroup.Example(name("shoppers"), any(1), any(1));
+    return new ErrorGroup.Example(name("shoppers"), any(1), any(1), name(""));
   }
 
   private MetricsSnapshot.Failures failures() {

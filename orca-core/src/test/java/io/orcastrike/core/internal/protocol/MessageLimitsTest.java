@@ -45,7 +45,7 @@ class MessageLimitsTest {
           .verify(Ledger.named("refunds"), Duration.ZERO, (run, found) -> {})
           .build();
   private static final Distribution TWO = Slices.micros(5, 7);
-  private static final ErrorGroup.Example OLDEST = new ErrorGroup.Example("shoppers", 7, 1);
+  private static final ErrorGroup.Example OLDEST = new ErrorGroup.Example("shoppers", 7, 1, "");
 
   private static Message read(Message.Batch batch) throws CodecException {
     Codec codec = new Codec();
@@ -167,9 +167,10 @@ class MessageLimitsTest {
     assertThat(read(examples(OLDEST, OLDEST, OLDEST))).isEqualTo(examples(OLDEST, OLDEST, OLDEST));
     assertRejected(examples(OLDEST, OLDEST, OLDEST, OLDEST), "error examples");
     Map.of(
-            "unknown workload", new ErrorGroup.Example("thieves", 1, 1),
-            "iteration number", new ErrorGroup.Example("shoppers", -1, 1),
-            "user number", new ErrorGroup.Example("shoppers", 1, -1))
+            "unknown workload", new ErrorGroup.Example("thieves", 1, 1, ""),
+            "iteration number", new ErrorGroup.Example("shoppers", -1, 1, ""),
+            "trace id", new ErrorGroup.Example("shoppers", 1, 1, "a".repeat(201)),
+            "user number", new ErrorGroup.Example("shoppers", 1, -1, ""))
         .forEach((why, wrong) -> assertRejected(examples(wrong), why));
   }
 

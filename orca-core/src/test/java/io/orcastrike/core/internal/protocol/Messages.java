@@ -49,6 +49,7 @@ final class Messages {
                         List.of(Threshold.parse("p95(step pay) < 800 ms"))))
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
+                .traceUrl(HOSTILE)
                 .maxLag(Duration.ofNanos(5))
                 .losses(LossPolicy.carryOn(0.5))
                 .min(1)

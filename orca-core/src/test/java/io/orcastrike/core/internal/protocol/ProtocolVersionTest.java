@@ -24,7 +24,7 @@ class ProtocolVersionTest {
           entry(9, "6b24aaa8b32d3a6a"),
           entry(10, "60a34db82285ca4f"),
           entry(11, "f335bc5d0dc5672e"),
-          entry(12, "3f9fa93151c508ad"));
+          entry(12, "7beb5f693f4b150e"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -172,8 +172,7 @@ final class Slices {
   }
 
   private static SlowIteration slow(long number, String text, int steps) {
-    SlowIteration.Step step =
-        new SlowStepData(text, false, IterationOutcome.FAILED, 5, 7_000, text);
+    SlowIteration.Step step = new SlowStepData(text, false, IterationOutcome.FAILED, 5, 7_000);
     return SlowIterationDataBuilder.builder()
         .workload("shoppers")
         .scenario("pay")

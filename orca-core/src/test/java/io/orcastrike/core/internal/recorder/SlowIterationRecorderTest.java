@@ -89,19 +89,13 @@ class SlowIterationRecorderTest {
               .trace("")
               .build());
     }
-    many.forEach(one -> add(sums, List.of(one)));
+    many.forEach(sums::add);
 
     assertThat(sums.slowest()).hasSize(SlowIterationAggregator.MAX_SCENARIOS);
   }
 
   private static void add(SlowIterationAggregator sums, SlowIterationRecorder drone) {
-    add(sums, drone.cut());
-  }
-
-  private static void add(SlowIterationAggregator sums, List<SlowIteration> sent) {
-    Slices snapshots = Slices.second(0);
-    sent.forEach(snapshots::slow);
-    sums.add(snapshots.build());
+    drone.cut().forEach(sums::add);
   }
 
   private static SlowIteration slow(long number, long micros) {

@@ -33,42 +33,22 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowStepData("outer", false, IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
-            new SlowStepData("inner", false, IterationOutcome.FAILED, 7_000, 3_000, ""),
+            new SlowStepData("outer", false, IterationOutcome.SUCCEEDED, 5_000, 10_000),
+            new SlowStepData("inner", false, IterationOutcome.FAILED, 7_000, 3_000),
             new SlowStepData(
-                "outer > first byte", true, IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
+                "outer > first byte", true, IterationOutcome.SUCCEEDED, 10_000, 1_000));
     assertThat(recorded().more()).isZero();
-  }
-
-  @Test
-  void attachesTraceToOpenStep() {
-    trail.trace("of all");
-    StepRecorder.Mark outer = begin("outer", 0);
-    trail.trace("taken back");
-    trail.trace("of outer");
-    StepRecorder.Mark inner = begin("inner", 1);
-    trail.trace("of inner");
-
-    assertThat(trail.trace()).isEqualTo("of inner");
-    assertThat(end(inner, IterationOutcome.FAILED, 2)).isEqualTo("of inner");
-    assertThat(end(outer, IterationOutcome.FAILED, 2)).isEqualTo("of outer");
-    assertThat(trail.trace()).isEqualTo("of all");
-    assertThat(recorded().trace()).isEqualTo("of all");
-    assertThat(recorded().steps())
-        .extracting(SlowIteration.Step::trace)
-        .containsExactly("of outer", "of inner");
   }
 
   @Test
   void reportsInterruptedStep() {
     end(begin("done", 6 * MILLI), IterationOutcome.SUCCEEDED, 7 * MILLI);
     begin("hangs", 8 * MILLI);
-    trail.trace("abc");
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowStepData("done", false, IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
-            new SlowStepData("hangs", false, IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
+            new SlowStepData("done", false, IterationOutcome.SUCCEEDED, 1_000, 1_000),
+            new SlowStepData("hangs", false, IterationOutcome.INTERRUPTED, 3_000, 92_000));
   }
 
   @Test
@@ -110,18 +90,16 @@ class StepRecorderTest {
 
   private void beside(long micros) {
     StepRecorder.Mark mark = begin("beside", 5 * MILLI);
-    trail.trace("beside");
-    assertThat(end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros))
-        .isEqualTo("beside");
+    end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros);
   }
 
   @Test
   void truncatesLongTexts() {
-    trail.trace("x".repeat(5_000));
     end(begin("y".repeat(5_000), 0), IterationOutcome.SUCCEEDED, 1);
 
-    assertThat(List.of(recorded().trace(), recorded().steps().get(0).name()))
-        .allSatisfy(text -> assertThat(text).hasSize(SlowIteration.MAX_TEXT_LENGTH).endsWith("…"));
+    assertThat(recorded().steps().get(0).name())
+        .hasSize(SlowIteration.MAX_TEXT_LENGTH)
+        .endsWith("…");
   }
 
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
@@ -133,8 +111,8 @@ class StepRecorderTest {
     return trail.begin(name, null, nanos);
   }
 
-  private String end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {
-    return trail.end(
+  private void end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {
+    trail.end(
         mark, new ScenarioRecorder.Call(outcome, null, mark.begin(), nanos, nanos - mark.begin()));
   }
 

@@ -54,6 +54,12 @@ public final class LoadOptions {
   @Option(names = "--note", paramLabel = "TEXT", description = "Add a note to the result.")
   String note = "";
 
+  @Option(
+      names = "--trace-url",
+      paramLabel = "URL",
+      description = "Link the report's trace ids to this URL, which has {traceId} for the id.")
+  @Nullable String traceUrl;
+
   @Mixin public ValidityOptions validity = new ValidityOptions();
 
   /** Adds the parameters and tags of environment and file that no flag gave. */
@@ -74,6 +80,7 @@ public final class LoadOptions {
       builder.scale(scale).pauseScale(pauseScale).parameters(parameters).note(note);
       Optional.ofNullable(maxDuration).ifPresent(builder::maxDuration);
       Optional.ofNullable(seed).ifPresent(builder::seed);
+      Optional.ofNullable(traceUrl).ifPresent(builder::traceUrl);
       tags.forEach(builder::tag);
       validity.applyTo(builder);
     } catch (IllegalArgumentException e) {
@@ -109,7 +116,7 @@ public final class LoadOptions {
 
   /** Returns the flags that make the same load. */
   public String flags() {
-    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--seed");
+    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--trace-url", "--seed");
   }
 
   /** Returns all of them, as a command elsewhere takes them. */

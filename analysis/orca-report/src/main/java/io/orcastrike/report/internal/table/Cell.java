@@ -15,6 +15,9 @@ public sealed interface Cell {
   /** Source code from a target, in which nothing may become a link. */
   record Code(String text) implements Cell {}
 
+  /** Words that lead to an http or https URL. */
+  record Link(String text, String url) implements Cell {}
+
   /** A formatted number, and the value by which it is sorted. */
   record Figure(String text, double value) implements Cell {}
 

@@ -19,27 +19,28 @@ public final class SlowIterationTable {
   private SlowIterationTable() {}
 
   /**
-   * Returns the table.
+   * Returns the table of the slowest of all iterations.
    *
    * @param command returns the command that repeats the iteration with an id
    */
   public static Table<SlowIteration> of(RunReport report, UnaryOperator<String> command, int max) {
-    return Table.first(max, report.slowest(), "more")
+    return described(report, report.slowest(), max)
+        .column(
+            "repeat it",
+            Kind.TEXT,
+            slow -> new Cell.Repeatable(slow.id(), command.apply(slow.id())));
+  }
+
+  /** Returns the columns that say which iterations were slow, and where. */
+  static Table<SlowIteration> described(RunReport report, List<SlowIteration> rows, int max) {
+    return Table.first(max, rows, "more")
         .name("scenario", SlowIteration::scenario)
         .millis("time ms", SlowIteration::tookMicros)
         .word("outcome", SlowIteration::outcome)
         .clock("started at", slow -> slow.beganMicros() / 1_000_000)
         .count("user no.", SlowIteration::user)
         .text("drone", slow -> drone(report.drones(), slow.drone()))
-        .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps)
-        .text(
-            "trace",
-            slow ->
-                slow.trace().isEmpty() ? longest(slow).map(Step::trace).orElse("") : slow.trace())
-        .column(
-            "repeat it",
-            Kind.TEXT,
-            slow -> new Cell.Repeatable(slow.id(), command.apply(slow.id())));
+        .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps);
   }
 
   private static String drone(List<DroneResult> drones, int number) {
@@ -75,8 +76,6 @@ public final class SlowIterationTable {
         step.outcome() == IterationOutcome.SUCCEEDED
             ? ""
             : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
-    String trace = step.trace().isEmpty() ? "" : ", trace " + step.trace();
-    return "at %s ms: %s%s%s"
-        .formatted(Formats.millis(step.beganMicros()), brief(step), failed, trace);
+    return "at %s ms: %s%s".formatted(Formats.millis(step.beganMicros()), brief(step), failed);
   }
 }

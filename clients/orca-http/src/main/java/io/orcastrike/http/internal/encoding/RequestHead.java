@@ -31,8 +31,8 @@ public final class RequestHead {
     return cookies == null ? this : add("Cookie", cookies);
   }
 
-  public RequestHead trace(@Nullable Traceparent trace) {
-    return trace == null ? this : add(Traceparent.NAME, trace.value());
+  public RequestHead trace(@Nullable String traceparent) {
+    return traceparent == null ? this : add("traceparent", traceparent);
   }
 
   /** Adds the header for the body's length or for chunked encoding. */

@@ -1,0 +1,97 @@
+package io.orcastrike.core.internal.engine;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.core.internal.load.Bench;
+import io.orcastrike.core.internal.load.Plans;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.recorder.MeasuredPeriod;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.SlowIteration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class TracingTest {
+  /** By the number of an iteration, the headers of its calls. */
+  private final Map<Long, List<String>> sent = new ConcurrentHashMap<>();
+
+  private final Bench bench = Bench.started(Plans.of(iterations(20).users(1), this::visit));
+
+  /** Five iterations take half a second, and the first of them is the fastest. */
+  private void visit(Iteration it) throws IOException {
+    call(it);
+    long millis = it.number() % 5 == 0 ? 20 : 120;
+    bench.clock.set(bench.clock.nanos() + millis * Bench.MILLI);
+    call(it);
+    if (Set.of(1L, 2L, 3L, 10L).contains(it.number())) {
+      throw new IOException("no");
+    }
+  }
+
+  private void call(Iteration it) {
+    it.forClient()
+        .traceparent()
+        .ifPresent(value -> sent.computeIfAbsent(it.number(), n -> new ArrayList<>()).add(value));
+  }
+
+  @Test
+  void tracesAllCallsOfTheFirstIterationInEachHalfSecond() {
+    bench.at(0).ended();
+
+    assertThat(sent).containsOnlyKeys(0L, 5L, 10L, 15L);
+    assertThat(sent.keySet().stream().map(this::id)).doesNotHaveDuplicates();
+    sent.forEach(
+        (number, headers) ->
+            assertThat(headers)
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(value -> value.matches("00-[0-9a-f]{32}-[0-9a-f]{16}-01"))
+                .allMatch(value -> value.startsWith("00-" + id(number))));
+  }
+
+  @Test
+  void reportsTracedIterationsAlthoughOthersWereSlowerAndFailedEarlier() {
+    MetricsSnapshot snapshot = bench.at(0).ended();
+
+    assertThat(snapshot.slowest())
+        .filteredOn(slow -> !slow.trace().isEmpty())
+        .extracting(SlowIteration::number, SlowIteration::trace)
+        .containsExactly(
+            tuple(0L, id(0)), tuple(5L, id(5)), tuple(10L, id(10)), tuple(15L, id(15)));
+    assertThat(snapshot.errors().getFirst().examples())
+        .extracting(ErrorGroup.Example::number, ErrorGroup.Example::trace)
+        .containsExactly(tuple(10L, id(10)), tuple(1L, ""), tuple(2L, ""));
+  }
+
+  @Test
+  void tracesEachScenarioAndSavesNothingUp() {
+    bench.at(0).ended();
+    MetricsRecorder recorder = new MetricsRecorder(0, Set.of(), text -> text);
+    MeasuredPeriod period = new MeasuredPeriod(0, Long.MAX_VALUE);
+    ScenarioRecorder common = recorder.scenario("load", "common", period);
+    ScenarioRecorder rare = recorder.scenario("load", "rare", period);
+    long hour = Duration.ofHours(1).toNanos();
+
+    assertThat(common.claimTrace(hour)).isTrue();
+    assertThat(common.claimTrace(hour + 499 * Bench.MILLI)).isFalse();
+    assertThat(rare.claimTrace(hour + 499 * Bench.MILLI)).isTrue();
+    assertThat(common.claimTrace(hour + 500 * Bench.MILLI)).isTrue();
+  }
+
+  private String id(long number) {
+    return sent.getOrDefault(number, List.of()).getFirst().substring(3, 35);
+  }
+}
