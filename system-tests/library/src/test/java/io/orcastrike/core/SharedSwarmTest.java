@@ -245,7 +245,7 @@ class SharedSwarmTest {
   @ValueSource(strings = {"false", "true"})
   void maxDurationCutsOffTheGracePeriod(String users) throws Exception {
     start(drone("a").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(2))));
-    start(drone("b").limits(DroneLimits.NONE.maxDuration(Duration.ofSeconds(2))));
+    start(drone("b"));
 
     RunReport report =
         lead()
@@ -258,7 +258,7 @@ class SharedSwarmTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons().getFirst().text())
-        .startsWith("2 drones stopped generating load")
+        .startsWith("drone a stopped generating load")
         .contains("--max-duration of 2 s");
     assertThat(report.losses()).isEmpty();
     assertThat(report.totals().interrupted()).isEqualTo(2);

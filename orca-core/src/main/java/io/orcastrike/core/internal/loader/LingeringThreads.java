@@ -4,12 +4,16 @@ import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Threads that a test's libraries end only some time after the test has closed them, as gRPC and
  * Netty do. They still load classes while they shut down, and would never end if that failed.
  */
 final class LingeringThreads {
+  private static final Logger LOG = LoggerFactory.getLogger(LingeringThreads.class);
+  private static final int MAX_NAMED = 10;
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** For a last thread that has no context class loader, such as Netty's global executor. */
@@ -37,6 +41,10 @@ final class LingeringThreads {
         each.join(Duration.ofNanos(end - clock.nanos()));
       }
       clock.sleepUntil(clock.nanos() + MARGIN.toNanos());
+      List<String> left = of(test).stream().limit(MAX_NAMED).map(Thread::getName).toList();
+      if (!left.isEmpty()) {
+        LOG.info("a test has ended, but threads that it started are still running: {}", left);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -50,6 +50,7 @@ final class DroneSession {
   private final String leader;
   private final long invitationNumber;
   private long leaderNumber;
+  private long answerNumber;
   private PreparedTest prepared = PreparedTest.NONE;
   private List<String> digest = List.of();
   private Order order = Order.RUN;
@@ -342,10 +343,13 @@ final class DroneSession {
   }
 
   private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {
-    if (now.nanos() - answeredAt > UNREACHABLE_HEARTBEATS * timing.heartbeat().toNanos()) {
-      outbox.retryNow(now.nanos());
+    if (from.number() > answerNumber) { // a replayed answer is no sign of life
+      answerNumber = from.number();
+      if (now.nanos() - answeredAt > UNREACHABLE_HEARTBEATS * timing.heartbeat().toNanos()) {
+        outbox.retryNow(now.nanos());
+      }
+      answeredAt = now.nanos();
     }
-    answeredAt = now.nanos();
     offset.sample(answer.echoedSentAt(), from.sentAt(), now.wall());
     if (state == State.RUNNING && now.nanos() - startedAt < SKEW_WITHIN) {
       skew.measured(offset.nanos(), offset.bound(now.wall()));

@@ -349,9 +349,9 @@ public final class LeaderStateMachine {
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
       takeBatch(envelope, batch, true);
-      markLostIfFailed(peer, batch, now);
+      handleFailure(peer, batch, now);
     } else if (news && envelope.message() instanceof Message.Join) {
-      candidates.joined(peer.process);
+      takeJoin(peer, now);
     } else if (news && envelope.message() instanceof Message.Confirm confirm) {
       peer.confirm(confirm.t0());
     } else if (news && envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
@@ -566,6 +566,14 @@ public final class LeaderStateMachine {
     }
   }
 
+  /** A member of a running team joins again only if it could not begin. */
+  private void takeJoin(RegisteredDrone peer, ClockReading now) {
+    candidates.joined(peer.process);
+    if (state == State.RUNNING && team.contains(peer) && !peer.isDone()) {
+      lose(peer, "it missed the start; a machine or the transport may be overloaded", now);
+    }
+  }
+
   private void takeHeartbeat(
       RegisteredDrone peer, Message.DroneHeartbeat heartbeat, ClockReading now) {
     peer.heard(heartbeat);
@@ -586,15 +594,18 @@ public final class LeaderStateMachine {
   }
 
   /**
-   * Marks a drone as lost if its final report shows that it failed early. Reaching its limit is no
-   * loss that a run could carry on from.
+   * Marks a drone as lost if its final report shows that it failed early. A run cannot carry on
+   * from a drone's limit, so that ends it.
    */
-  private void markLostIfFailed(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
+  private void handleFailure(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
     Message.FinalReport last = batch.last();
     boolean isRunning = state == State.RUNNING && order == Order.RUN;
-    boolean hasFailed = last != null && !last.failure().isEmpty() && !last.atLimit();
-    if (last != null && hasFailed && isRunning && peer.finished && !peer.lost) {
-      lose(peer, last.failure(), now);
+    if (last != null && !last.failure().isEmpty() && isRunning && peer.finished && !peer.lost) {
+      if (last.atLimit()) {
+        command(Order.ABORT, last.failure(), now);
+      } else {
+        lose(peer, last.failure(), now);
+      }
     }
   }
 

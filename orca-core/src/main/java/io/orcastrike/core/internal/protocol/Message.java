@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -47,6 +48,7 @@ public sealed interface Message {
       long nonce)
       implements Message {
     private static final int MAX_LENGTH = 200;
+    private static final long MAX_NANOS = Duration.ofDays(3_650).toNanos();
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     /** Makes what a hostile drone sends safe to keep and to show. */
@@ -55,8 +57,8 @@ public sealed interface Message {
       version = printable(version);
       run = printable(run);
       test = printable(test);
-      elapsedNanos = Math.max(0, elapsedNanos);
-      remainingNanos = Math.max(0, remainingNanos);
+      elapsedNanos = Math.clamp(elapsedNanos, 0, MAX_NANOS);
+      remainingNanos = Math.clamp(remainingNanos, 0, MAX_NANOS);
     }
 
     /** Clips a drone's text, and replaces its control characters. */

@@ -223,6 +223,16 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
+  void saysAtOnceThatADroneMissedTheStart() {
+    running();
+
+    join("a");
+
+    assertThat(leader.failure().orElseThrow())
+        .startsWith("drone name of a was lost: it missed the start");
+  }
+
+  @Test
   void namesOnlyTheFirstOfManyLostDrones() {
     running("a", "b", "c", "d", "e", "f", "g");
 

@@ -84,6 +84,19 @@ class SharedDroneTest extends DroneFixture {
   }
 
   @Test
+  void leavesDeadLeaderWhoseAnswersAreReplayed() {
+    joined();
+    List<Effect> effects = new ArrayList<>();
+
+    for (int second = 0; second < 30; second++) {
+      hear(number, new Message.Acknowledgement(Membership.WELCOME, "", 1, times.in(-1), 1));
+      effects.addAll(passAlone(1));
+    }
+
+    assertThat(only(effects, Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
   void takesTheOldestWaitingRunWhenItBecomesFree() {
     long t0 = running();
     for (String waiting : List.of(NEWER, OLDER, "20280101-000000-0001")) {

@@ -47,6 +47,8 @@ import picocli.CommandLine.Option;
       "Exit codes: 3 no drone answered, or the server is unreachable."
     })
 public final class DronesCommand implements Callable<Integer> {
+  private static final int MAX_COLUMN_WIDTH = 64;
+
   private final Console console;
 
   @Option(names = "--sign-with", paramLabel = "FILE", description = TeamOptions.SIGN_WITH)
@@ -68,7 +70,14 @@ public final class DronesCommand implements Callable<Integer> {
     try (Transport transport = connector.connectSigning(key, Duration.ZERO)) {
       drones = Orca.drones(connector.swarm(transport));
     } catch (IOException e) {
-      throw connector.unreachable(e);
+      throw new CliException(
+          Verdict.NO_QUORUM,
+          ErrorMessage.of(
+              String.valueOf(e.getMessage()),
+              "the namespace " + swarms.namespace,
+              "the connection was lost, or the user is not a leader of this namespace",
+              "log in as a leader's user; see orca acl"),
+          e);
     }
     if (drones.isEmpty()) {
       throw new CliException(
@@ -82,7 +91,8 @@ public final class DronesCommand implements Callable<Integer> {
     }
     TextTable table =
         new TextTable(console.outCapabilities(), "name", "version", "state", "since", "run", "test")
-            .left(0, 1, 2, 3, 4, 5);
+            .left(0, 1, 2, 3, 4, 5)
+            .maxWidth(MAX_COLUMN_WIDTH);
     drones.forEach(drone -> table.row(TextStyle.PLAIN, cells(drone)));
     console.printSummary(String.join("\n", table.lines()) + "\n");
     return 0;

@@ -147,7 +147,7 @@ final class SwarmConnector {
     }
   }
 
-  CliException unreachable(IOException thrown) {
+  private CliException unreachable(IOException thrown) {
     return new CliException(
         Verdict.NO_QUORUM,
         ErrorMessage.of(

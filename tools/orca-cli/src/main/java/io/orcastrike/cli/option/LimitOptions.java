@@ -33,7 +33,7 @@ public final class LimitOptions {
   @Option(
       names = "--max-duration",
       paramLabel = "TIME",
-      description = "Reject runs whose load lasts longer, e.g. 15m.")
+      description = "Reject longer plans, and cut off iterations at this limit, e.g. 15m.")
   private @Nullable Duration maxDuration;
 
   public DroneLimits limits() throws CliException {
