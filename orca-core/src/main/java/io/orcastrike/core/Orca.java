@@ -321,7 +321,7 @@ public final class Orca {
     }
 
     /**
-     * Makes the trace ids in the report links to a tracing system.
+     * Links the report's trace ids to a tracing system.
      *
      * @param template an http or https URL with {@code {traceId}} in place of the id, such as
      *     {@code http://localhost:16686/trace/{traceId}}

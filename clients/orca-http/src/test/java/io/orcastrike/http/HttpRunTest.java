@@ -10,6 +10,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.orcastrike.api.ArrivalRate.WhenFull;
@@ -27,6 +28,7 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -50,9 +52,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the result of a run says about HTTP calls, compared with what the server saw. */
 @Timeout(120)
 class HttpRunTest {
+  private static final String TRACE_URL = "http://localhost:16686/trace/{traceId}";
+
   private final Target target = new Target();
   private final AtomicLong served = new AtomicLong();
   private Http http;
+  private boolean isTraced;
 
   HttpRunTest() throws IOException {}
 
@@ -95,6 +100,40 @@ class HttpRunTest {
         .isEqualTo(target.asked().stream().mapToLong(each -> each.content().length).sum());
     assertThat(all.step("order").sentBytes()).isEqualTo(2 * 6);
     assertThat(all.step("page").receivedBytes()).isEqualTo(32 + 300 + 5_000);
+  }
+
+  @Test
+  void listsOnlyTraceIdsThatTheServerSawAndSendsNoneWithOtherIterations() throws Exception {
+    serve("/ok", 200, "");
+    serve("/broken", 500, "");
+    isTraced = true;
+
+    RunReport report =
+        run(
+            iterations(300).users(1),
+            it -> {
+              http.user(it).get("/ok");
+              http.user(it).get(it.number() == 0 ? "/broken" : "/ok");
+            });
+
+    List<String> seen =
+        target.asked().stream()
+            .flatMap(each -> each.headers().getOrDefault("Traceparent", List.of()).stream())
+            .map(header -> header.substring(3, 35))
+            .toList();
+    assertThat(seen).hasSizeLessThan(target.asked().size());
+    assertThat(seen).allSatisfy(id -> assertThat(seen).filteredOn(id::equals).hasSize(2));
+    assertThat(report.slowestTraced()).map(SlowIteration::trace).isNotEmpty().isSubsetOf(seen);
+    assertThat(report.errors().getFirst().examples().getFirst().trace()).isEqualTo(seen.getFirst());
+    assertThat(report.info().traceUrl()).contains(TRACE_URL);
+  }
+
+  @Test
+  void rejectsTraceUrlThatIsNoSafeLink() {
+    for (String url : List.of("javascript:{traceId}", "http://a:b@c/{traceId}", "http://c/")) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> Orca.test(() -> parameters -> null).traceUrl(url));
+    }
   }
 
   @Test
@@ -278,11 +317,13 @@ class HttpRunTest {
 
       @Override
       public void prepare(DroneContext drone) {
-        http = Http.to(target.url()).connectionsPerUser(2).open(drone);
+        HttpBuilder builder = Http.to(target.url()).connectionsPerUser(2);
+        http = (isTraced ? builder.traced() : builder).open(drone);
       }
     }
     try (Run run =
         Orca.test(Load::new)
+            .traceUrl(TRACE_URL)
             .jvmWarmUp(JvmWarmUp.NONE)
             .maxLag(Duration.ofHours(1))
             .clock(new FreezeProofClock())

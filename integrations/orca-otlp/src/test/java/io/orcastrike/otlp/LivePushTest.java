@@ -104,6 +104,12 @@ class LivePushTest {
                     .hasSize(
                         metric.getSum().getDataPointsCount()
                             + metric.getGauge().getDataPointsCount()));
+    assertThat(collector.last().histograms("orca.iterations.duration"))
+        .isNotEmpty()
+        .allMatch(
+            point ->
+                point.getAttributesList().stream()
+                    .anyMatch(each -> each.getKey().equals("run.id")));
   }
 
   @Test

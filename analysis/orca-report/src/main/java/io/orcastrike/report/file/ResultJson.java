@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultJson implements ResultSink {
   /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.result/4";
+  public static final String SCHEMA = "orca.result/5";
 
   /** The file's name. */
   public static final String NAME = "result.json";

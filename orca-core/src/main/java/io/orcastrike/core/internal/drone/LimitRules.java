@@ -98,7 +98,7 @@ public final class LimitRules {
 
   /** Returns what the limits leave of a plan that does not violate them. */
   static PreparedTest applied(DroneLimits limits, RunPlan plan) {
-    Duration longest = plan.maxDuration();
+    Duration longest = plan.latestEnd();
     boolean isTimed =
         plan.schedules().stream().noneMatch(each -> each.profile() instanceof Iterations);
     return new PreparedTest(

@@ -183,7 +183,7 @@ public final class RunPlan {
    * Returns a time by which the last iteration has been cut, however late each waiting workload can
    * still start: after its predecessor's grace period, and the leader's notice.
    */
-  public Duration maxDuration() {
+  public Duration latestEnd() {
     return schedules.stream()
         .filter(Schedule::waits)
         .map(follower -> schedule(follower.workload().after().orElseThrow()))

@@ -259,7 +259,11 @@ public final class RunAggregator {
         .succeeded(totals.succeeded())
         .failed(totals.failed())
         .dropped(totals.dropped().total())
-        .users(drones.stream().mapToLong(drone -> drone.last().users()).sum())
+        .users(
+            drones.stream()
+                .filter(drone -> !drone.isFinished() || drone.covered() >= second.end())
+                .mapToLong(drone -> drone.last().users())
+                .sum())
         .iterationTimes(counts.times(succeeded.and(SeriesKey::isIteration)))
         .requestTimes(counts.times(succeeded.and(key -> key.kind() == SeriesKey.Kind.REQUEST)))
         .succeededRequests(counts.count(key -> key.isRequest() && key.isServed()))

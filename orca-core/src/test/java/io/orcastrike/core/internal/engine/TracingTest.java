@@ -28,7 +28,7 @@ class TracingTest {
   /** By the number of an iteration, the headers of its calls. */
   private final Map<Long, List<String>> sent = new ConcurrentHashMap<>();
 
-  private final Bench bench = Bench.started(Plans.of(iterations(20).users(1), this::visit));
+  private volatile Bench bench;
 
   /** Five iterations take half a second, and the first of them is the fastest. */
   private void visit(Iteration it) throws IOException {
@@ -41,6 +41,11 @@ class TracingTest {
     }
   }
 
+  private MetricsSnapshot run() {
+    bench = Bench.started(Plans.of(iterations(20).users(1), this::visit));
+    return bench.at(0).ended();
+  }
+
   private void call(Iteration it) {
     it.forClient()
         .traceparent()
@@ -49,7 +54,7 @@ class TracingTest {
 
   @Test
   void tracesAllCallsOfTheFirstIterationInEachHalfSecond() {
-    bench.at(0).ended();
+    run();
 
     assertThat(sent).containsOnlyKeys(0L, 5L, 10L, 15L);
     assertThat(sent.keySet().stream().map(this::id)).doesNotHaveDuplicates();
@@ -64,7 +69,7 @@ class TracingTest {
 
   @Test
   void reportsTracedIterationsAlthoughOthersWereSlowerAndFailedEarlier() {
-    MetricsSnapshot snapshot = bench.at(0).ended();
+    MetricsSnapshot snapshot = run();
 
     assertThat(snapshot.slowest())
         .filteredOn(slow -> !slow.trace().isEmpty())
@@ -78,7 +83,6 @@ class TracingTest {
 
   @Test
   void tracesEachScenarioAndSavesNothingUp() {
-    bench.at(0).ended();
     MetricsRecorder recorder = new MetricsRecorder(0, Set.of(), text -> text);
     MeasuredPeriod period = new MeasuredPeriod(0, Long.MAX_VALUE);
     ScenarioRecorder common = recorder.scenario("load", "common", period);

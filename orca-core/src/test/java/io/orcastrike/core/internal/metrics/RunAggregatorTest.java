@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -293,6 +294,23 @@ class RunAggregatorTest {
     aggregation.add(0, snapshots.build(), true);
 
     assertThat(aggregation.drones().getFirst().agrees(sums.build())).isTrue();
+  }
+
+  @Test
+  void stopsCountingTheUsersOfALostDrone() {
+    RunAggregator aggregation = new RunAggregator(2);
+    IntFunction<MetricsSnapshot> withUsers =
+        second ->
+            Slices.second(second)
+                .generator(Distribution.EMPTY, Distribution.EMPTY, DroneHealthData.UNKNOWN, false)
+                .build();
+    aggregation.add(0, withUsers.apply(0), true);
+    aggregation.add(1, withUsers.apply(0), true);
+
+    aggregation.finish(1);
+    aggregation.add(0, withUsers.apply(1), true);
+
+    assertThat(aggregation.intervals()).map(Interval::users).containsExactly(14L, 7L);
   }
 
   @Test

@@ -57,13 +57,13 @@ public final class RunTables {
   }
 
   /** A drone with its p95, which is too costly to compute for each comparison. */
-  private record Ranked(DroneResult drone, long p95) {
+  private record Ranked(DroneResult drone, long micros) {
     static Ranked of(DroneResult drone, boolean byLag) {
       long withoutSuccess = drone.failedRequests() > 0 ? Long.MAX_VALUE : 0;
       return new Ranked(
           drone,
           byLag
-              ? drone.lagMicros(95).orElse(0)
+              ? drone.lagMicros(99).orElse(0)
               : drone.requestTimes().percentile(95).orElse(withoutSuccess));
     }
   }
@@ -159,10 +159,10 @@ public final class RunTables {
    */
   private static List<DroneResult> notableFirst(RunReport report) {
     return report.drones().stream()
-        .map(drone -> Ranked.of(drone, report.verdict() == Verdict.INVALID))
+        .map(drone -> Ranked.of(drone, !report.invalid().isEmpty()))
         .sorted(
             Comparator.comparing((Ranked each) -> each.drone().state())
-                .thenComparingLong(Ranked::p95)
+                .thenComparingLong(Ranked::micros)
                 .reversed())
         .map(Ranked::drone)
         .toList();

@@ -26,7 +26,7 @@ public final class TraceTables {
     return Table.first(max, rows, "more")
         .name("scenario", row -> row.error().key().scenario())
         .name("step", row -> row.error().key().step())
-        .text("kind of error", row -> row.error().message())
+        .text("error, for example", row -> row.error().message())
         .column("trace", Kind.TEXT, row -> trace(report, row.trace()));
   }
 
