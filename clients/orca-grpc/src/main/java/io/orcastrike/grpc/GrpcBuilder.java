@@ -103,11 +103,11 @@ public final class GrpcBuilder {
   }
 
   /**
-   * Asks the target to trace a few iterations, whose trace ids the report then lists. In each half
-   * second, a drone chooses one iteration of each scenario: the first to make its first call with a
-   * traced client. All such calls of that iteration send a W3C {@code traceparent} header with the
-   * same trace id, and other iterations send none. If you set that header yourself, it is sent
-   * unchanged.
+   * Asks the target to trace a few iterations, whose trace ids the report then lists. A drone
+   * chooses about two iterations of each scenario a second, at random moments, when they make their
+   * first call with a traced client. All such calls of that iteration send a W3C {@code
+   * traceparent} header with the same trace id, and other iterations send none. If you set that
+   * header yourself, it is sent unchanged.
    */
   public GrpcBuilder traced() {
     traced = true;

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Collects the points of one push, by metric. Of equal attributes, the last point wins. */
 final class MetricSet implements MetricWriter {
@@ -186,10 +187,16 @@ final class MetricSet implements MetricWriter {
 
   private static <P> Map<Attributes, P> points(
       Map<Name, Map<Attributes, P>> metrics, String name, String unit) {
-    return metrics.computeIfAbsent(new Name("orca." + name, unit), key -> new LinkedHashMap<>());
+    return metrics.computeIfAbsent(new Name(name, unit), key -> new LinkedHashMap<>());
   }
 
-  List<MetricData> toList(Resource resource) {
+  /**
+   * Returns the metrics.
+   *
+   * @param isContiguous whether the previous push was accepted. If not, the receiver may have
+   *     stored it all the same, and would reject points from before it
+   */
+  List<MetricData> toList(Resource resource, boolean isContiguous) {
     AggregationTemporality temporality =
         delta ? AggregationTemporality.DELTA : AggregationTemporality.CUMULATIVE;
     List<MetricData> all = new ArrayList<>();
@@ -200,7 +207,10 @@ final class MetricSet implements MetricWriter {
                     resource,
                     name,
                     MetricDataType.LONG_SUM,
-                    new Sum(points.values(), temporality, true))));
+                    new Sum(
+                        isContiguous && !delta ? fromZero(name, points.values()) : points.values(),
+                        temporality,
+                        true))));
     sums.forEach(
         (name, points) ->
             all.add(
@@ -224,8 +234,19 @@ final class MetricSet implements MetricWriter {
     return all;
   }
 
+  /** Lets each new count begin with 0, without which a rate would miss its first increase. */
+  private List<LongPointData> fromZero(Name name, Collection<LongPointData> points) {
+    long before = start + previous.elapsed().toNanos();
+    Stream<LongPointData> zeros =
+        points.stream()
+            .map(LongPointData::getAttributes)
+            .filter(its -> !previous.sums().containsKey(new Series(name.text(), its)))
+            .map(its -> new Points.Count(start, before, its, 0));
+    return Stream.concat(zeros, points.stream()).toList();
+  }
+
   private MetricData metric(Resource resource, Name name, MetricDataType type, Data<?> data) {
-    return new Metric(resource, scope, name.text(), "", name.unit(), type, data);
+    return new Metric(resource, scope, "orca." + name.text(), "", name.unit(), type, data);
   }
 
   private record Name(String text, String unit) {}

@@ -139,11 +139,14 @@ public final class OtlpSink implements ResultSink {
   @Override
   public void progressed(Progress progress) throws IOException, InterruptedException {
     if (info != null && progress.elapsed().toSeconds() >= lastAttempt.plus(PERIOD).toSeconds()) {
+      boolean isContiguous = wasAccepted();
       lastAttempt = progress.elapsed();
       MetricSet metrics = newPush(info, lastAttempt);
       RunMetrics.write(progress, metrics);
       progress.thresholds().forEach(threshold -> pushedThresholds.add(threshold.expression()));
-      collector.within(PERIOD).send(metrics.toList(RunMetrics.resource(info, attributes)));
+      collector
+          .within(PERIOD)
+          .send(metrics.toList(RunMetrics.resource(info, attributes), isContiguous));
       accepted = metrics.baseline();
     }
   }
@@ -159,7 +162,11 @@ public final class OtlpSink implements ResultSink {
     Duration time = Collections.max(List.of(report.elapsed(), lastAttempt.plusSeconds(1)));
     MetricSet metrics = newPush(report.info(), time);
     RunMetrics.write(report, metrics);
-    collector.send(metrics.toList(RunMetrics.resource(report.info(), attributes)));
+    collector.send(metrics.toList(RunMetrics.resource(report.info(), attributes), wasAccepted()));
+  }
+
+  private boolean wasAccepted() {
+    return accepted.elapsed().equals(lastAttempt);
   }
 
   private MetricSet newPush(RunInfo run, Duration time) {

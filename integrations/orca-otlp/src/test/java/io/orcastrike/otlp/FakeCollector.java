@@ -90,15 +90,25 @@ final class FakeCollector implements AutoCloseable {
           .orElse(Metric.getDefaultInstance());
     }
 
-    /** Returns the values of a sum or gauge whose points have these attributes, among others. */
+    /**
+     * Returns the latest values of a sum or gauge whose points have these attributes, among others.
+     */
     List<Double> values(String name, Map<String, String> attributes) {
+      List<NumberDataPoint> points = points(name, attributes);
+      long latest = points.stream().mapToLong(NumberDataPoint::getTimeUnixNano).max().orElse(0);
+      return points.stream()
+          .filter(point -> point.getTimeUnixNano() == latest)
+          .map(Request::value)
+          .toList();
+    }
+
+    List<NumberDataPoint> points(String name, Map<String, String> attributes) {
       Metric metric = metric(name);
       return Stream.concat(
               metric.getSum().getDataPointsList().stream(),
               metric.getGauge().getDataPointsList().stream())
           .filter(
               point -> map(point.getAttributesList()).entrySet().containsAll(attributes.entrySet()))
-          .map(Request::value)
           .toList();
     }
 

@@ -61,6 +61,18 @@ class LivePushTest {
   }
 
   @Test
+  void beginsEachCountWithZeroSoThatItsFirstIncreaseHasARate() throws Exception {
+    OtlpSink sink = started(false);
+    progress(sink, 10);
+    progress(sink, 20);
+
+    assertThat(collector.requests)
+        .flatMap(request -> request.points("orca.iterations", SUCCEEDED))
+        .map(point -> second(point.getTimeUnixNano()) + " s: " + point.getAsInt())
+        .containsExactly("0 s: 0", "10 s: 10", "20 s: 20");
+  }
+
+  @Test
   void sendsFinalValuesAsTheLatestEvenIfPushesOutlastTheLoad() throws Exception {
     OtlpSink sink = started(false);
     progress(sink, 10);
@@ -100,7 +112,7 @@ class LivePushTest {
                 assertThat(
                         collector
                             .last()
-                            .values(metric.getName(), Map.of("run.id", REPORT.info().runId())))
+                            .points(metric.getName(), Map.of("run.id", REPORT.info().runId())))
                     .hasSize(
                         metric.getSum().getDataPointsCount()
                             + metric.getGauge().getDataPointsCount()));
@@ -244,7 +256,8 @@ class LivePushTest {
 
   /** Returns the seconds of the run that a push's sums cover. */
   private static String period(Request request) {
-    NumberDataPoint point = request.metric("orca.iterations").getSum().getDataPoints(0);
+    NumberDataPoint point =
+        request.metric("orca.iterations").getSum().getDataPointsList().getLast();
     return second(point.getStartTimeUnixNano()) + "-" + second(point.getTimeUnixNano());
   }
 

@@ -116,8 +116,8 @@ public interface ClientIteration {
    * is not traced. All values of an iteration have the same trace id, and ask the target to record
    * the trace. Reports list that id, so call this only for a call that will send the header.
    *
-   * <p>The first call decides for the whole iteration. In each half second of the run, a drone
-   * traces the first iteration of each scenario that asks.
+   * <p>The first call decides for the whole iteration. A drone traces about two iterations of each
+   * scenario a second.
    */
   Optional<String> traceparent();
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
@@ -34,7 +35,10 @@ import org.slf4j.LoggerFactory;
 public final class ScenarioRecorder {
   private static final Logger EXCHANGES = LoggerFactory.getLogger("io.orcastrike.exchanges");
   private static final int LOGGED_ITERATIONS = 10;
-  private static final long TRACE_INTERVAL_MICROS = 500_000;
+
+  /** The mean time between two traced iterations. */
+  private static final long TRACE_GAP_MICROS = 500_000;
+
   private static final int KINDS = Kind.values().length;
   private static final int OUTCOMES = IterationOutcome.values().length;
 
@@ -44,7 +48,7 @@ public final class ScenarioRecorder {
   private final MeasuredPeriod period;
   private final SlowIterationRecorder slowestUntraced = new SlowIterationRecorder();
   private final SlowIterationRecorder slowestTraced = new SlowIterationRecorder();
-  private final AtomicLong lastTracedInterval = new AtomicLong(-1);
+  private final AtomicLong nextTraceMicros = new AtomicLong();
   private final LongAccumulator longestMicros = new LongAccumulator(Math::max, -1);
   private final StepOrder order = new StepOrder();
 
@@ -307,11 +311,17 @@ public final class ScenarioRecorder {
     recorder.connection(scenario, event);
   }
 
-  /** Tells whether to trace an iteration, which is so for the first to ask in each half second. */
+  /**
+   * Tells whether to trace an iteration: the first to ask after a gap of 0.25 to 0.75 s. The gap is
+   * random, since a fixed one would always pick the same rows or paths of a regular load.
+   */
   public boolean claimTrace(long now) {
-    long interval = recorder.micros(now) / TRACE_INTERVAL_MICROS;
-    long last = lastTracedInterval.get();
-    return interval > last && lastTracedInterval.compareAndSet(last, interval);
+    long micros = recorder.micros(now);
+    long next = nextTraceMicros.get();
+    return micros >= next
+        && nextTraceMicros.compareAndSet(
+            next,
+            micros + TRACE_GAP_MICROS / 2 + ThreadLocalRandom.current().nextLong(TRACE_GAP_MICROS));
   }
 
   /**

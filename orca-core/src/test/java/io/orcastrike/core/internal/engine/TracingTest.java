@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,10 +31,10 @@ class TracingTest {
 
   private volatile Bench bench;
 
-  /** Five iterations take half a second, and the first of them is the fastest. */
+  /** Of five iterations, the first is the fastest, and the last outlasts any gap between traces. */
   private void visit(Iteration it) throws IOException {
     call(it);
-    long millis = it.number() % 5 == 0 ? 20 : 120;
+    long millis = it.number() % 5 == 0 ? 20 : it.number() % 5 == 4 ? 750 : 60;
     bench.clock.set(bench.clock.nanos() + millis * Bench.MILLI);
     call(it);
     if (Set.of(1L, 2L, 3L, 10L).contains(it.number())) {
@@ -53,7 +54,7 @@ class TracingTest {
   }
 
   @Test
-  void tracesAllCallsOfTheFirstIterationInEachHalfSecond() {
+  void tracesAllCallsOfTheFirstIterationAfterEachGap() {
     run();
 
     assertThat(sent).containsOnlyKeys(0L, 5L, 10L, 15L);
@@ -90,9 +91,25 @@ class TracingTest {
     long hour = Duration.ofHours(1).toNanos();
 
     assertThat(common.claimTrace(hour)).isTrue();
-    assertThat(common.claimTrace(hour + 499 * Bench.MILLI)).isFalse();
-    assertThat(rare.claimTrace(hour + 499 * Bench.MILLI)).isTrue();
-    assertThat(common.claimTrace(hour + 500 * Bench.MILLI)).isTrue();
+    assertThat(common.claimTrace(hour + 249 * Bench.MILLI)).isFalse();
+    assertThat(rare.claimTrace(hour + 249 * Bench.MILLI)).isTrue();
+    assertThat(common.claimTrace(hour + 750 * Bench.MILLI)).isTrue();
+  }
+
+  @Test
+  void doesNotLockOntoARegularLoad() {
+    ScenarioRecorder scenario =
+        new MetricsRecorder(0, Set.of(), text -> text)
+            .scenario("load", "visit", new MeasuredPeriod(0, Long.MAX_VALUE));
+
+    List<Long> traced =
+        LongStream.range(0, 10_000)
+            .filter(number -> scenario.claimTrace(number * 100 * Bench.MILLI))
+            .boxed()
+            .toList();
+
+    assertThat(traced).hasSizeBetween(1_600, 2_000);
+    assertThat(traced).map(number -> number % 5).contains(0L, 1L, 2L, 3L, 4L);
   }
 
   private String id(long number) {
