@@ -131,7 +131,10 @@ public final class CommonMetrics {
     }
   }
 
-  /** Writes a count of 0 too, since {@code rate()} misses the first failures of a new series. */
+  /**
+   * Writes a count of 0 too, since {@code rate()} misses the first failures of a scraped series
+   * that is new.
+   */
   private void outcome(String unit, Map<String, String> its, long count, Distribution micros) {
     out.count(unit + "s", "{" + unit + "}", its, count);
     if (!micros.isEmpty()) {

@@ -143,13 +143,13 @@ public final class RunResults {
     long oldestMicros = 0;
     for (int i = 0; i < names.size(); i++) {
       DroneAggregator sum = aggregation.drones().get(i);
-      oldestMicros = Math.max(oldestMicros, sum.last().oldestMicros());
+      oldestMicros = Math.max(oldestMicros, sum.isFinished() ? 0 : sum.last().oldestMicros());
       drones.add(
           new DroneStatusData(
               names.get(i),
               heard.test(i),
               !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
-              sum.last().inFlight(),
+              sum.isFinished() ? 0 : sum.last().inFlight(),
               DroneHealthData.ifKnown(sum.last().health()),
               LongStream.concat(
                       sum.lag().percentile(99).stream(), sum.probe().percentile(99).stream())

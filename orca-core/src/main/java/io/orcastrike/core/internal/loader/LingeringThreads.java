@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LingeringThreads {
   private static final Logger LOG = LoggerFactory.getLogger(LingeringThreads.class);
-  private static final int MAX_NAMED = 10;
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** For a last thread that has no context class loader, such as Netty's global executor. */
@@ -41,9 +40,9 @@ final class LingeringThreads {
         each.join(Duration.ofNanos(end - clock.nanos()));
       }
       clock.sleepUntil(clock.nanos() + MARGIN.toNanos());
-      List<String> left = of(test).stream().limit(MAX_NAMED).map(Thread::getName).toList();
-      if (!left.isEmpty()) {
-        LOG.info("a test has ended, but threads that it started are still running: {}", left);
+      int left = of(test).size(); // their names may hold secrets
+      if (left > 0) {
+        LOG.info("a test has ended, but {} of the threads that it started did not", left);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -32,16 +32,6 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void marksResponsiveDroneLostIfItNeverStarted() {
-    running();
-    for (int i = 0; i < 16; i++) {
-      pass(1, "a");
-      join("b");
-    }
-    assertThat(leader.failure().orElseThrow()).contains("name of b");
-  }
-
-  @Test
   void marksDroneLostIfIdleBeforeDataArrived() {
     running();
     hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, List.of()));

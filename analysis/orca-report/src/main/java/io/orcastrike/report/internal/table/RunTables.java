@@ -56,7 +56,9 @@ public final class RunTables {
     }
   }
 
-  /** A drone with its p95, which is too costly to compute for each comparison. */
+  /**
+   * A drone with the percentile that ranks it, which is too costly to compute for each comparison.
+   */
   private record Ranked(DroneResult drone, long micros) {
     static Ranked of(DroneResult drone, boolean byLag) {
       long withoutSuccess = drone.failedRequests() > 0 ? Long.MAX_VALUE : 0;

@@ -389,6 +389,11 @@ final class SimLeader extends Participant {
     world.lost(this);
     truth.check(
         !lost.reason().contains(" must "), "no honest drone is expelled", "%s", lost.reason());
+    truth.check(
+        !lost.reason().startsWith("it missed the start") || !truth.part(process).hasBegun(),
+        "only who has not begun missed the start",
+        "%s",
+        process);
     if (!lost.reason().startsWith("no heartbeat")) {
       return;
     }
