@@ -42,6 +42,11 @@ public final class Formats {
     return count(count) + " " + noun + (count == 1 ? "" : "s");
   }
 
+  /** Returns the name of a constant in words: {@code NOT COMPLETED}. */
+  public static String words(Enum<?> constant) {
+    return constant.name().replace('_', ' ');
+  }
+
   /** Returns up to three significant digits: {@code 0.125}, {@code 58}, {@code 1,910}. */
   public static String number(double value) {
     return number(value, 3);

@@ -113,9 +113,10 @@ final class CostComparer {
         : Optional.of("in the database, " + CostSummary.statements(heavierCalls));
   }
 
-  /** Tells whether those statements count as a regression, which takes sound runs. */
-  boolean isWorsePerCall() {
-    return !heavierCalls.isEmpty() && load != Load.UNSOUND;
+  /** Tells whether a cost is worse. Those statements count too, if the runs were sound. */
+  boolean isWorse() {
+    return changes.stream().anyMatch(each -> each.outcome() == Outcome.WORSE)
+        || (!heavierCalls.isEmpty() && load != Load.UNSOUND);
   }
 
   /** Returns the titles of the costs that could not be judged. */

@@ -154,7 +154,6 @@ public final class RunComparer {
     List<String> broken = broken(before, after);
     List<String> reasons = new ArrayList<>(ChangeSummary.of(changes, Outcome.WORSE));
     reasons.addAll(CostSummary.of(costs.changes(), Outcome.WORSE));
-    boolean isWorse = !reasons.isEmpty() || !broken.isEmpty() || costs.isWorsePerCall();
     costs.heavierCalls().ifPresent(reasons::add);
     broken.stream().limit(Comparison.DESCRIBED_CHANGES).forEach(reasons::add);
     if (broken.size() > Comparison.DESCRIBED_CHANGES) {
@@ -181,8 +180,9 @@ public final class RunComparer {
     doubts.addAll(less.reasons());
     doubts.addAll(costs.doubts());
 
+    boolean hasWorseChange = changes.stream().anyMatch(each -> each.outcome() == Outcome.WORSE);
     Outcome outcome;
-    if (isWorse) {
+    if (hasWorseChange || costs.isWorse() || !broken.isEmpty()) {
       reasons.addAll(doubts);
       outcome = Outcome.WORSE;
     } else if (!doubts.isEmpty()) {
@@ -270,7 +270,7 @@ public final class RunComparer {
     Verdict verdict = run.verdict();
     if (verdict != Verdict.PASSED && verdict != Verdict.FAILED) {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
-      return Stream.of("%s was %s%s".formatted(name, verdict.name().replace('_', ' '), why));
+      return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
     }
     return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
   }

@@ -2,7 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.ComparisonTables.Row;
@@ -22,15 +21,10 @@ final class ComparisonSection {
     answer.style().write(html, 26);
     html.element("strong", answer.headline("→")).end();
     html.begin("dl");
-    for (Answer.Part part : answer.parts()) {
-      html.element("dt", part.label());
-      part.texts().forEach(text -> html.element("dd", text, "dir", "auto"));
-    }
+    answer.parts().forEach(part -> html.term(part.label(), part.texts()));
     html.end().end();
     Table<Row> others = ComparisonTables.otherChanges(comparison);
-    if (!others.rows().isEmpty()) {
-      HtmlTable.write(html, "changes-table", "Other changes", others, ComparisonSection::style);
-    }
+    HtmlTable.write(html, "changes-table", "Other changes", others, ComparisonSection::style);
     answer.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
     Table<Row> all = ComparisonTables.all(comparison, MAX_ROWS);
     if (!all.rows().isEmpty()) {

@@ -64,7 +64,7 @@ final class HeaderSection {
     html.element("strong", answer.verdict()).end();
     html.element("p", answer.meaning()).begin("dl");
     for (Answer.Part part : answer.parts()) {
-      fact(part.label(), part.label().equals(Answer.FINDING) ? List.of() : part.texts());
+      html.term(part.label(), part.label().equals(Answer.FINDING) ? List.of() : part.texts());
     }
     html.end().end();
   }
@@ -99,30 +99,23 @@ final class HeaderSection {
   private void facts(RunInfo info) {
     html.begin("details", "class", "facts").element("summary", "Run details");
     html.begin("dl");
-    fact("test", List.of(info.test()));
-    fact("run", List.of(info.runId()));
-    fact("parameters", pairs(info.parameters()));
-    fact("tags", pairs(info.tags()));
-    fact("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
-    fact("scale", List.of(Formats.threeDigits(info.scale())));
-    fact(
+    html.term("test", List.of(info.test()));
+    html.term("run", List.of(info.runId()));
+    html.term("parameters", pairs(info.parameters()));
+    html.term("tags", pairs(info.tags()));
+    html.term("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
+    html.term("scale", List.of(Formats.threeDigits(info.scale())));
+    html.term(
         "pause scale",
         info.pauseScale() == 1 ? List.of() : List.of(Formats.exact(info.pauseScale())));
-    fact("seed", List.of(Long.toString(info.seed())));
-    fact("drones", info.drones().stream().limit(200).toList());
-    fact("versions", List.of("Orca " + info.orcaVersion(), "Java " + info.javaVersion()));
-    fact("started", List.of(info.startedAt().toString()));
-    fact(
+    html.term("seed", List.of(Long.toString(info.seed())));
+    html.term("drones", info.drones().stream().limit(200).toList());
+    html.term("versions", List.of("Orca " + info.orcaVersion(), "Java " + info.javaVersion()));
+    html.term("started", List.of(info.startedAt().toString()));
+    html.term(
         "files, SHA-256",
         info.lock().stream().limit(100).map(file -> file.name() + " " + file.sha256()).toList());
     html.end().end();
-  }
-
-  private void fact(String name, List<String> texts) {
-    if (!texts.isEmpty()) {
-      html.element("dt", name);
-      texts.forEach(text -> html.element("dd", text, "dir", "auto"));
-    }
   }
 
   private static List<String> pairs(Map<String, String> map) {

@@ -42,16 +42,12 @@ final class TargetSection {
       html.end();
     }
     report.profiles().forEach(profile -> profile(html, profile, flamesId(report, profile)));
-    if (!costs.rows().isEmpty()) {
-      HtmlTable.write(html, "costs-table", "The target's cost per iteration", costs);
-    }
-    if (!report.statements().isEmpty()) {
-      HtmlTable.write(
-          html,
-          "statements-table",
-          "The heaviest statements",
-          CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
-    }
+    HtmlTable.write(html, "costs-table", "The target's cost per iteration", costs);
+    HtmlTable.write(
+        html,
+        "statements-table",
+        "The heaviest statements",
+        CostTables.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
     html.end();
   }
 

@@ -10,6 +10,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the terminal, the comment and the page all say of a comparison. */
@@ -71,8 +72,27 @@ class ComparisonAnswerTest {
         .allMatch(output -> output.contains("waiting for, run again with --jvm and --database"));
   }
 
+  @Test
+  void warnsOfALargeRiseThatNoisyEarlierRunsCannotRuleOut() {
+    List<RunReport> noisy =
+        Stream.of(1, 4, 16)
+            .map(factor -> run(new SimulatedRun(factor).spread(0).slower(factor), LOAD))
+            .toList();
+    RunReport after = run(new SimulatedRun(2).spread(0).slower(80), LOAD);
+    Comparison comparison = RunComparer.runs(noisy, List.of(after), CompareSettings.DEFAULT);
+
+    for (String output : outputs(RunComparer.median(noisy), after, comparison)) {
+      assertThat(output)
+          .contains("NO CLEAR CHANGE from 3 earlier runs")
+          .containsPattern("browse may be slower: p\\d+ rose from 80\\.\\d ms to 1,60\\d ms");
+    }
+  }
+
   private static List<String> outputs(RunReport before, RunReport after) {
-    Comparison comparison = compare(before, after);
+    return outputs(before, after, compare(before, after));
+  }
+
+  private static List<String> outputs(RunReport before, RunReport after, Comparison comparison) {
     String page = ReportPage.of(after).against(before, comparison).html();
     return List.of(
         TextSummary.of(before, after, comparison).unicode(true).text(),

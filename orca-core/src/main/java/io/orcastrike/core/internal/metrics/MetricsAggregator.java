@@ -39,7 +39,6 @@ public final class MetricsAggregator {
   private final ErrorAggregator errors = new ErrorAggregator();
   private final ConnectionAggregator connections = new ConnectionAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
-  private final SlowIterationAggregator slowTraced = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
@@ -67,7 +66,6 @@ public final class MetricsAggregator {
     snapshot.connections().forEach(connections::add);
     errors.add(snapshot);
     snapshot.slowest().forEach(slow::add);
-    snapshot.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
     snapshot
         .longest()
         .forEach(
@@ -172,10 +170,6 @@ public final class MetricsAggregator {
 
   List<SlowIteration> slowest() {
     return slow.slowest();
-  }
-
-  List<SlowIteration> slowestTraced() {
-    return slowTraced.slowest();
   }
 
   /** Returns the times of one series, without searching all series. */

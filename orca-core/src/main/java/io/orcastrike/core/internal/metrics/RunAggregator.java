@@ -32,6 +32,7 @@ public final class RunAggregator {
 
   private final List<DroneAggregator> drones = new ArrayList<>();
   private final MetricsAggregator whole = new MetricsAggregator();
+  private final SlowIterationAggregator slowTraced = new SlowIterationAggregator();
   private final TreeMap<Integer, MetricsAggregator> seconds = new TreeMap<>();
   private final Map<Integer, List<Map<String, PauseSums>>> pauses = new HashMap<>();
   private final DelayHistory delays = new DelayHistory();
@@ -88,6 +89,7 @@ public final class RunAggregator {
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
     whole.add(added);
+    added.slowest().stream().filter(each -> !each.trace().isEmpty()).forEach(slowTraced::add);
     seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
     drones.get(drone).losses().add(second, added);
     for (MetricsSnapshot.Journey journey : received.journeys()) {
@@ -209,7 +211,7 @@ public final class RunAggregator {
 
   /** Returns the slowest traced iterations of each scenario, the slowest first. */
   public List<SlowIteration> slowestTraced() {
-    return whole.slowestTraced();
+    return slowTraced.slowest();
   }
 
   /** Returns the timeline. */

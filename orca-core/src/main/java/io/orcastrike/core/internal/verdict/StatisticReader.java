@@ -198,9 +198,9 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public String explainAbsence(Measurements run) {
-    return ErrorCauses.describe(run, of)
-        .filter(cause -> isTime() && run.select(of).succeeded() == 0)
-        .orElseGet(() -> MetricReader.super.explainAbsence(run));
+    boolean noneSucceeded = isTime() && run.select(of).succeeded() == 0;
+    Optional<String> cause = noneSucceeded ? ErrorCauses.describe(run, of) : Optional.empty();
+    return cause.orElseGet(() -> MetricReader.super.explainAbsence(run));
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -65,6 +66,14 @@ public final class HtmlWriter {
   /** Writes an element with a text in it. */
   public HtmlWriter element(String tag, String text, String... attributes) {
     return begin(tag, attributes).text(text).end();
+  }
+
+  /** Writes a term of a {@code dl} with its descriptions, unless it has none. */
+  public void term(String name, List<String> descriptions) {
+    if (!descriptions.isEmpty()) {
+      element("dt", name);
+      descriptions.forEach(each -> element("dd", each, "dir", "auto"));
+    }
   }
 
   /** Writes an element that has no end tag, such as {@code meta}. */

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.history;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -43,7 +44,7 @@ public record RunRecord(
     NOT_JUDGED;
 
     public String words() {
-      return name().replace('_', ' ');
+      return Formats.words(this);
     }
   }
 
@@ -68,7 +69,7 @@ public record RunRecord(
       reason = comparison.flatMap(changes -> changes.reasons().stream().findFirst()).orElse("");
     } else {
       result = report.verdict() == Verdict.FAILED ? Result.FAILED : Result.NOT_JUDGED;
-      String verdict = report.verdict().name().replace('_', ' ');
+      String verdict = Formats.words(report.verdict());
       reason = report.reasons().stream().findFirst().map(Notice::text).orElse(verdict);
     }
     return new RunRecord(

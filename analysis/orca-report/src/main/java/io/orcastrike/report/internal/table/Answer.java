@@ -56,7 +56,7 @@ public record Answer(RunReport report) {
 
   /** Returns the verdict as people read it, such as {@code NOT COMPLETED}. */
   public String verdict() {
-    return report.verdict().name().replace('_', ' ');
+    return Formats.words(report.verdict());
   }
 
   /** Says what the verdict means. */

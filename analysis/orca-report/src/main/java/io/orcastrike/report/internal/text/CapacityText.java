@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
@@ -30,7 +31,7 @@ public record CapacityText(
 
   @Override
   public void addOutcome(TextPage page) {
-    String outcome = paint().on(result.outcome().name().replace('_', ' '), page.capabilities());
+    String outcome = paint().on(Formats.words(result.outcome()), page.capabilities());
     page.add(
         List.of("%s  %s  %s".formatted(outcome, TerminalText.harmless(result.plan()), answer())));
     List<String> reasons = new ArrayList<>();
@@ -64,7 +65,7 @@ public record CapacityText(
     return "run %s ended the search: %s%s"
         .formatted(
             report.info().runId(),
-            report.verdict().name().replace('_', ' '),
+            Formats.words(report.verdict()),
             report.reasons().isEmpty()
                 ? ""
                 : ", " + TerminalText.harmless(report.reasons().getFirst().toString()));

@@ -102,6 +102,30 @@ class AnswerTest {
   }
 
   @Test
+  void givesAProblemOfTheDronesAsTheCauseUnlessAThresholdFailed() {
+    String lag = "the drones were too busy";
+    List<Notice> reasons = List.of(Notice.of(Kind.DRONE, lag));
+    RunReportDataBuilder withoutData =
+        failed().thresholds(List.of(threshold("p95 < 1 ms", State.NO_DATA))).reasons(reasons);
+    RunReportDataBuilder broken = failed("errorRate < 1%").reasons(reasons);
+
+    assertThat(part(withoutData, "Why")).containsExactly(lag);
+    assertThat(part(withoutData, "Warning")).isEmpty();
+    assertThat(part(broken, "Why")).isEmpty();
+    assertThat(part(broken, "Warning")).containsExactly(lag);
+  }
+
+  @Test
+  void givesTheCauseOfEachFailedThresholdUnderWhy() {
+    assertThat(part(failingAndSlow(), "Why"))
+        .containsExactly(
+            PAY,
+            "threshold failed: errorRate was 23% (limit 1%)",
+            SLOW,
+            "threshold failed: p95 was 1 ms (limit 0.5 ms)");
+  }
+
+  @Test
   void pointsToTheLogIfTheServiceAnsweredWithErrors() {
     RunReportDataBuilder failing =
         failed("errorRate < 1%", "throughput > 100/s")
