@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A page of docs/operating, for a test to do what it says.
+ * A page of the documentation, for a test to do what it says.
  *
  * @param text all of it
  */
 record HowTo(String text) {
 
-  static HowTo read(String name) throws IOException {
-    return new HowTo(Files.readString(Checkout.file("docs/operating").resolve(name)));
+  /** Reads a page, given its path below {@code docs}. */
+  static HowTo read(String path) throws IOException {
+    return new HowTo(Files.readString(Checkout.file("docs").resolve(path)));
   }
 
   /** Returns the blocks of a language; empty: those without one. */

@@ -21,7 +21,7 @@ class HowToDoctorTest {
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("keys", "leader")).isZero();
     Path tests = Files.createDirectory(folder.resolve("tests"));
-    List<List<String>> commands = HowTo.read("doctor.md").commands("orca doctor");
+    List<List<String>> commands = HowTo.read("operating/doctor.md").commands("orca doctor");
     assertThat(commands).hasSizeGreaterThanOrEqualTo(3);
     try (RedisServer redis = RedisServer.start()) {
       for (List<String> command : commands) {

@@ -23,7 +23,7 @@ class HowToLimitsTest {
 
   @Test
   void printsDroneLimitsAndReportsViolationsToLeader() throws Exception {
-    HowTo page = HowTo.read("limits.md");
+    HowTo page = HowTo.read("operating/limits.md");
     Files.writeString(folder.resolve(SOURCE), page.blocks("java").getFirst());
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
@@ -51,7 +51,7 @@ class HowToLimitsTest {
 
   @Test
   void showsTargetOfDocumentedTest() throws Exception {
-    Files.writeString(folder.resolve(SOURCE), HowTo.read("limits.md").blocks("java").getFirst());
+    Files.writeString(folder.resolve(SOURCE), HowTo.read("operating/limits.md").blocks("java").getFirst());
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("check", SOURCE)).as(console.err()).isZero();
     assertThat(console.out()).contains("  to shop.test.acme.com:443");

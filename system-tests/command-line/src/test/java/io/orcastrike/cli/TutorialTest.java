@@ -20,7 +20,7 @@ class TutorialTest {
 
   @Test
   void shopsBeforeAndAfterTheFix() throws Exception {
-    HowTo page = new HowTo(Files.readString(Checkout.file("docs/getting-started/tutorial.md")));
+    HowTo page = HowTo.read("getting-started/tutorial.md");
     Files.writeString(folder.resolve("ShopTest.java"), page.blocks("java").getFirst());
     String shop = Files.readString(Checkout.file("samples/tutorial/Shop.java"));
     List<String> diff = page.blocks("diff").getFirst().lines().toList();
