@@ -114,7 +114,8 @@ public final class OrcaRunner {
       throw new AssertionError(summary(report)); // withPlaces adds the link
     }
     assertVerdict(report, expected);
-    System.out.println(summary(report) + link);
+    // The report of a smoke run is of use only when the test fails, and the error then links to it.
+    System.out.println(summary(report) + (isSmoke() ? "" : link));
     return report;
   }
 
@@ -284,11 +285,6 @@ public final class OrcaRunner {
             "iterations: %,d succeeded, %,d failed",
             report.totals().succeeded(),
             report.totals().failed()));
-    if (report.verdict() != Verdict.PASSED) {
-      lines.add(
-          "a smoke run need not be PASSED; its report may show another verdict just because it was"
-              + " short");
-    }
     return lines(
         "smoke run of %s: thresholds are not checked".formatted(report.info().plan()), lines);
   }

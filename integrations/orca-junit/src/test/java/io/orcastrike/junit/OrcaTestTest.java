@@ -160,13 +160,13 @@ class OrcaTestTest {
   }
 
   @Test
-  void smokeRunSaysThatItNeedNotPass() {
+  void smokeRunLinksToItsReportOnlyIfItFails() {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    run(Examples.Small.class, printed);
+    EngineExecutionResults results = run(Examples.Small.class, printed);
 
-    assertThat(printed.toString(UTF_8))
-        .containsSubsequence("smoke run of shop", "need not be PASSED", "report: ");
+    assertThat(printed.toString(UTF_8)).contains("smoke run of shop").doesNotContain("report: ");
+    assertThat(failure(results, "isAskedForFailures")).hasMessageContaining("report: ");
   }
 
   @Test

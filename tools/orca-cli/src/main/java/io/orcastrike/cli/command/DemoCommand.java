@@ -15,6 +15,7 @@ import io.orcastrike.cli.terminal.LatencyExplanation;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.probes.PrometheusProbe;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.samples.shop.Behaviour;
 import io.orcastrike.samples.shop.ShopTarget;
 import io.orcastrike.samples.shop.ShopTest;
@@ -148,7 +149,7 @@ public final class DemoCommand implements Callable<Integer> {
         .run(
             builder,
             loader.name(),
-            report -> next,
+            report -> report.verdict() == Verdict.INVALID ? "" : next,
             report -> stall == null ? "" : LatencyExplanation.text(report));
   }
 
