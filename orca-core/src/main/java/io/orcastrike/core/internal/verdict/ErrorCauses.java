@@ -22,7 +22,6 @@ import java.util.function.Predicate;
  */
 final class ErrorCauses {
   private static final int MAX_MESSAGE_LENGTH = 240;
-  private static final int FIRST_ERROR_STATUS = 400;
 
   /**
    * A step that failed after the warm-up, or a scenario that failed outside of its steps.
@@ -118,8 +117,9 @@ final class ErrorCauses {
     return new Failing(key, name, failed, step.count(), cause, hasOthers);
   }
 
+  /** An HTTP error is known by its number. Other codes, such as a WebSocket's, need the message. */
   private static boolean hasErrorStatus(ErrorKey key) {
-    return key.status() >= FIRST_ERROR_STATUS;
+    return key.status() >= 400 && key.status() < 600;
   }
 
   private static String cause(ErrorGroup error) {

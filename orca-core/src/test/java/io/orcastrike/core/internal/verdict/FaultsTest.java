@@ -79,6 +79,17 @@ class FaultsTest {
   }
 
   @Test
+  void givesTheMessageOfAnErrorWhoseCodeIsNotAnHttpStatus() {
+    ScriptedRun run =
+        ScriptedRun.of()
+            .second(s -> s.iterations(15, 0, 5).requests("say", 0, 15, 1).error("say", 1006, 15));
+
+    assertThat(run.report().reasons())
+        .extracting(Notice::text)
+        .containsExactly("\"say\" failed 15 of 15 times: broken");
+  }
+
+  @Test
   void saysIfARequestFailedInSeveralWays() {
     ScriptedRun run =
         ScriptedRun.of()
