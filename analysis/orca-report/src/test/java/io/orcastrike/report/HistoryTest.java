@@ -234,7 +234,7 @@ class HistoryTest {
 
   @Test
   void saysSoIfThereAreNoRuns() throws IOException {
-    assertThat(page()).contains("no run of this plan and load");
+    assertThat(page()).contains("no run of this plan, load and parameters");
   }
 
   @Test

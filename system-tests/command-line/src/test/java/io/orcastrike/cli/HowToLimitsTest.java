@@ -51,7 +51,8 @@ class HowToLimitsTest {
 
   @Test
   void showsTargetOfDocumentedTest() throws Exception {
-    Files.writeString(folder.resolve(SOURCE), HowTo.read("operating/limits.md").blocks("java").getFirst());
+    Files.writeString(
+        folder.resolve(SOURCE), HowTo.read("operating/limits.md").blocks("java").getFirst());
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("check", SOURCE)).as(console.err()).isZero();
     assertThat(console.out()).contains("  to shop.test.acme.com:443");

@@ -94,7 +94,7 @@ public final class HistoryPage {
 
   private String overview() {
     if (runs.isEmpty()) {
-      return "The baseline has no run of this plan and load yet.";
+      return "The baseline has no run of this plan, load and parameters yet.";
     }
     return "%s with the same parameters and load, from %s to %s UTC. Latest result: %s."
         .formatted(

@@ -38,7 +38,8 @@ class BaselineTest {
   @Test
   void savesFirstRun() throws Exception {
     assertThat(check(run(1))).isZero();
-    assertThat(console.out()).contains("baseline: no baseline for this plan and load in kept yet");
+    assertThat(console.out())
+        .contains("baseline: no baseline for this plan, load and parameters in kept yet");
     assertThat(kept()).singleElement().asString().startsWith("shop--001-").endsWith(".json");
     assertThat(folder.resolve("files/comparison.json")).doesNotExist();
   }

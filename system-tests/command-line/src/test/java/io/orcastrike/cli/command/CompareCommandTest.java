@@ -110,6 +110,15 @@ class CompareCommandTest {
   }
 
   @Test
+  void saysHowToRecoverRunWhoseLeaderDied() throws Exception {
+    Files.createDirectories(folder.resolve("died/private"));
+
+    assertThat(console.run("compare", "a", "died")).isEqualTo(2);
+
+    assertThat(console.err()).contains("has no result yet", "orca report died");
+  }
+
+  @Test
   void reportsInvalidResultFile() throws Exception {
     assertThat(console.run("compare", "a", "gone")).isEqualTo(2);
     assertThat(console.err()).contains("result not found").contains("gone");

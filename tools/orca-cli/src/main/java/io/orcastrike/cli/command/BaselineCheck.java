@@ -78,7 +78,9 @@ final class BaselineCheck {
     switch (result.storage()) {
       case READ_ONLY -> {
         if (isFirst) {
-          warn("nothing was compared: %s has no baseline for this plan and load".formatted(shown));
+          warn(
+              "nothing was compared: %s has no baseline for this plan, load and parameters"
+                  .formatted(shown));
         } else if (result.accepted()) {
           note("accepted, but not saved to %s, which is read-only".formatted(shown));
         }
@@ -94,7 +96,7 @@ final class BaselineCheck {
       case STORED -> {
         if (isFirst) {
           note(
-              "no baseline for this plan and load in %s yet; this run is the first"
+              "no baseline for this plan, load and parameters in %s yet; this run is the first"
                   .formatted(shown));
         } else {
           note("saved to %s%s".formatted(shown, result.accepted() ? " as the new level" : ""));

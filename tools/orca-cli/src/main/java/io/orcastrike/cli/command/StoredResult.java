@@ -1,7 +1,9 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
@@ -29,6 +31,13 @@ record StoredResult(Path file, RunReport report) {
     try {
       return new StoredResult(file, ResultJson.read(console.directory().resolve(file)));
     } catch (NoSuchFileException e) {
+      if (isRun(console.directory().resolve(given))) {
+        throw CliException.of(
+            "the run has no result yet",
+            given,
+            "it is still running, or its leader died",
+            "orca report " + ShellQuoting.quote(given.toString()));
+      }
       throw CliException.of(
           "result not found", file, "a wrong path, or the run wrote no result", "ls orca-out");
     } catch (IOException e) {
@@ -41,7 +50,7 @@ record StoredResult(Path file, RunReport report) {
   static List<RunReport> readAll(Console console, Path given) throws CliException {
     Path folder = console.directory().resolve(given);
     List<Path> runs = List.of();
-    if (Files.isDirectory(folder) && !Files.exists(folder.resolve(ResultJson.NAME))) {
+    if (Files.isDirectory(folder) && !isRun(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         runs =
             entries
@@ -67,6 +76,11 @@ record StoredResult(Path file, RunReport report) {
       reports.add(read(console, run).report());
     }
     return reports;
+  }
+
+  private static boolean isRun(Path folder) {
+    return Files.exists(folder.resolve(ResultJson.NAME))
+        || Files.isDirectory(PrivateFolder.in(folder));
   }
 
   /** Writes a report page to the given file. */
