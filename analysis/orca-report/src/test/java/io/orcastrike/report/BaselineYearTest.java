@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.SimulatedTeam.Check;
 import io.orcastrike.report.SimulatedTeam.Count;
+import io.orcastrike.report.SimulatedTeam.Job;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The judge of the rule for levels. {@code -Dbaseline.seed} gives it other teams. */
 class BaselineYearTest {
@@ -31,6 +38,28 @@ class BaselineYearTest {
   void judgesAlikeWithAndWithoutFiles(@TempDir Path folder) {
     assertThat(new SimulatedTeam(SEED, Check.in(folder)).work(100).counts())
         .isEqualTo(new SimulatedTeam(SEED, Check.inMemory()).work(100).counts());
+  }
+
+  /** The example in docs/guides/compare.md. */
+  @ParameterizedTest
+  @CsvSource({"3, 3, NOISE", "10, 1.5, WORSE"})
+  void noticesSmallerSlowdownsOnceItHasMoreRuns(int runs, double slower, Outcome expected) {
+    Check baseline = Check.inMemory();
+    for (int day = 0; day < runs; day++) {
+      baseline.of(run(day, day % 2 == 0 ? 1 : 1.05), Job.MAIN);
+    }
+
+    Comparison comparison = baseline.of(run(runs, slower), Job.MAIN).orElseThrow();
+
+    assertThat(comparison.outcome()).isEqualTo(expected);
+    assertThat(comparison.unjudged().isEmpty())
+        .as("no warning")
+        .isEqualTo(expected == Outcome.WORSE);
+  }
+
+  /** Returns a run whose times are all exactly so many times those of the first. */
+  private static RunReport run(int day, double slower) {
+    return new SimulatedRun(SEED).day(day).steps(1).slower(slower).report();
   }
 
   private static void judge(int count, int builds) {
