@@ -147,10 +147,25 @@ class SteeredRunTest {
 
   @Test
   void rejectsRateChangeForUsers() throws Exception {
-    Run run = running(users(2).pacing(Duration.ofMillis(20)).hold(LONG));
+    CountDownLatch started = new CountDownLatch(1);
+    CountDownLatch steered = new CountDownLatch(1);
+    Run run =
+        new Script()
+            .load(
+                users(2).hold(LONG),
+                it -> {
+                  started.countDown();
+                  steered.await(); // else the run could end before the second stop arrives
+                })
+            .run()
+            .drones(2)
+            .start();
+    awaitLoad(run);
+    started.await();
     refused(run, new SteeringCommand.Rate(2), "no workload with an arrival rate");
     accepted(run, new SteeringCommand.Stop());
     refused(run, new SteeringCommand.Stop(), "already stopping");
+    steered.countDown();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons()).contains(Notice.of(Notice.Kind.STEERING, "stopped by a test"));
