@@ -6,15 +6,12 @@ import io.orcastrike.cli.option.SinkOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.report.file.Replay;
-import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -84,14 +81,11 @@ public final class SinkCommand {
       try {
         replay = Replay.of(place);
       } catch (IOException e) {
-        boolean unfinished =
-            Files.isDirectory(PrivateFolder.in(place))
-                && !Files.exists(place.resolve(ResultJson.NAME));
         throw CliException.of(
             String.valueOf(e.getMessage()),
             place,
             "not a run's output folder",
-            (unfinished ? "orca report " : "ls ") + place);
+            (StoredResult.isPending(place) ? "orca report " : "ls ") + place);
       }
       try {
         sink.check();

@@ -31,7 +31,7 @@ record StoredResult(Path file, RunReport report) {
     try {
       return new StoredResult(file, ResultJson.read(console.directory().resolve(file)));
     } catch (NoSuchFileException e) {
-      if (isRun(console.directory().resolve(given))) {
+      if (isPending(console.directory().resolve(given))) {
         throw CliException.of(
             "the run has no result yet",
             given,
@@ -50,7 +50,9 @@ record StoredResult(Path file, RunReport report) {
   static List<RunReport> readAll(Console console, Path given) throws CliException {
     Path folder = console.directory().resolve(given);
     List<Path> runs = List.of();
-    if (Files.isDirectory(folder) && !isRun(folder)) {
+    if (Files.isDirectory(folder)
+        && !Files.exists(folder.resolve(ResultJson.NAME))
+        && !isPending(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         runs =
             entries
@@ -78,9 +80,10 @@ record StoredResult(Path file, RunReport report) {
     return reports;
   }
 
-  private static boolean isRun(Path folder) {
-    return Files.exists(folder.resolve(ResultJson.NAME))
-        || Files.isDirectory(PrivateFolder.in(folder));
+  /** Tells whether a folder belongs to a run that has not written its result yet. */
+  static boolean isPending(Path folder) {
+    return Files.isDirectory(PrivateFolder.in(folder))
+        && !Files.exists(folder.resolve(ResultJson.NAME));
   }
 
   /** Writes a report page to the given file. */
