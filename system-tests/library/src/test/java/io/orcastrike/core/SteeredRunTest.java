@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -42,8 +43,8 @@ class SteeredRunTest {
     until(() -> run.progress().filter(progress -> progress.elapsed().isPositive()).isPresent());
   }
 
-  private Run running(LoadProfile profile) throws Exception {
-    Run run = new Script().load(profile, it -> {}).run().drones(2).start();
+  private Run running(LoadProfile profile, Scenario scenario) throws Exception {
+    Run run = new Script().load(profile, scenario).run().drones(2).start();
     awaitLoad(run);
     return run;
   }
@@ -67,7 +68,7 @@ class SteeredRunTest {
 
   @Test
   void generatesExactlyTheRequestedLoad() throws Exception {
-    Run run = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(6)));
+    Run run = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(6)), it -> {});
     SteeringResponse faster = run.steer(new SteeringCommand.Rate(3), "a test");
     SteeringResponse again = run.steer(new SteeringCommand.Rate(2), "another");
     assertThat(faster.accepted() && again.accepted()).isTrue();
@@ -150,17 +151,12 @@ class SteeredRunTest {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch steered = new CountDownLatch(1);
     Run run =
-        new Script()
-            .load(
-                users(2).hold(LONG),
-                it -> {
-                  started.countDown();
-                  steered.await(); // else the run could end before the second stop arrives
-                })
-            .run()
-            .drones(2)
-            .start();
-    awaitLoad(run);
+        running(
+            users(2).hold(LONG),
+            it -> {
+              started.countDown();
+              steered.await(); // else the run could end before the second stop arrives
+            });
     started.await();
     refused(run, new SteeringCommand.Rate(2), "no workload with an arrival rate");
     accepted(run, new SteeringCommand.Stop());
@@ -179,8 +175,7 @@ class SteeredRunTest {
   void rejectsCommandsNearEndOfLoad() throws Exception {
     CountDownLatch steered = new CountDownLatch(1);
     LoadProfile load = arrivalRate(perSecond(50)).hold(Duration.ofMillis(900));
-    Run run = new Script().load(load, it -> steered.await()).run().drones(2).start();
-    awaitLoad(run);
+    Run run = running(load, it -> steered.await());
     refused(run, new SteeringCommand.Rate(2), "too late: the load ends at");
     steered.countDown();
     assertThat(run.await().totals().planned()).isEqualTo(45);
