@@ -44,7 +44,10 @@ public final class DroneBuilder {
     this.swarm = swarm;
   }
 
-  /** Stops the drone after this many runs, so that it can be restarted. Unlimited by default. */
+  /**
+   * Stops the drone after this many runs, so that it can be restarted under the same name. A run
+   * counts as soon as the drone has loaded its test, even if no load follows. Unlimited by default.
+   */
   public DroneBuilder maxRuns(int count) {
     if (count < 1) {
       throw new IllegalArgumentException("maxRuns must be at least 1, was " + count);

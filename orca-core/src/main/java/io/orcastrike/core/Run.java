@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.result.Progress;
@@ -22,6 +23,17 @@ public interface Run extends AutoCloseable {
 
   /** Returns the run's id, which sorts by time. */
   String id();
+
+  /** Returns what the run is doing, at most about a second ago. */
+  RunState state();
+
+  /**
+   * Returns why the run is {@linkplain RunState#WAITING_FOR_DRONES waiting for drones}, such as "0
+   * of 1 drones joined; 1 drone is busy with run X, for about 4 more minutes". It is empty once
+   * enough drones have joined, and in all other states. The text is meant for people and quotes the
+   * drones, so escape it in HTML.
+   */
+  Optional<String> waitingReason();
 
   /**
    * Returns the run's status, at most about a second old. It is empty until the load is about to

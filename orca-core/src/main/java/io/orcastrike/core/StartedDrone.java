@@ -36,6 +36,11 @@ final class StartedDrone implements SwarmDrone {
   }
 
   @Override
+  public void abort(String reason) {
+    drone.abort(reason);
+  }
+
+  @Override
   public void close() {
     drone.close();
   }

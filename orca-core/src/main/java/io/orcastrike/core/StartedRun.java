@@ -1,5 +1,6 @@
 package io.orcastrike.core;
 
+import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.bundle.BundleLock;
@@ -46,15 +47,14 @@ final class StartedRun implements Run {
     this.id = id;
     this.leader = Optional.of(leading);
     this.result =
-        new FutureTask<>(
-            () -> {
-              try {
-                return lead.call();
-              } finally {
-                lastProgress = leading.progress();
-                leader = Optional.empty();
-              }
-            });
+        new FutureTask<>(() -> {
+          try {
+            return lead.call();
+          } finally {
+            lastProgress = leading.progress();
+            leader = Optional.empty();
+          }
+        });
   }
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {
@@ -124,6 +124,16 @@ final class StartedRun implements Run {
   @Override
   public String id() {
     return id;
+  }
+
+  @Override
+  public RunState state() {
+    return result.isDone() ? RunState.ENDED : leader.map(Leader::state).orElse(RunState.FINISHING);
+  }
+
+  @Override
+  public Optional<String> waitingReason() {
+    return leader.flatMap(Leader::waitingReason);
   }
 
   @Override

@@ -10,9 +10,9 @@ import java.time.Duration;
 public interface SwarmDrone extends AutoCloseable {
 
   /**
-   * Waits until the drone is closed or unfit for further runs. It is unfit if a test's iterations,
-   * {@code prepare} or {@code cleanup} keep running after an interrupt. Its process should then be
-   * restarted.
+   * Waits until the drone is closed or unfit for further runs. It is unfit if it was aborted, has
+   * run out of memory, or if a test's iterations, {@code prepare} or {@code cleanup} keep running
+   * after an interrupt. Its process should then be restarted.
    *
    * @return whether it is unfit
    */
@@ -31,6 +31,15 @@ public interface SwarmDrone extends AutoCloseable {
    *     not closed
    */
   void drain(Duration max) throws InterruptedException;
+
+  /**
+   * Stops the drone because its process is about to end, and sends the reason to the leader of its
+   * run. The run loses this drone, and the results that it has not sent yet. Returns at once, so
+   * give the transport a moment to deliver the reason.
+   *
+   * @param reason in plain words, for the run's report
+   */
+  void abort(String reason);
 
   /**
    * Stops the drone and returns at once. A run in progress loses this drone. Its load is

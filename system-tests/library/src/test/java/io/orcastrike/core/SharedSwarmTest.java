@@ -15,6 +15,7 @@ import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.DroneInfo.State;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -40,6 +41,7 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -98,6 +100,17 @@ class SharedSwarmTest {
     }
 
     @Override
+    public Map<String, String> setUp(Parameters parameters) {
+      hangIn("setUp and tearDown");
+      return Map.of();
+    }
+
+    @Override
+    public void tearDown(Parameters parameters, Map<String, String> values) {
+      hangIn("setUp and tearDown");
+    }
+
+    @Override
     public void prepare(DroneContext drone) throws InterruptedException {
       hangIn("prepare");
       if (hang.equals("politely")) {
@@ -127,6 +140,52 @@ class SharedSwarmTest {
       drone.await();
     }
     transport.close();
+  }
+
+  @Test
+  void runTellsItsStateAndWhyItWaits() throws Exception {
+    Run run = lead().parameter("hang", "setUp and tearDown").parameter("length", "1h").start();
+    hanging.await();
+    assertThat(run.state()).isEqualTo(RunState.SETTING_UP);
+
+    stuck.release();
+    Await.until(() -> run.waitingReason().orElse("").contains("none answered"));
+    assertThat(run.state()).isEqualTo(RunState.WAITING_FOR_DRONES);
+
+    start(drone("a"));
+    Await.until(() -> run.state() == RunState.RUNNING);
+    assertThat(run.waitingReason()).isEmpty();
+
+    run.abort(Verdict.INTERRUPTED, "cancelled");
+    Await.until(stuck::hasQueuedThreads);
+    assertThat(run.state()).isEqualTo(RunState.FINISHING);
+
+    stuck.release();
+    run.await();
+    assertThat(run.state()).isEqualTo(RunState.ENDED);
+  }
+
+  @Test
+  void runWhosePrepareHangsLeavesTheOtherDroneFree() throws Exception {
+    start(drone("a"));
+    start(drone("b"));
+    try (Run first = lead().parameter("hang", "prepare").start()) {
+      hanging.await();
+
+      assertThat(lead().start().await().verdict()).isEqualTo(Verdict.PASSED);
+      assertThat(stuck.getQueueLength()).isOne();
+      assertThat(first.waitingReason().orElseThrow()).contains("still loading or preparing");
+    }
+  }
+
+  @Test
+  void preparationWithoutLoadCountsAsARun() throws Exception {
+    SwarmDrone drone = start(drone("a").maxRuns(1));
+    try (Run run = lead().parameter("hang", "politely").start()) {
+      hanging.await();
+    }
+
+    assertThat(drone.await()).isFalse();
   }
 
   @Test

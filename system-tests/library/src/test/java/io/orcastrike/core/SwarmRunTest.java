@@ -156,7 +156,8 @@ class SwarmRunTest {
       assertThat(leader.next(Duration.ofSeconds(30)).orElseThrow())
           .asString(StandardCharsets.UTF_8)
           .contains("\"version\":999", "\"type\":\"refuse\"")
-          .contains("protocol version 999 and this drone version " + Header.VERSION);
+          .contains(
+              "protocol version 999 and this drone uses ", "protocol version " + Header.VERSION);
     }
     assertThat(drones.getFirst().isBusy()).isFalse();
   }

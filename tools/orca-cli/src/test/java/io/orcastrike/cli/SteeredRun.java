@@ -1,6 +1,7 @@
 package io.orcastrike.cli;
 
 import io.orcastrike.core.Run;
+import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.result.Progress;
@@ -35,6 +36,16 @@ public record SteeredRun(List<String> asked) implements Run {
 
   @Override
   public void abort(Verdict verdict, String reason) {}
+
+  @Override
+  public RunState state() {
+    return RunState.RUNNING;
+  }
+
+  @Override
+  public Optional<String> waitingReason() {
+    return Optional.empty();
+  }
 
   @Override
   public Optional<Progress> progress() {

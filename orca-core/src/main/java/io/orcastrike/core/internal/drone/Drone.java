@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,11 +60,13 @@ public final class Drone implements Runnable, AutoCloseable {
   /** The latest preparation, until the drone has left its run and its test has no threads. */
   private @Nullable Preparation latest;
 
-  private String runId = "";
+  private volatile String runId = "";
+  private volatile @Nullable String abortReason;
 
   private int runs;
   private volatile boolean closed;
   private volatile boolean unfit;
+  private volatile boolean ranOutOfMemory;
   private volatile boolean draining;
   private volatile boolean busy;
   private long endsBy;
@@ -90,14 +93,23 @@ public final class Drone implements Runnable, AutoCloseable {
   @Override
   public void run() {
     try {
+      if (settings.maxRuns() > 0) {
+        machine.awaitInvitations(now()); // it may just have restarted, with runs waiting
+      }
       while (!mayEnd()) {
         inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
         answerRollCalls();
         tick();
         busy = !isIdle();
       }
+      if (abortReason == null) {
+        perform(machine.exit(now()));
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      unfit = true;
+      throw e;
     } finally {
       release("the drone is exiting");
       perform(machine.giveUpData(now()));
@@ -120,14 +132,19 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Tells whether the drone should exit and has either delivered its data or timed out. */
   private boolean mayEnd() {
-    if (!closed && !unfit && !(draining && isIdle())) {
+    if (!closed && !unfit && !((draining || needsNewJvm()) && isIdle())) {
       return false;
     }
     if (endsBy == 0) {
       endsBy = settings.clock().nanos() + MAX_HANDOVER_NANOS;
-      perform(machine.lapsed("it was stopped", now()));
+      perform(machine.lapsed(Objects.requireNonNullElse(abortReason, "it was stopped"), now()));
     }
     return !machine.isBusy() || settings.clock().nanos() >= endsBy;
+  }
+
+  /** Tells whether the drone ends after its present run. Leaders expect it to come back. */
+  private boolean needsNewJvm() {
+    return ranOutOfMemory || (settings.maxRuns() > 0 && runs >= settings.maxRuns());
   }
 
   private boolean isIdle() {
@@ -145,6 +162,17 @@ public final class Drone implements Runnable, AutoCloseable {
     closed = true;
   }
 
+  /** Ends the drone and tells its leader why, from the calling thread: its own may have died. */
+  public void abort(String reason) {
+    abortReason = reason;
+    unfit = true;
+    String id = runId;
+    if (!id.isEmpty()) {
+      Header header = new Header(Header.VERSION, id, "", identity.process(), 0, now().wall());
+      send(channels.leader(id), new Envelope(header, new Message.Refuse(name(), reason, true)));
+    }
+  }
+
   /** Takes part in no further run, and ends after the present one; does not wait. */
   public void drain() {
     draining = true;
@@ -155,9 +183,9 @@ public final class Drone implements Runnable, AutoCloseable {
     return busy;
   }
 
-  /** Tells whether threads of a test kept running after being interrupted. */
+  /** Tells whether its process must be restarted. */
   public boolean isUnfit() {
-    return unfit;
+    return unfit || ranOutOfMemory;
   }
 
   /** Handles a message. On the channel that reaches all drones, only roll calls count. */
@@ -169,23 +197,24 @@ public final class Drone implements Runnable, AutoCloseable {
       }
     } catch (CodecException e) {
       if (isToAll && e instanceof VersionException) {
-        e.from().ifPresent(this::refuseVersion);
+        e.from().ifPresent(leader -> refuseVersion(leader, codec.peekOrcaVersion(bytes)));
       } else {
         dropped.add(String.valueOf(e.getMessage()));
       }
     }
   }
 
-  private void refuseVersion(Header leader) {
-    mismatches.add(DroneStateMachine.mismatch(leader));
-    perform(machine.refuseVersion(leader, now()));
+  private void refuseVersion(Header leader, String version) {
+    String reason = machine.mismatch(leader, version);
+    mismatches.add(reason);
+    perform(machine.refuseVersion(leader, reason, now()));
   }
 
   private void tick() throws InterruptedException {
     if (draining || closed || unfit) {
       machine.drain();
     }
-    if (isIdle() && (latest == null || !latest.hasThreads())) {
+    if (isIdle() && !needsNewJvm() && (latest == null || !latest.hasThreads())) {
       latest = null;
       machine.cleanedUp();
     }
@@ -210,6 +239,7 @@ public final class Drone implements Runnable, AutoCloseable {
         run = null;
         MetricsSnapshot snapshot = current.lastSnapshot();
         Message.FinalReport last = current.last();
+        ranOutOfMemory |= current.ranOutOfMemory();
         if (!last.endless().isEmpty()) {
           becomeUnfit();
         }
@@ -279,6 +309,7 @@ public final class Drone implements Runnable, AutoCloseable {
     LOG.info("drone {} is preparing {} for run {}", settings.name(), invitation.test(), run);
     preparing = new Preparation(settings, run, invitation);
     latest = preparing;
+    runs++;
   }
 
   /** Subscribes to these runs and unsubscribes from all others. */
@@ -303,6 +334,10 @@ public final class Drone implements Runnable, AutoCloseable {
       prepared = test;
       perform(machine.prepared(LimitRules.applied(settings.limits(), test.plan()), now()));
     } catch (Preparation.RefusedException e) {
+      ranOutOfMemory |= preparation.ranOutOfMemory();
+      if (!preparation.hasOpenedTest()) {
+        runs--; // none of the test's code has run
+      }
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
       perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }
@@ -318,7 +353,6 @@ public final class Drone implements Runnable, AutoCloseable {
           begin.number() + 1,
           begin.of());
       run = new DroneRun(test, begin, settings.limits().maxDuration(), settings.clock());
-      draining |= ++runs == settings.maxRuns();
     }
   }
 

@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Message;
@@ -161,6 +162,11 @@ final class DroneRun {
             load.oldestMicros(now));
     sums.add(snapshot);
     return Optional.of(snapshot);
+  }
+
+  /** Tells whether an iteration has failed for lack of memory. */
+  boolean ranOutOfMemory() {
+    return recorder.shortages().containsKey(Shortage.MEMORY);
   }
 
   /** Tells whether the load has ended. The cleanup may still run. */

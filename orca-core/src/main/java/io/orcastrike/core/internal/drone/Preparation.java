@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.engine.RequestLog;
+import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.loader.InlineAddress;
@@ -49,6 +50,8 @@ public final class Preparation {
   private Stage stage = Stage.WORKING;
   private boolean givenUp;
   private volatile boolean needsBundle;
+  private volatile boolean hasOpenedTest;
+  private volatile boolean ranOutOfMemory;
   private volatile @Nullable Cleanup cleanup;
 
   /** The stage of the preparation. Cleanup must not be interrupted. */
@@ -164,8 +167,19 @@ public final class Preparation {
             : settings.loader();
     try (TestBundle found = loader.find(invitation.test())) {
       BundleLock.check(found, invitation.lock(), "the leader's");
+      hasOpenedTest = true;
       return found.open();
     }
+  }
+
+  /** Tells whether any of the test's code may have run. */
+  boolean hasOpenedTest() {
+    return hasOpenedTest;
+  }
+
+  /** Tells whether the test's {@code prepare} failed for lack of memory. */
+  boolean ranOutOfMemory() {
+    return ranOutOfMemory;
   }
 
   /** Tells whether it waits for the leader to send the test. */
@@ -221,6 +235,7 @@ public final class Preparation {
       settings.warmUp().warm(test.plan());
       settings.warmUp().rest(test.plan());
     } catch (Exception | Error e) {
+      ranOutOfMemory = Shortage.of(e).equals(Optional.of(Shortage.MEMORY));
       beginCleaning();
       cleanUp(test);
       throw new RefusedException("prepare failed: " + TestCodeRunner.text(e, mask), true);

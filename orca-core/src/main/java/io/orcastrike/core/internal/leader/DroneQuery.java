@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
@@ -49,10 +50,11 @@ public final class DroneQuery {
   /** Returns the drones that answer, by name. */
   public List<DroneInfo> ask() throws IOException, InterruptedException {
     Channels channels = new Channels(swarm.namespace());
+    String version = OrcaVersion.ofHost().orElse("");
     try (Transport.Subscription answers = swarm.transport().subscribe(channels.leader(id))) {
       for (int number = 1; number <= ROLL_CALLS; number++) {
         Header header = new Header(Header.VERSION, id, id, id, number, clock.wallNanos());
-        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall()));
+        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall(version)));
         swarm.transport().publish(channels.announce(), rollCall);
         long end = clock.nanos() + ProtocolTiming.SWARM.heartbeat().toNanos();
         for (long now = clock.nanos(); now < end; now = clock.nanos()) {

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
@@ -69,6 +70,8 @@ public final class Leader {
   private final List<Effect> pending = new ArrayList<>();
 
   private volatile Optional<Progress> latest = Optional.empty();
+  private volatile RunState state = RunState.SETTING_UP;
+  private volatile Optional<String> waitingReason = Optional.empty();
 
   /** Empty until the team has confirmed the start, which it may never do. */
   private Optional<RunningLoad> load = Optional.empty();
@@ -120,6 +123,16 @@ public final class Leader {
     return control.steer(command, by);
   }
 
+  /** Returns what the run is doing. Thread-safe. */
+  public RunState state() {
+    return state;
+  }
+
+  /** Returns why the run waits for drones, if it does. Thread-safe. */
+  public Optional<String> waitingReason() {
+    return state == RunState.WAITING_FOR_DRONES ? waitingReason.map(test.mask()) : Optional.empty();
+  }
+
   /** Returns the latest progress. Thread-safe. */
   public Optional<Progress> progress() {
     return latest;
@@ -145,6 +158,7 @@ public final class Leader {
       reports.fail(e);
       verify(() -> true);
     } finally {
+      state = RunState.FINISHING;
       control.refuseCommands();
       test.tearDown().ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
@@ -223,6 +237,17 @@ public final class Leader {
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
       load.ifPresent(this::watch);
     }
+    waitingReason = machine.waitingReason();
+    state =
+        switch (machine.state()) {
+          case ANNOUNCING, STARTING -> RunState.WAITING_FOR_DRONES;
+          case RUNNING -> startsIterations() ? RunState.RUNNING : RunState.FINISHING;
+          case RELEASING, OVER -> RunState.FINISHING;
+        };
+  }
+
+  private boolean startsIterations() {
+    return latest.stream().allMatch(progress -> progress.state() == Progress.State.RUNNING);
   }
 
   /**

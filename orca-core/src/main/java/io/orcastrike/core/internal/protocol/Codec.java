@@ -232,6 +232,12 @@ public final class Codec {
     return Optional.of(new Envelope(header, new Message.Batch(number, number, null, false, null)));
   }
 
+  /** Reads the version of Orca from a roll call in any protocol; empty if it states none. */
+  public String peekOrcaVersion(byte[] rollCall) {
+    String version = part(rollCall, "/message/version", String.class);
+    return version == null ? "" : Message.Status.printable(version);
+  }
+
   private static void check(Header header) throws CodecException {
     if (!header.hasPlainIds()) {
       throw new CodecException(

@@ -160,6 +160,7 @@ final class DroneRegistry {
   private String refusals() {
     return named(peers.values().stream().filter(peer -> peer.refusal != null).toList())
         .map(peer -> "; " + peer.name + " refused: " + peer.refusal)
+        .distinct() // a drone that has restarted may refuse again
         .collect(joining());
   }
 

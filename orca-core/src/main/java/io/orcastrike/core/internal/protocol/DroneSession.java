@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ final class DroneSession {
   private static final int UNREACHABLE_HEARTBEATS = 3;
 
   private final String run;
-  private final String test;
+  private final Message.Invitation invitation;
   private final String name;
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
@@ -69,6 +70,7 @@ final class DroneSession {
   private long clockGap;
   private long leaveAt;
   private long overAt;
+  private boolean admitted;
   private boolean begun;
   private boolean lapsed;
   private boolean declined;
@@ -77,7 +79,7 @@ final class DroneSession {
 
   DroneSession(
       Header invited,
-      String test,
+      Message.Invitation invitation,
       String name,
       EnvelopeFactory envelopes,
       ProtocolTiming timing,
@@ -89,7 +91,7 @@ final class DroneSession {
     this.leader = invited.sender();
     this.invitationNumber = invited.number();
     this.leaderNumber = invited.number();
-    this.test = test;
+    this.invitation = invitation;
     this.name = name;
     this.envelopes = envelopes;
     this.timing = timing;
@@ -106,12 +108,21 @@ final class DroneSession {
   }
 
   String test() {
-    return test;
+    return invitation.test();
   }
 
   /** Returns how long its load is still planned to last; 0 if it has none. */
   long remainingNanos(ClockReading now) {
     return state == State.RUNNING ? prepared.duration().toNanos() - (now.nanos() - startedAt) : 0;
+  }
+
+  String leader() {
+    return leader;
+  }
+
+  /** Tells whether the leader has given the drone a place, and so the preparation has begun. */
+  boolean isAdmitted() {
+    return admitted;
   }
 
   /** Tells whether the drone left because it had been held for too long. */
@@ -359,7 +370,13 @@ final class DroneSession {
     }
     outbox.missed(answer.nextBatch(), now.nanos() - (now.wall() - answer.echoedSentAt()));
     switch (answer.view()) {
-      case WELCOME -> renewLease(from, now);
+      case WELCOME -> {
+        if (state == State.PREPARING && !admitted) {
+          admitted = true;
+          effects.add(new Effect.Prepare(run, invitation));
+        }
+        renewLease(from, now);
+      }
       case PUT_OUT -> {
         lapse("the leader declared it lost");
         decline("the leader declared the drone lost", now);
@@ -368,7 +385,7 @@ final class DroneSession {
       case REFUSED -> decline("the leader refused the drone", now);
       case NOT_YET -> {
         if (isUncommitted()) {
-          leave("too few drones answer for its quorum", now);
+          leave("it cannot use the drone yet", now);
         }
       }
     }
@@ -498,8 +515,9 @@ final class DroneSession {
   }
 
   private void leaveWhenUnanswered(ClockReading now) {
-    if (now.nanos() - answeredAt >= timing.unanswered().toNanos()) {
-      leave("no response from the leader for " + Formats.duration(timing.unanswered()), now);
+    Duration limit = admitted ? timing.unanswered() : timing.joinCounts();
+    if (now.nanos() - answeredAt >= limit.toNanos()) {
+      leave("no response from the leader for " + Formats.duration(limit), now);
     }
   }
 

@@ -62,6 +62,7 @@ public final class DroneStateMachine {
 
   private boolean draining;
   private long leftAt;
+  private long choosesFrom;
   private DroneInfo.State state = DroneInfo.State.IDLE;
   private long stateSince;
 
@@ -83,6 +84,7 @@ public final class DroneStateMachine {
     this.name = name;
     this.version = version;
     this.stateSince = now.nanos();
+    this.choosesFrom = now.nanos();
     this.envelopes = new EnvelopeFactory(process);
     this.timing = timing;
     this.channels = channels;
@@ -138,17 +140,26 @@ public final class DroneStateMachine {
    * Refuses a run that is announced in another version of the protocol. The refusal states the
    * leader's version, so that the leader reads it like any other.
    */
-  public List<Effect> refuseVersion(Header from, ClockReading now) {
-    Message.Refuse refusal = new Message.Refuse(name, mismatch(from), false);
+  public List<Effect> refuseVersion(Header from, String reason, ClockReading now) {
+    Message.Refuse refusal = new Message.Refuse(name, reason, false);
     Header header = envelopes.wrap(refusal, from.run(), from.sender(), now).header();
     Envelope envelope = new Envelope(header.withVersion(from.version()), refusal);
     return List.of(new Effect.Send(channels.leader(from.run()), envelope));
   }
 
-  /** Explains why a drone cannot join a leader that sends this header. */
-  public static String mismatch(Header leader) {
-    return "the leader uses protocol version %s and this drone version %s; use the same Orca version on both"
-        .formatted(leader.version(), Header.VERSION);
+  /**
+   * Explains why the drone cannot join a leader that sends this header.
+   *
+   * @param leaderVersion of Orca, or empty
+   */
+  public String mismatch(Header leader, String leaderVersion) {
+    return "the leader uses %s and this drone uses %s; use the same Orca version on both"
+        .formatted(describe(leaderVersion, leader.version()), describe(version, Header.VERSION));
+  }
+
+  private static String describe(String orca, int protocol) {
+    String text = "protocol version " + protocol;
+    return orca.isEmpty() ? text : "Orca %s (%s)".formatted(orca, text);
   }
 
   private @Nullable DroneSession find(String run) {
@@ -176,6 +187,32 @@ public final class DroneStateMachine {
   /** The test of the run that the drone has left has no more threads. */
   public void cleanedUp() {
     cleaningUp = false;
+  }
+
+  /**
+   * Accepts no run until all waiting leaders have had time to invite it, so that the oldest wins.
+   */
+  public void awaitInvitations(ClockReading now) {
+    choosesFrom = now.nanos() + timing.heartbeat().toNanos() * 3 / 2;
+  }
+
+  /**
+   * Gives back the place in a run that has not started, so that the exit is not taken for a crash.
+   */
+  public List<Effect> exit(ClockReading now) {
+    DroneSession last = current != null ? current : past;
+    if (last != null && !last.isSpent() && !isSpent(last.run())) {
+      Message gone =
+          StatusBuilder.builder(status(now))
+              .state(DroneInfo.State.FINISHING)
+              .run("")
+              .test("")
+              .build();
+      effects.add(
+          new Effect.Send(
+              channels.leader(last.run()), envelopes.wrap(gone, last.run(), last.leader(), now)));
+    }
+    return taken(now);
   }
 
   /** Accepts no further run. */
@@ -312,17 +349,25 @@ public final class DroneStateMachine {
   /** Prefers the oldest run, so that two leaders cannot hold half the drones each. */
   private void chooseRun(ClockReading now) {
     invitations.values().removeIf(each -> !isAcceptable(each, now));
-    if (invitations.isEmpty() || draining || cleaningUp) {
+    if (invitations.isEmpty() || draining || cleaningUp || now.nanos() < choosesFrom) {
       return;
     }
     String run = invitations.firstKey();
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
-      String test = oldest.invitation().test();
+
       current =
           new DroneSession(
-              oldest.from(), test, name, envelopes, timing, channels, codec, effects, now);
-      effects.add(new Effect.Prepare(run, oldest.invitation()));
+              oldest.from(),
+              oldest.invitation(),
+              name,
+              envelopes,
+              timing,
+              channels,
+              codec,
+              effects,
+              now);
+
     } else if (current.isUncommitted() && run.compareTo(current.run()) < 0) {
       current.leave("run %s has waited longer".formatted(run), now);
     }
@@ -341,13 +386,15 @@ public final class DroneStateMachine {
     if (current.isSpent()) {
       spent.putIfAbsent(current.run(), Optional.empty());
     }
-    if (past != null) {
-      past.giveUpData(now);
+    if (current.isAdmitted()) {
+      if (past != null) {
+        past.giveUpData(now);
+      }
+      past = current;
+      cleaningUp = true;
+      leftAt = now.nanos();
     }
-    past = current;
     current = null;
-    cleaningUp = true;
-    leftAt = now.nanos();
   }
 
   private DroneInfo.State currentState() {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.loader.OrcaVersion;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ final class LeaderEffects {
   private static final int MAX_RESENDS = 100;
 
   private final LeaderSettings role;
+  private final String version = OrcaVersion.ofHost().orElse("");
   private final EnvelopeFactory envelopes;
   private final List<Effect> effects = new ArrayList<>();
 
@@ -39,7 +41,7 @@ final class LeaderEffects {
   }
 
   void callRoll(ClockReading now) {
-    send(role.channels().announce(), new Message.RollCall(), now);
+    send(role.channels().announce(), new Message.RollCall(version), now);
   }
 
   void invite(String process, long nonce, ClockReading now) {

@@ -60,7 +60,8 @@ public final class LeaderStateMachine {
   private State state = State.ANNOUNCING;
   private Order order = Order.RUN;
   private String reason = "";
-  private String waitingFor = "";
+  private String reportedObstacles = "";
+  private String waitingReason = "";
   private boolean prepareTimedOut;
   private boolean loadStarted;
   private long t0;
@@ -84,7 +85,7 @@ public final class LeaderStateMachine {
   public LeaderStateMachine(LeaderSettings role, ClockReading now) {
     this.role = role;
     this.timing = role.timing();
-    this.candidates = new Candidates(role.run(), timing.lostAfterHeartbeats());
+    this.candidates = new Candidates(role);
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
     this.effects = new LeaderEffects(role);
     this.steering = new LoadChanges(timing.steerAhead());
@@ -138,6 +139,11 @@ public final class LeaderStateMachine {
     return state;
   }
 
+  /** Returns why the run had no team at its last roll call; empty once it has one. */
+  public Optional<String> waitingReason() {
+    return Optional.of(waitingReason).filter(text -> state == State.ANNOUNCING && !text.isEmpty());
+  }
+
   /** Returns why the run cannot begin or go on, where that is so. */
   public Optional<String> failure() {
     int more = failures.size() - MAX_NAMED_FAILURES;
@@ -157,7 +163,7 @@ public final class LeaderStateMachine {
    * too long.
    */
   public boolean prepareFailed() {
-    return registry.prepareFailed() || prepareTimedOut;
+    return registry.prepareFailed() || prepareTimedOut || candidates.isExhausted();
   }
 
   /** Tells whether all data of a drone has arrived. */
@@ -293,17 +299,24 @@ public final class LeaderStateMachine {
   /** Expels a drone that violated the protocol and ignores its further data. */
   public List<Effect> evict(Header from, String why, ClockReading read) {
     RegisteredDrone peer = from.run().equals(role.run()) ? registry.find(from.sender()) : null;
-    if (peer != null && !peer.isDone()) {
-      peer.bar(why);
-      if (state == State.RUNNING && team.contains(peer)) {
-        lose(peer, why, steady(read));
-        releaseWhenFinished(steady(read));
-      } else {
-        noteRefusal(peer);
-        failIfQuorumUnreachable(steady(read));
-      }
+    if (peer != null) {
+      expel(peer, why, steady(read));
     }
     return effects.taken();
+  }
+
+  private void expel(RegisteredDrone peer, String why, ClockReading now) {
+    if (peer.isDone()) {
+      return;
+    }
+    peer.bar(why);
+    if (state == State.RUNNING && team.contains(peer)) {
+      lose(peer, why, now);
+      releaseWhenFinished(now);
+    } else {
+      noteRefusal(peer, false, now);
+      failIfQuorumUnreachable(now);
+    }
   }
 
   /** Invites the drones that have answered, if they could make the quorum. */
@@ -315,23 +328,31 @@ public final class LeaderStateMachine {
     if (peer != null && peer.isNewMessage(from) && !status.run().equals(role.run())) {
       registry.exclude(peer, now); // it had joined, and has left
     }
-    candidates.add(from.sender(), status);
-    if (couldStart()) {
+    candidates.add(from, status);
+    invite(now);
+  }
+
+  private void invite(ClockReading now) {
+    if (state == State.ANNOUNCING) {
       candidates.invite((process, nonce) -> effects.invite(process, nonce, now));
     }
   }
 
-  private boolean couldStart() {
-    return candidates.reach(role.invitation().min());
-  }
-
-  /** A drone is surplus only once the team starts: until then the team may be formed again. */
-  private Membership need(@Nullable RegisteredDrone peer) {
-    if (state == State.ANNOUNCING && !couldStart()) {
+  /**
+   * Decides whether the run needs a drone, and gives it a place if it asks for one. A drone is
+   * surplus only once the team starts: until then the team may be formed again.
+   */
+  private Membership admit(Envelope envelope, @Nullable RegisteredDrone peer) {
+    if (state != State.ANNOUNCING && state != State.STARTING) {
+      return peer != null && team.contains(peer) ? Membership.WELCOME : Membership.NOT_NEEDED;
+    }
+    if (state == State.ANNOUNCING && !candidates.reachQuorum()) {
       return Membership.NOT_YET;
     }
-    boolean isMember = peer != null && team.contains(peer);
-    return loadStarted && !isMember ? Membership.NOT_NEEDED : Membership.WELCOME;
+    boolean asksForPlace = envelope.message() instanceof Message.Preparing;
+    return !asksForPlace || candidates.admit(envelope.header())
+        ? Membership.WELCOME
+        : Membership.NOT_YET;
   }
 
   private void handle(Envelope envelope, ClockReading now) {
@@ -341,16 +362,22 @@ public final class LeaderStateMachine {
     }
     RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
     if (peer == null) {
-      effects.answer(from, null, need(null), now);
+      effects.answer(from, null, admit(envelope, null), now);
       return;
     }
-    noteRefusal(peer);
+    boolean prepareFailed =
+        envelope.message() instanceof Message.Refuse refuse && refuse.prepareFailed();
+    noteRefusal(peer, prepareFailed, now);
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
       takeBatch(envelope, batch, true);
       handleFailure(peer, batch, now);
+    } else if (envelope.message() instanceof Message.Refuse refuse && team.contains(peer)) {
+      peer.released = true; // its process is ending
+      expel(peer, refuse.reason(), now);
     } else if (news && envelope.message() instanceof Message.Join) {
+      candidates.joined(from);
       takeJoin(peer, now);
     } else if (news && envelope.message() instanceof Message.Confirm confirm) {
       peer.confirm(confirm.t0());
@@ -362,7 +389,7 @@ public final class LeaderStateMachine {
       peer.seenAt = now.nanos();
       peer.missedHeartbeats = 0;
     }
-    effects.answer(from, peer, need(peer), now);
+    effects.answer(from, peer, admit(envelope, peer), now);
     switch (state) {
       case ANNOUNCING -> {
         formTeam(now);
@@ -375,11 +402,12 @@ public final class LeaderStateMachine {
   }
 
   /** Reports each drone's refusal once. The limit keeps a flood from filling the sinks' queues. */
-  private void noteRefusal(RegisteredDrone peer) {
+  private void noteRefusal(RegisteredDrone peer, boolean prepareFailed, ClockReading now) {
     if (peer.refusal == null || peer.lost) {
       return;
     }
-    candidates.remove(peer.process);
+    candidates.refused(peer.process, prepareFailed);
+    invite(now);
     if (reportedRefusals.size() < Team.MAX_DRONES && reportedRefusals.add(peer.process)) {
       effects.add(new Effect.Refused(peer.name, peer.refusal));
     }
@@ -406,16 +434,18 @@ public final class LeaderStateMachine {
       if (candidates.countRollCall() % ROLL_CALLS_PER_NOTICE == 0) {
         explainWait();
       }
+      waitingReason = describeWait(now);
       failIfPrepareHangs(now);
+      failIfQuorumUnreachable(now);
     }
   }
 
   private void explainWait() {
-    String obstacles = String.join("; ", candidates.obstacles(role.invitation().min()));
-    if (!obstacles.isEmpty() && !obstacles.equals(waitingFor)) {
+    String obstacles = String.join("; ", candidates.obstacles());
+    if (!obstacles.isEmpty() && !obstacles.equals(reportedObstacles)) {
       effects.add(new Effect.Waiting(obstacles));
     }
-    waitingFor = obstacles;
+    reportedObstacles = obstacles;
   }
 
   /** Ends the run, which would otherwise block drones for as long as it waits for its quorum. */
@@ -431,20 +461,32 @@ public final class LeaderStateMachine {
   }
 
   private void failWithoutQuorum(ClockReading now) {
+    prepareTimedOut = candidates.preparing(Duration.ZERO).isPresent();
+    fail(describeWait(now), now);
+  }
+
+  private String describeWait(ClockReading now) {
     int min = role.invitation().min();
     List<String> parts = new ArrayList<>();
     parts.add(
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
-    parts.addAll(candidates.obstacles(min));
-    Optional<String> late = candidates.preparing(Duration.ZERO);
-    prepareTimedOut = late.isPresent();
-    late.ifPresent(names -> parts.add("still loading or preparing the test: " + names));
-    if (registry.isEmpty() && candidates.isEmpty()) {
+    describeVanished().ifPresent(parts::add);
+    parts.addAll(candidates.obstacles());
+    candidates
+        .preparing(Duration.ZERO)
+        .ifPresent(names -> parts.add("still loading or preparing the test: " + names));
+    if (registry.isEmpty() && candidates.nobodyAnswers()) {
       parts.add(
           "none answered: check that drones are running, have the leader's address and namespace,"
               + " and trust its key");
     }
-    fail(String.join("; ", parts), now);
+    return String.join("; ", parts);
+  }
+
+  private Optional<String> describeVanished() {
+    return candidates
+        .vanished()
+        .map(names -> names + " stopped responding while preparing the test");
   }
 
   private void formTeam(ClockReading now) {
@@ -560,15 +602,16 @@ public final class LeaderStateMachine {
   }
 
   private void failIfQuorumUnreachable(ClockReading now) {
+    int min = role.invitation().min();
     if (state == State.ANNOUNCING
-        && registry.isQuorumUnreachable(role.everyone(), role.invitation().min())) {
-      fail(registry.describe(role.invitation().min(), now), now);
+        && (candidates.isExhausted() || registry.isQuorumUnreachable(role.everyone(), min))) {
+      fail(registry.describe(min, now) + describeVanished().map("; "::concat).orElse(""), now);
     }
   }
 
   /** A member of a running team joins again only if it could not begin. */
   private void takeJoin(RegisteredDrone peer, ClockReading now) {
-    candidates.joined(peer.process);
+
     if (state == State.RUNNING && team.contains(peer) && !peer.isDone()) {
       lose(peer, "it missed the start; a machine or the transport may be overloaded", now);
     }

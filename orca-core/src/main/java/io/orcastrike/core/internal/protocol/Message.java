@@ -21,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Message {
 
-  /** Leader to all, each second until it has a team: every drone is to send its status. */
-  record RollCall() implements Message {}
+  /**
+   * Leader to all, each second until it has a team: every drone is to send its status.
+   *
+   * @param version of Orca, or empty; later protocols keep this field, so that a refusal can name
+   *     it
+   */
+  record RollCall(String version) implements Message {}
 
   /**
    * Drone to leader: the answer to a roll call, also from a drone that is busy.
@@ -98,9 +103,9 @@ public sealed interface Message {
 
   /** A drone's status in a run. */
   enum Membership {
-    /** Joined, or in the team. */
+    /** It has a place in the run. */
     WELCOME,
-    /** Too few drones answer for a quorum. It may be invited again. */
+    /** Too few drones answer for a quorum, or no place is free. It may be invited again. */
     NOT_YET,
     /** The team is complete without it. */
     NOT_NEEDED,
@@ -168,14 +173,15 @@ public sealed interface Message {
   }
 
   /**
-   * Drone to leader: reads the test, or prepares it, which may take long.
+   * Drone to leader: asks for a place in the run. Once welcome, it loads and prepares the test, and
+   * repeats this message meanwhile.
    *
    * @param needsBundle whether it waits for the leader to send the test
    */
   record Preparing(boolean needsBundle) implements Message {}
 
   /**
-   * Drone to leader: will not take part.
+   * Drone to leader: will not take part, or cannot go on because its process is ending.
    *
    * @param prepareFailed whether it would have, had the test's {@code prepare} not failed
    */

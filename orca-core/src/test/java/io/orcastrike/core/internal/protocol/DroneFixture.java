@@ -43,7 +43,19 @@ public abstract class DroneFixture {
     List<Effect> effects = new ArrayList<>(hear(invitation(times.now().nanos())));
     for (int i = 0; i < 2; i++) {
       drone.cleanedUp();
-      tick().stream().filter(effect -> !(effect instanceof Effect.Send)).forEach(effects::add);
+      tickAndAdmit().stream()
+          .filter(effect -> !(effect instanceof Effect.Send))
+          .forEach(effects::add);
+    }
+    return effects;
+  }
+
+  /** Gives the drone a place if it asks this run for one. The answer says nothing about clocks. */
+  List<Effect> tickAndAdmit() {
+    List<Effect> effects = new ArrayList<>(tick());
+    if (!Times.sent(effects, Message.Preparing.class).isEmpty()) {
+      effects.addAll(
+          hear(new Message.Acknowledgement(Membership.WELCOME, "", 1, Long.MAX_VALUE, 1)));
     }
     return effects;
   }
@@ -53,7 +65,7 @@ public abstract class DroneFixture {
   }
 
   Message.Status status() {
-    return Times.sent(hear(new Message.RollCall()), Message.Status.class).getFirst();
+    return Times.sent(hear(new Message.RollCall("1.2")), Message.Status.class).getFirst();
   }
 
   List<Effect> answered(long nextBatch) {

@@ -113,7 +113,7 @@ final class Messages {
             Map.of()),
         new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of(), Map.of()),
         new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
-        new Message.RollCall(),
+        new Message.RollCall("1.2"),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
         new Message.Preparing(true),
         new Message.Refuse("north", HOSTILE, true),

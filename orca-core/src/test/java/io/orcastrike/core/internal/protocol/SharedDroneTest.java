@@ -58,7 +58,62 @@ class SharedDroneTest extends DroneFixture {
 
     hear(++number, leaderTime, invitation(status().nonce()));
 
-    assertThat(only(tick(), Effect.Prepare.class)).hasSize(1);
+    assertThat(only(tickAndAdmit(), Effect.Prepare.class)).hasSize(1);
+  }
+
+  @Test
+  void preparesNothingWithoutAPlaceAndTurnsToTheNextRun() {
+    hear(invitation(times.now().nanos()));
+    assertThat(only(tick(), Effect.Prepare.class)).isEmpty();
+    assertThat(only(answered(Membership.NOT_YET, 1), Effect.Prepare.class)).isEmpty();
+
+    assertThat(status().state()).isEqualTo(State.IDLE);
+    run = NEWER;
+    assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
+  }
+
+  @Test
+  void waitsFiveSecondsForAPlace() {
+    hear(invitation(times.now().nanos()));
+    tick();
+
+    assertThat(only(passAlone(4), Effect.Release.class)).isEmpty();
+    assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
+  }
+
+  @Test
+  void hearsAllWaitingRunsBeforeChoosingAfterARestart() {
+    drone.awaitInvitations(times.now());
+    assertThat(invited()).isEmpty();
+    times.pass(1_000);
+    run = OLDER;
+    assertThat(invited()).isEmpty();
+    times.pass(500);
+
+    assertThat(only(tickAndAdmit(), Effect.Prepare.class))
+        .map(Effect.Prepare::run)
+        .containsExactly(OLDER);
+  }
+
+  @Test
+  void givesBackItsPlaceWhenItExits() {
+    invited();
+
+    assertThat(Times.sent(drone.exit(times.now()), Message.Status.class))
+        .map(Message.Status::run)
+        .containsExactly("");
+  }
+
+  @Test
+  void namesBothVersionsOfOrcaToALeaderWithAnotherProtocol() {
+    Header later = new Header(99, RUN, leader, leader, 1, 0);
+    Codec codec = new Codec();
+    byte[] rollCall = codec.encode(new Envelope(later, new Message.RollCall("7.1")));
+
+    assertThat(drone.mismatch(later, codec.peekOrcaVersion(rollCall)))
+        .startsWith(
+            "the leader uses Orca 7.1 (protocol version 99) and this drone uses Orca 1.2 (");
+    assertThat(drone.mismatch(later, "")).startsWith("the leader uses protocol version 99 and");
   }
 
   @Test
@@ -107,7 +162,10 @@ class SharedDroneTest extends DroneFixture {
     order(Order.RELEASE, t0);
     drone.cleanedUp();
 
-    assertThat(only(tick(), Effect.Prepare.class)).map(Effect.Prepare::run).containsExactly(OLDER);
+    run = OLDER;
+    assertThat(only(tickAndAdmit(), Effect.Prepare.class))
+        .map(Effect.Prepare::run)
+        .containsExactly(OLDER);
   }
 
   @Test

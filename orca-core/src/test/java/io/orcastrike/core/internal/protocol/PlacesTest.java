@@ -1,0 +1,155 @@
+package io.orcastrike.core.internal.protocol;
+
+import static io.orcastrike.core.internal.protocol.Times.only;
+import static io.orcastrike.core.internal.protocol.Times.sent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.config.DroneInfo.State;
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A run occupies only as many drones as it can use. */
+class PlacesTest extends LeaderFixture {
+
+  @BeforeEach
+  void leadRunForOneDrone() {
+    leader = leader(1, 1);
+  }
+
+  @Test
+  void admitsOnlyAsManyDronesAsTheRunCanUse() {
+    leader = leader(1, 2);
+    idle("a", "b", "c");
+
+    assertThat(List.of("a", "b", "c", "a"))
+        .map(this::getsPlace)
+        .containsExactly(true, true, false, true);
+    assertThat(idle("c", "d")).as("invitations").isEmpty();
+  }
+
+  @Test
+  void replacesEveryDroneThatRefusesAtOnce() {
+    idle("a", "b", "c", "d");
+    for (String drone : List.of("a", "b", "c")) {
+      assertThat(getsPlace(drone)).isTrue();
+      assertThat(
+              sent(
+                  hear(drone, new Message.Refuse(drone, "policy", false)),
+                  Message.Invitation.class))
+          .hasSize(1);
+    }
+
+    assertThat(getsPlace("d")).isTrue();
+  }
+
+  @Test
+  void triesFailingPrepareOnOneMoreDrone() {
+    idle("a", "b", "c");
+    for (String drone : List.of("a", "b")) {
+      assertThat(getsPlace(drone)).isTrue();
+      for (int repeat = 0; repeat < 3; repeat++) {
+        hear(drone, new Message.Refuse(drone, "no tenant", true));
+      }
+    }
+
+    assertThat(leader.failure())
+        .contains("0 of 1 drones joined; a refused: no tenant; b refused: no tenant");
+  }
+
+  @Test
+  void replacesOneDroneThatVanishesWhilePreparing() {
+    for (String drone : List.of("a", "b")) {
+      idle(drone);
+      assertThat(getsPlace(drone)).isTrue();
+      passWhileIdle(16, "c");
+    }
+
+    assertThat(leader.failure())
+        .contains("0 of 1 drones joined; a, b stopped responding while preparing the test");
+    assertThat(leader.prepareFailed()).isTrue();
+  }
+
+  @Test
+  void doesNotBlameTheTestForAnOutage() {
+    for (int outage = 0; outage < 3; outage++) {
+      idle("a");
+      assertThat(getsPlace("a")).isTrue();
+      pass(16);
+    }
+
+    assertThat(leader.failure()).isEmpty();
+  }
+
+  @Test
+  void freesThePlaceOfADroneThatLeavesButNotForADelayedStatus() {
+    idle("a", "b");
+    getsPlace("a");
+    number = 0;
+    idle("a");
+    number = 10;
+    assertThat(getsPlace("b")).isFalse();
+
+    idle("a");
+
+    assertThat(getsPlace("b")).isTrue();
+  }
+
+  @Test
+  void takesDroneFromAnotherRunOnlyIfNoneIsIdle() {
+    Message.Status preparing = status("b", State.PREPARING, "younger");
+    assertThat(hear("b", preparing)).isEmpty();
+    passWhileIdle(2, "a");
+    assertThat(hear("b", preparing)).isEmpty();
+
+    hear("a", status("a", State.RUNNING, "another"));
+
+    assertThat(sent(hear("b", preparing), Message.Invitation.class)).hasSize(1);
+  }
+
+  @Test
+  void countsRestartedDroneOnce() {
+    leader = leader(2, 2);
+    passWhileIdle(2, "a");
+
+    assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
+    pass(1);
+    assertThat(leader.waitingReason())
+        .contains("0 of 2 drones joined; the swarm has only 1 drone for this run (a)");
+  }
+
+  @Test
+  void leavesDroneThatRefusedAndRestartedToOtherRunsForAWhile() {
+    idle("a");
+    getsPlace("a");
+    hear("a", new Message.Refuse("a", "too fast", false));
+    pass(30);
+    assertThat(hear("new a", status("a", State.IDLE, ""))).isEmpty();
+
+    pass(1);
+
+    assertThat(hear("new a", status("a", State.IDLE, ""))).hasSize(1);
+  }
+
+  @Test
+  void endsAtOnceWithTheReasonOfADroneThatMustExit() {
+    running("a");
+
+    List<Effect> effects = hear("a", new Message.Refuse("a", "the test called System.exit", true));
+
+    assertThat(leader.failure()).contains("drone name of a was lost: the test called System.exit");
+    assertThat(only(effects, Effect.Over.class)).hasSize(1);
+  }
+
+  private boolean getsPlace(String drone) {
+    return answerTo(drone, new Message.Preparing(false)).view() == Membership.WELCOME;
+  }
+
+  private void passWhileIdle(int seconds, String drone) {
+    for (int second = 0; second < seconds; second++) {
+      idle(drone);
+      pass(1);
+    }
+  }
+}
