@@ -9,6 +9,7 @@ import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.PluginOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.DroneGuard;
 import io.orcastrike.cli.process.HeartbeatFile;
 import io.orcastrike.cli.process.LivenessMonitor;
 import io.orcastrike.cli.process.LogbackSetup;
@@ -57,8 +58,9 @@ import picocli.CommandLine.Option;
       "",
       "Test secrets are read from this drone's ORCA_SECRET_<NAME> or _FILE.",
       "",
-      "Exit codes: 3 the server rejected the drone's user, 5 a test's code ignored interruption",
-      "and the drone must be restarted, 130 and 143 stopped by a signal."
+      "Exit codes: 3 the server rejected the drone's user, 5 the drone must be restarted (a test"
+          + " ran",
+      "out of memory, called System.exit or ignored interruption), 130 and 143 stopped by a signal."
     })
 public final class DroneCommand implements Callable<Integer> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
@@ -90,7 +92,9 @@ public final class DroneCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "Exit after N runs, to be restarted; no limit by default.")
+      description =
+          "Exit after N runs, to be restarted; no limit by default. A run counts once its test is"
+              + " loaded.")
   private int runs;
 
   @Option(
@@ -179,7 +183,7 @@ public final class DroneCommand implements Callable<Integer> {
       }
       console.screen().line("may run " + places.describe(acceptInline));
       console.screen().line("may send load " + limits);
-      return serve(builder, living);
+      return serve(builder);
     }
   }
 
@@ -190,8 +194,7 @@ public final class DroneCommand implements Callable<Integer> {
     console.screen().line("warning: " + problem + "; " + remedy);
   }
 
-  private int serve(DroneBuilder builder, @Nullable HeartbeatFile living)
-      throws CliException, InterruptedException {
+  private int serve(DroneBuilder builder) throws CliException, InterruptedException {
     SwarmDrone drone;
     try {
       drone = builder.start();
@@ -199,26 +202,14 @@ public final class DroneCommand implements Callable<Integer> {
       throw new CliException(
           Verdict.NO_QUORUM, "cannot subscribe to the swarm: " + e.getMessage(), e);
     }
-    Thread hook =
-        new Thread(
-            () -> {
-              finish(drone);
-              if (living != null) {
-                living.close(); // remove the file on a signal, too
-              }
-            },
-            "orca-drone-exit");
-    Runtime.getRuntime().addShutdownHook(hook);
-    console.screen().line("waiting for runs on " + ShellQuoting.quote(String.valueOf(swarms.on)));
-    Duration max = runWithin;
-    if (max != null) {
-      Thread.ofVirtual().start(() -> endWithoutRun(drone, max));
+    try (DroneGuard guard = DroneGuard.begin(drone, finishWithin, console.screen())) {
+      console.screen().line("waiting for runs on " + ShellQuoting.quote(String.valueOf(swarms.on)));
+      Duration max = runWithin;
+      if (max != null) {
+        Thread.ofVirtual().start(() -> endWithoutRun(drone, max));
+      }
+      return guard.await();
     }
-    boolean needsRestart = drone.await();
-    if (needsRestart) {
-      console.screen().line("a test's code is still running after interruption; restart the drone");
-    }
-    return needsRestart ? Verdict.NOT_COMPLETED.exitCode() : Verdict.PASSED.exitCode();
   }
 
   private void endWithoutRun(SwarmDrone drone, Duration max) {
@@ -232,18 +223,6 @@ public final class DroneCommand implements Callable<Integer> {
         }
         Thread.sleep(BETWEEN_LOOKS);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** On shutdown, lets the run finish within the time limit and sends the remaining results. */
-  private void finish(SwarmDrone drone) {
-    if (drone.isBusy() && finishWithin.isPositive()) {
-      console.screen().line("finishing the current run before exiting");
-    }
-    try {
-      drone.drain(finishWithin);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExitGuard implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 30;
-  private static final String EXIT = "the test called System.exit";
+  static final String EXIT = "the test called System.exit";
 
   private final Screen screen;
   private final CountDownLatch reported = new CountDownLatch(1);
@@ -70,26 +70,24 @@ public final class ExitGuard implements AutoCloseable {
     Thread.getAllStackTraces().values().stream()
         .filter(ExitGuard::callsExit)
         .findFirst()
-        .ifPresent(
-            frames -> {
-              Optional<StackTraceElement> place = TestErrorExplainer.place(frames);
-              CliException problem =
-                  CliException.of(
-                      EXIT,
-                      place.map(TestErrorExplainer::text).orElse("a thread of the test"),
-                      "code written as a standalone program",
-                      "throw an exception instead");
-              screen.line("orca: " + problem.getMessage());
-              screen.leaving();
-              Runtime.getRuntime().halt(Verdict.NOT_COMPLETED.exitCode());
-            });
+        .ifPresent(frames -> {
+          Optional<StackTraceElement> place = TestErrorExplainer.place(frames);
+          CliException problem =
+              CliException.of(
+                  EXIT,
+                  place.map(TestErrorExplainer::text).orElse("a thread of the test"),
+                  "code written as a standalone program",
+                  "throw an exception instead");
+          screen.line("orca: " + problem.getMessage());
+          screen.leaving();
+          Runtime.getRuntime().halt(Verdict.NOT_COMPLETED.exitCode());
+        });
   }
 
   private static boolean callsExit(StackTraceElement[] frames) {
     return Arrays.stream(frames)
-        .anyMatch(
-            frame ->
-                frame.getClassName().equals("java.lang.Runtime")
-                    && frame.getMethodName().equals("exit"));
+        .anyMatch(frame ->
+            frame.getClassName().equals("java.lang.Runtime")
+                && frame.getMethodName().equals("exit"));
   }
 }

@@ -3,24 +3,15 @@ package io.orcastrike.cli.process;
 import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.Run;
 import io.orcastrike.result.Verdict;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
- *
- * <p>Uses the JDK's signal class by reflection, to avoid a compiler warning that cannot be
- * suppressed. If the class is missing, signals end the process as usual.
  */
 public final class SignalHandler implements AutoCloseable {
-  private static final Map<String, Verdict> MEANING =
-      Map.of("INT", Verdict.INTERRUPTED, "TERM", Verdict.TERMINATED, "HUP", Verdict.TERMINATED);
 
   /** Signals this close together are one: {@code timeout} signals a process and then its group. */
   private static final Duration SAME_SIGNAL = Duration.ofMillis(50);
@@ -38,7 +29,7 @@ public final class SignalHandler implements AutoCloseable {
   private final Screen screen;
   private final AtomicInteger received = new AtomicInteger();
   private final AtomicBoolean isReceiving = new AtomicBoolean();
-  private final Map<String, Object> before = new HashMap<>();
+  private final Signals signals = new Signals();
 
   private SignalHandler(Target target, Screen screen) {
     this.target = target;
@@ -64,17 +55,14 @@ public final class SignalHandler implements AutoCloseable {
 
   /** Ends something else on signals until closed. */
   public static SignalHandler end(Target target, Screen screen) {
-    SignalHandler signals = new SignalHandler(target, screen);
-    MEANING.forEach(
-        (name, verdict) ->
-            handle(name, handler(() -> signals.received(name, verdict)))
-                .ifPresent(old -> signals.before.put(name, old)));
-    return signals;
+    SignalHandler handler = new SignalHandler(target, screen);
+    handler.signals.listen(handler::received);
+    return handler;
   }
 
   @Override
   public void close() {
-    before.forEach(SignalHandler::handle);
+    signals.close();
   }
 
   private void received(String name, Verdict verdict) {
@@ -98,36 +86,6 @@ public final class SignalHandler implements AutoCloseable {
         screen.leaving();
         Runtime.getRuntime().halt(verdict.exitCode());
       }
-    }
-  }
-
-  /** Sets a handler and returns the previous one; empty if the signal is unavailable. */
-  private static Optional<Object> handle(String name, Object handler) {
-    try {
-      Class<?> signal = Class.forName("sun.misc.Signal");
-      return Optional.of(
-          signal
-              .getMethod("handle", signal, Class.forName("sun.misc.SignalHandler"))
-              .invoke(null, signal.getConstructor(String.class).newInstance(name), handler));
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      return Optional.empty(); // no such signal on this system, or the JVM was started with -Xrs
-    }
-  }
-
-  private static Object handler(Runnable action) {
-    try {
-      Class<?> handler = Class.forName("sun.misc.SignalHandler");
-      return Proxy.newProxyInstance(
-          handler.getClassLoader(),
-          new Class<?>[] {handler},
-          (self, method, arguments) -> {
-            if (method.getName().equals("handle")) {
-              action.run();
-            }
-            return null;
-          });
-    } catch (ReflectiveOperationException e) {
-      return action; // handle() will reject it
     }
   }
 }
