@@ -45,8 +45,9 @@ services:
 
   drone:
     <<: *orca
-    command: [drone, --on, "redis://redis:6379", --allow, /opt/orca/samples, --runs, "100"] # then it starts anew
+    command: [drone, --on, "redis://redis:6379", --allow, /opt/orca/samples]
     environment:
+      ORCA_JVM_PER_RUN: "yes" # so that nothing a test leaves behind reaches the next run
       ORCA_DRONE_OPTIONS: # such as: --allow com.acme
       ORCA_JAVA_OPTS:
     stop_grace_period: 15s # it hands over what it has measured, which takes 8 s at most

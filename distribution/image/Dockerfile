@@ -37,6 +37,6 @@ VOLUME /runs
 
 # By number, so that Kubernetes sees that it is not root.
 USER 10001:10001
-HEALTHCHECK --interval=5s --timeout=3s --start-period=20s --retries=2 CMD ["/opt/orca/healthy"]
+HEALTHCHECK --interval=5s --timeout=3s --start-period=20s --retries=4 CMD ["/opt/orca/healthy"]
 ENTRYPOINT ["/opt/orca/entrypoint"]
 CMD ["--help"]

@@ -92,6 +92,7 @@ A pod of one container. Takes a dict of
   args       what the container does, as YAML
   grace      how long its end may take, in seconds
   secret     with the user and the password of the Redis
+  jvmPerRun  whether a drone gets a new JVM for each run
   more       fields of the container, as YAML
 */ -}}
 {{- define "orca.pod" -}}
@@ -167,6 +168,10 @@ spec:
             secretKeyRef:
               name: {{ . }}
               key: password
+        {{- end }}
+        {{- if .jvmPerRun }}
+        - name: ORCA_JVM_PER_RUN
+          value: "yes"
         {{- end }}
         {{- if .redis }}
         - name: ORCA_OWN_REDIS

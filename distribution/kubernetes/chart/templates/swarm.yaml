@@ -36,7 +36,7 @@ livenessProbe:
   timeoutSeconds: 10
   failureThreshold: 20` }}
     {{- include "orca.pod" (dict "root" . "component" "drone" "grace" (add .Values.drones.grace 30) "probes" (trim $probes)
-      "args" (printf "%s\n- --runs # then it is started anew\n- \"100\"" (include "orca.drone" .))
+      "args" (include "orca.drone" .) "jvmPerRun" true
       "resources" .Values.drones.resources "secret" $secret) | nindent 4 }}
 ---
 # Leads a run by its schedule, and whenever a job is made from it:
