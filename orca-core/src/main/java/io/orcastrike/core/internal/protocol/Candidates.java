@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.protocol;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneInfo;
@@ -206,24 +207,35 @@ final class Candidates {
     if (uninvited.isEmpty() || !hasFreePlace() || !reachQuorum()) {
       return;
     }
-    boolean needsBusyDrones = rollCalls > 1 && !hasEnoughFreeDrones();
+    long missing = rollCalls > 1 ? Math.max(0, quorum - countFree()) : 0; // once all have answered
+    Set<String> needed =
+        all.entrySet().stream()
+            .filter(each -> isStartingYoungerRun(each.getValue().status()))
+            .limit(missing)
+            .map(Map.Entry::getKey)
+            .collect(toSet());
     for (String process : uninvited) {
       Message.Status status = Objects.requireNonNull(all.get(process)).status();
-      boolean isStartingAnother =
-          status.state() == DroneInfo.State.PREPARING || status.state() == DroneInfo.State.READY;
-      if (!isOurs(status) && !status.draining() && (needsBusyDrones || !isStartingAnother)) {
+
+      if (!isOurs(status)
+          && !status.draining()
+          && (!isStartingYoungerRun(status) || needed.contains(process))) {
         invite.accept(process, status.nonce());
       }
     }
     uninvited.clear();
   }
 
-  private boolean hasEnoughFreeDrones() {
+  private boolean isStartingYoungerRun(Message.Status status) {
+    return (status.state() == DroneInfo.State.PREPARING || status.state() == DroneInfo.State.READY)
+        && !status.draining()
+        && status.run().compareTo(run) > 0;
+  }
+
+  private long countFree() {
     return statuses()
-            .filter(
-                each -> couldJoin(each) && (isOurs(each) || each.state() == DroneInfo.State.IDLE))
-            .count()
-        >= quorum;
+        .filter(each -> couldJoin(each) && (isOurs(each) || each.state() == DroneInfo.State.IDLE))
+        .count();
   }
 
   /** Names the drones that fell silent while they prepared the test, if any. */
@@ -255,7 +267,7 @@ final class Candidates {
       }
       return List.copyOf(obstacles);
     }
-    if (hasEnoughFreeDrones()) {
+    if (countFree() >= quorum) {
       return List.of();
     }
     return swarm.stream()
