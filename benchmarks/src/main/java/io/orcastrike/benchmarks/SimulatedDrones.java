@@ -59,6 +59,7 @@ final class SimulatedDrones {
     private MetricsRecorder recorder = Loads.recorder(0);
     private long t0;
     private int cut;
+    private boolean admitted;
     private boolean loading;
     private boolean stopping;
 
@@ -86,7 +87,7 @@ final class SimulatedDrones {
           case Effect.Abort unused -> stopping = true;
           case Effect.Release unused -> {
             loading = false;
-            over = true;
+            over |= admitted;
           }
           default -> {}
         }
@@ -102,6 +103,7 @@ final class SimulatedDrones {
     }
 
     private void prepare(String run) {
+      admitted = true;
       try {
         broadcast.add(channels.heartbeat(run));
         Duration length = Duration.ofSeconds(seconds);

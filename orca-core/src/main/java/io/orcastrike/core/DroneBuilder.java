@@ -46,7 +46,7 @@ public final class DroneBuilder {
 
   /**
    * Stops the drone after this many runs, so that it can be restarted under the same name. A run
-   * counts as soon as the drone has loaded its test, even if no load follows. Unlimited by default.
+   * counts even if the drone has only prepared it. Unlimited by default.
    */
   public DroneBuilder maxRuns(int count) {
     if (count < 1) {

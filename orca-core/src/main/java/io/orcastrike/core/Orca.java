@@ -173,7 +173,10 @@ public final class Orca {
       return this;
     }
 
-    /** Lets extra drones join the team, up to this total, if they are ready in time. */
+    /**
+     * Lets extra drones join the team, up to this total, if they are ready within 5 s of the
+     * others.
+     */
     public Builder maxDrones(int count) {
       if (count < 0 || count > 1_000) {
         throw new IllegalArgumentException("maxDrones must be between 0 and 1,000, was " + count);

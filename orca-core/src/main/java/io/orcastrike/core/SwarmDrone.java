@@ -10,11 +10,11 @@ import java.time.Duration;
 public interface SwarmDrone extends AutoCloseable {
 
   /**
-   * Waits until the drone is closed or unfit for further runs. It is unfit if it was aborted, has
-   * run out of memory, or if a test's iterations, {@code prepare} or {@code cleanup} keep running
-   * after an interrupt. Its process should then be restarted.
+   * Waits until the drone has ended.
    *
-   * @return whether it is unfit
+   * @return whether its process should be restarted: the drone was aborted, a test has run out of
+   *     memory or keeps running after an interrupt, or the drone has left its {@linkplain
+   *     DroneBuilder#maxRuns last run}, which may still need it
    */
   boolean await() throws InterruptedException;
 

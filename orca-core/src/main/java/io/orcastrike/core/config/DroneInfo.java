@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param test of that run: its Maven coordinates, its path, or the name of its class
  * @param since when the drone entered this state, by the caller's clock; empty if it is {@link
  *     State#INCOMPATIBLE}
- * @param draining whether it takes no further run, because it is about to exit
+ * @param draining whether it takes no further run, because it is being shut down
  */
 @Experimental
 public record DroneInfo(

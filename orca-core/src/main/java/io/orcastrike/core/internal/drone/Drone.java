@@ -102,6 +102,7 @@ public final class Drone implements Runnable, AutoCloseable {
         tick();
         busy = !isIdle();
       }
+      unfit |= needsNewJvm() && machine.mayBeInvitedBack(); // so that even a job replaces it
       if (abortReason == null) {
         perform(machine.exit(now()));
       }
@@ -132,7 +133,8 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Tells whether the drone should exit and has either delivered its data or timed out. */
   private boolean mayEnd() {
-    if (!closed && !unfit && !((draining || needsNewJvm()) && isIdle())) {
+    boolean isLastRun = draining || (needsNewJvm() && !machine.owesResults(now()));
+    if (!closed && !unfit && !(isLastRun && isIdle())) {
       return false;
     }
     if (endsBy == 0) {

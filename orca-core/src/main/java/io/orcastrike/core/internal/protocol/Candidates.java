@@ -51,7 +51,7 @@ final class Candidates {
   /** The processes whose last status no invitation has answered yet. */
   private final Set<String> uninvited = new LinkedHashSet<>();
 
-  /** By process, the number of the message with which a drone last asked for its place. */
+  /** By process, the number of the message with which a drone took its place, or last joined. */
   private final Map<String, Long> places = new HashMap<>();
 
   /** By name, the roll call in which a drone refused. A drone that restarts forgets that it did. */
@@ -181,7 +181,8 @@ final class Candidates {
 
   /** Tells whether there are enough drones for a quorum, counting those that are busy. */
   boolean reachQuorum() {
-    return usableAtRecentRollCalls().anyMatch(drones -> drones.size() >= quorum);
+    return all.size() >= quorum
+        && usableAtRecentRollCalls().anyMatch(drones -> drones.size() >= quorum);
   }
 
   /**

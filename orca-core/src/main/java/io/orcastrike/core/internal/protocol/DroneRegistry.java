@@ -158,9 +158,11 @@ final class DroneRegistry {
   }
 
   private String refusals() {
-    return named(peers.values().stream().filter(peer -> peer.refusal != null).toList())
+    return peers.values().stream()
+        .filter(peer -> peer.refusal != null)
         .map(peer -> "; " + peer.name + " refused: " + peer.refusal)
         .distinct() // a drone that has restarted may refuse again
+        .limit(MAX_NAMED)
         .collect(joining());
   }
 

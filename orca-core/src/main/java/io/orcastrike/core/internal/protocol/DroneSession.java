@@ -384,7 +384,7 @@ final class DroneSession {
       case NOT_NEEDED -> decline("the team is complete", now);
       case REFUSED -> decline("the leader refused the drone", now);
       case NOT_YET -> {
-        if (isUncommitted()) {
+        if (isUncommitted() && from.number() == answerNumber) {
           leave("it cannot use the drone yet", now);
         }
       }

@@ -215,6 +215,21 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
+  /**
+   * Tells whether the drone has left a run that has not started, and may be invited to it again.
+   */
+  public boolean mayBeInvitedBack() {
+    return past != null && !isSpent(past.run());
+  }
+
+  /**
+   * Tells whether it holds results of the last run, and its leader may still be waiting for them.
+   */
+  public boolean owesResults(ClockReading now) {
+    long stillWaits = timing.maxOutage().minus(timing.unanswered()).toNanos();
+    return past != null && past.holdsData() && now.nanos() - leftAt < stillWaits;
+  }
+
   /** Accepts no further run. */
   public void drain() {
     draining = true;
@@ -355,7 +370,6 @@ public final class DroneStateMachine {
     String run = invitations.firstKey();
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
-
       current =
           new DroneSession(
               oldest.from(),
@@ -367,7 +381,6 @@ public final class DroneStateMachine {
               codec,
               effects,
               now);
-
     } else if (current.isUncommitted() && run.compareTo(current.run()) < 0) {
       current.leave("run %s has waited longer".formatted(run), now);
     }

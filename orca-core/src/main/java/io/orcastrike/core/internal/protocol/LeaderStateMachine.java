@@ -74,6 +74,9 @@ public final class LeaderStateMachine {
   /** The earliest wall time of sending at which an echo counts as a missed heartbeat. */
   private long echoCountsFrom;
 
+  /** Until when a run that has its quorum waits for further drones that are preparing. */
+  private long extrasBy;
+
   private long bundleAt = Long.MAX_VALUE;
   private long bundleSentAt = Long.MIN_VALUE;
   private final long announcedAt;
@@ -92,6 +95,7 @@ public final class LeaderStateMachine {
     this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
     this.announcedAt = now.nanos();
+    this.extrasBy = announcedAt + timing.quorumWithin().minus(timing.joinCounts()).toNanos();
     this.repeatAt = now.nanos();
     this.heartbeatAt = now.nanos();
   }
@@ -491,7 +495,15 @@ public final class LeaderStateMachine {
 
   private void formTeam(ClockReading now) {
     List<RegisteredDrone> ready = registry.ready(now);
-    if (ready.size() >= role.invitation().min()) {
+    if (ready.size() < role.invitation().min()) {
+      return;
+    }
+    extrasBy = Math.min(extrasBy, now.nanos() + timing.joinCounts().toNanos());
+    boolean awaitsExtras =
+        ready.size() < role.invitation().max()
+            && now.nanos() < extrasBy
+            && candidates.preparing(Duration.ZERO).isPresent();
+    if (!awaitsExtras) {
       team = new Team(ready.subList(0, Math.min(ready.size(), role.invitation().max())));
       t0 = now.wall() + startLead;
       state = State.STARTING;
@@ -611,7 +623,6 @@ public final class LeaderStateMachine {
 
   /** A member of a running team joins again only if it could not begin. */
   private void takeJoin(RegisteredDrone peer, ClockReading now) {
-
     if (state == State.RUNNING && team.contains(peer) && !peer.isDone()) {
       lose(peer, "it missed the start; a machine or the transport may be overloaded", now);
     }

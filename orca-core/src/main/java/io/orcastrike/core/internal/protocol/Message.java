@@ -183,7 +183,8 @@ public sealed interface Message {
   /**
    * Drone to leader: will not take part, or cannot go on because its process is ending.
    *
-   * @param prepareFailed whether it would have, had the test's {@code prepare} not failed
+   * @param prepareFailed whether it would have, had the test's {@code prepare} not failed or ended
+   *     its process
    */
   record Refuse(String name, String reason, boolean prepareFailed) implements Message {}
 

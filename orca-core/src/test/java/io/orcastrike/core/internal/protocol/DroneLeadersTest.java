@@ -99,6 +99,16 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
+  void owesResultsWhileTheLeaderMayStillWaitOutAnOutage() {
+    leftWithData();
+    passAlone(29);
+    assertThat(drone.owesResults(times.now())).isTrue();
+    assertThat(drone.mayBeInvitedBack()).isFalse();
+    passAlone(1);
+    assertThat(drone.owesResults(times.now())).isFalse();
+  }
+
+  @Test
   void keepsResendingUnacknowledgedBatches() {
     leftWithData();
     List<Effect> effects = passAlone(60);

@@ -186,6 +186,7 @@ class SharedDroneTest extends DroneFixture {
     joined();
 
     assertThat(only(answered(Membership.NOT_YET, 1), Effect.Release.class)).hasSize(1);
+    assertThat(drone.mayBeInvitedBack()).isTrue();
     assertThat(only(invited(), Effect.Prepare.class)).hasSize(1);
   }
 

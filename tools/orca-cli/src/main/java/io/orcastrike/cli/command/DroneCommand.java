@@ -58,9 +58,8 @@ import picocli.CommandLine.Option;
       "",
       "Test secrets are read from this drone's ORCA_SECRET_<NAME> or _FILE.",
       "",
-      "Exit codes: 3 the server rejected the drone's user, 5 the drone must be restarted (a test"
-          + " ran",
-      "out of memory, called System.exit or ignored interruption), 130 and 143 stopped by a signal."
+      "Exit codes: 3 the server rejected the drone's user, 5 the drone must be restarted, as when",
+      "a test ran out of memory or called System.exit, 130 and 143 stopped by a signal."
     })
 public final class DroneCommand implements Callable<Integer> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
@@ -93,8 +92,8 @@ public final class DroneCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Exit after N runs, to be restarted; no limit by default. A run counts once its test is"
-              + " loaded.")
+          "Exit after N runs, to be restarted; no limit by default. A run counts even if it was"
+              + " only prepared.")
   private int runs;
 
   @Option(

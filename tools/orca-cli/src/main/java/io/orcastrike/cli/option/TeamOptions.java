@@ -29,7 +29,7 @@ public final class TeamOptions {
   @Option(
       names = "--max-drones",
       paramLabel = "N",
-      description = "Use up to N drones, if they are ready when the quorum is met.")
+      description = "Use up to N drones, if they are ready within 5 s of the quorum.")
   private int maxDrones;
 
   @Option(

@@ -24,13 +24,14 @@ public final class DroneGuard implements AutoCloseable {
   private static final int BLOCK_BYTES = Math.clamp(HEAP / 1_024, 1 << 20, 32 << 20);
 
   private static final String OUT_OF_MEMORY =
-      "it ran out of memory (its heap is %s); make the test keep less data, or raise -Xmx in the drone's ORCA_JAVA_OPTS"
-          .formatted(Formats.bytes(HEAP));
+      "it ran out of memory (%s), with a heap of "
+          + Formats.bytes(HEAP)
+          + "; make the test use less, or give the drone more";
 
   private final SwarmDrone drone;
   private final Screen screen;
   private final Signals signals = new Signals();
-  private final Thread exitHook = new Thread(() -> halt(ExitGuard.EXIT), "orca-drone-exit");
+  private final Thread exitHook = new Thread(() -> halt(null), "orca-drone-exit");
   private final Thread.@Nullable UncaughtExceptionHandler previousHandler =
       Thread.getDefaultUncaughtExceptionHandler();
 
@@ -55,7 +56,11 @@ public final class DroneGuard implements AutoCloseable {
     guard.signals.listen((name, verdict) -> guard.drain(verdict, finishWithin));
     Runtime.getRuntime().addShutdownHook(guard.exitHook);
     Thread.setDefaultUncaughtExceptionHandler(guard::uncaught);
-    Thread.ofPlatform().name("orca-heap-watch").daemon().start(guard::watchHeap);
+    Thread.ofPlatform()
+        .name("orca-heap-watch")
+        .daemon()
+        .uncaughtExceptionHandler(guard::uncaught)
+        .start(guard::watchHeap);
     return guard;
   }
 
@@ -99,25 +104,30 @@ public final class DroneGuard implements AutoCloseable {
   }
 
   private void uncaught(Thread thread, Throwable thrown) {
-    if (thrown instanceof OutOfMemoryError) {
-      halt(OUT_OF_MEMORY);
+    if (thrown instanceof OutOfMemoryError error) {
+      halt(error);
     }
     System.err.print("Exception in thread \"" + thread.getName() + "\" ");
     thrown.printStackTrace(); // as the JVM would
   }
 
-  private synchronized void halt(String reason) {
+  private static String reason(@Nullable OutOfMemoryError error) {
+    return error == null ? ExitGuard.EXIT : OUT_OF_MEMORY.formatted(error.getMessage());
+  }
+
+  /** Ends the process because of an error or, without one, because of {@code System.exit}. */
+  private synchronized void halt(@Nullable OutOfMemoryError error) {
     try {
       for (int attempt = 0; attempt < ATTEMPTS_TO_REPORT; attempt++) {
         reserve[attempt] = null;
         try {
-          drone.abort(reason);
+          drone.abort(reason(error));
         } catch (OutOfMemoryError e) {
           // The next attempt frees more.
         }
         LockSupport.parkNanos(PAUSE_NANOS); // the transport sends in the background
       }
-      screen.line("the drone is exiting: ".concat(reason));
+      screen.line("the drone is exiting: ".concat(reason(error)));
     } finally {
       Runtime.getRuntime().halt(EXIT_CODE);
     }

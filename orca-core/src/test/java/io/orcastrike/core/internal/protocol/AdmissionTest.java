@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A run occupies only as many drones as it can use. */
-class PlacesTest extends LeaderFixture {
+class AdmissionTest extends LeaderFixture {
 
   @BeforeEach
   void leadRunForOneDrone() {
@@ -27,6 +27,19 @@ class PlacesTest extends LeaderFixture {
         .map(this::getsPlace)
         .containsExactly(true, true, false, true);
     assertThat(idle("c", "d")).as("invitations").isEmpty();
+  }
+
+  @Test
+  void waitsFiveSecondsForExtraDronesThatArePreparing() {
+    leader = leader(1, 3);
+    idle("a", "b", "c");
+    assertThat(List.of("a", "b", "c")).allMatch(this::getsPlace);
+    assertThat(sent(join("a"), Message.Start.class)).isEmpty();
+    pass(4);
+    assertThat(sent(join("b"), Message.Start.class)).isEmpty();
+    pass(1);
+
+    assertThat(sent(join("a"), Message.Start.class).getFirst().team()).hasSize(2);
   }
 
   @Test
@@ -97,7 +110,7 @@ class PlacesTest extends LeaderFixture {
   }
 
   @Test
-  void takesDroneFromAnotherRunOnlyIfNoneIsIdle() {
+  void takesOnlyTheDronesThatItLacksFromAYoungerRun() {
     Message.Status preparing = status("b", State.PREPARING, "younger");
     assertThat(hear("b", preparing)).isEmpty();
     passWhileIdle(2, "a");
@@ -106,6 +119,7 @@ class PlacesTest extends LeaderFixture {
     hear("a", status("a", State.RUNNING, "another"));
 
     assertThat(sent(hear("b", preparing), Message.Invitation.class)).hasSize(1);
+    assertThat(hear("c", status("c", State.PREPARING, "younger"))).isEmpty();
   }
 
   @Test
