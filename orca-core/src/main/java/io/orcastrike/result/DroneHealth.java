@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import java.util.OptionalDouble;
 
 /**
  * A drone's resource usage over a period.
@@ -8,8 +9,13 @@ import io.orcastrike.api.Experimental;
  * <p>Immutable.
  */
 public interface DroneHealth {
-  /** Returns the CPU time of the process divided by its quota, 0 to 1. */
+  /**
+   * Returns the CPU time of the process as a share of its limit, or else of all processors, 0 to 1.
+   */
   double cpuShare();
+
+  /** Returns the CPU limit of the drone's container in processors, such as 0.25, if it has one. */
+  OptionalDouble cpuLimit();
 
   /** Returns the share of the time spent in garbage collection, 0 to 1. */
   double gcShare();
@@ -17,7 +23,7 @@ public interface DroneHealth {
   /** Returns the heap in use at the end. */
   long heapMegabytes();
 
-  /** Returns the higher value of each figure. */
+  /** Returns the higher value of each figure, and the lower limit. */
   @Experimental
   DroneHealth worst(DroneHealth other);
 }

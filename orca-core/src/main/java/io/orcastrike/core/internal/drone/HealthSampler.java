@@ -6,11 +6,12 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.OptionalDouble;
 
 /**
  * Samples the CPU, GC and heap usage of this process. Shares are computed over at least a second,
  * so that a short, busy run does not look like an overloaded drone. CPU time is relative to the
- * processors that the quota allows.
+ * available processors, or to the container's limit if that is lower.
  *
  * <p>Used by one thread at a time.
  */
@@ -19,6 +20,8 @@ public final class HealthSampler {
 
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+  private final int processors = Runtime.getRuntime().availableProcessors();
+  private final OptionalDouble limit;
   private long sampledAt;
   private long sampledAtBySystem = Clock.system().nanos();
   private long cpuNanos;
@@ -26,6 +29,11 @@ public final class HealthSampler {
 
   /** Begins measuring. */
   public HealthSampler(long nowNanos) {
+    this(nowNanos, CpuLimit.read());
+  }
+
+  HealthSampler(long nowNanos, OptionalDouble cpuLimit) {
+    limit = cpuLimit.stream().filter(each -> each <= processors).findAny();
     sampledAt = nowNanos;
     cpuNanos = cpu();
     gcMillis = gc();
@@ -39,13 +47,14 @@ public final class HealthSampler {
     long gc = gc();
     // The JVM times collections by the system's clock, even if the run's clock stood still.
     long leftOut = Math.max(0, bySystem - sampledAtBySystem - (nowNanos - sampledAt));
-    double quota = (double) elapsed * Runtime.getRuntime().availableProcessors();
+    double quota = elapsed * limit.orElse(processors);
     Runtime runtime = Runtime.getRuntime();
     DroneHealth health =
         new DroneHealthData(
             Math.min(1, Math.max(0, (cpu - cpuNanos) / quota)),
             Math.min(1, Math.max(0, ((gc - gcMillis) * 1e6 - leftOut) / elapsed)),
-            (runtime.totalMemory() - runtime.freeMemory()) >> 20);
+            (runtime.totalMemory() - runtime.freeMemory()) >> 20,
+            limit);
     sampledAt = nowNanos;
     sampledAtBySystem = bySystem;
     cpuNanos = cpu;

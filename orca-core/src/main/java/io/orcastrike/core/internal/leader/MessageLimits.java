@@ -253,6 +253,7 @@ final class MessageLimits {
             });
     DroneHealth health = generator.health();
     share("cpuShare", health.cpuShare());
+    health.cpuLimit().ifPresent(limit -> share("cpuLimit", limit));
     share("gcShare", health.gcShare());
     rule(
         health.heapMegabytes() <= MAX_COUNTED,

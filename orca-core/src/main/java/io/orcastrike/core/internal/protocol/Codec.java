@@ -30,7 +30,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,12 @@ public final class Codec {
     values.addSerializer(new DistributionSerializer());
     values.addDeserializer(Distribution.class, new DistributionDeserializer());
     encodeAs(values, Duration.class, Long.class, Duration::toNanos, Duration::ofNanos);
+    encodeAs(
+        values,
+        OptionalDouble.class,
+        double[].class,
+        value -> value.stream().toArray(),
+        array -> DoubleStream.of(array).findFirst());
     encodeAs(
         values,
         PlanOverrides.class,

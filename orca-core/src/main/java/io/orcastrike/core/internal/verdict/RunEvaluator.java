@@ -183,6 +183,9 @@ public final class RunEvaluator {
     // The warnings collected so far are also shown with the verdict. Drop those that repeat a
     // reason.
     List<Notice> reasons = new ArrayList<>(rules.reasons());
+    if (rules.verdict() == Verdict.INVALID) {
+      validity.cpuLimit().ifPresent(text -> reasons.add(Notice.of(Notice.Kind.DRONE, text)));
+    }
     Set<String> told = reasons.stream().map(Notice::text).collect(toCollection(HashSet::new));
     warnings.removeIf(warning -> !told.add(warning.text()));
     reasons.addAll(warnings);

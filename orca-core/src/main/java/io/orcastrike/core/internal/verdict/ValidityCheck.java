@@ -9,11 +9,14 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -93,6 +96,21 @@ record ValidityCheck(Measurements run, Duration maxLag) {
    */
   boolean explainsShortfall(Schedule workload, double share) {
     return Math.max(delayedShare(workload), run.lateShare(workload, maxLag)) >= share;
+  }
+
+  /** Names the CPU limit of the drone that came closest to its own, if any has one. */
+  Optional<String> cpuLimit() {
+    List<DroneHealth> health = run.drones().stream().map(DroneAggregator::worst).toList();
+    return health.stream()
+        .filter(each -> each.cpuLimit().isPresent())
+        .max(Comparator.comparingDouble(DroneHealth::cpuShare))
+        .map(
+            busiest ->
+                "%s used up to %s of its container's CPU limit of %s"
+                    .formatted(
+                        health.size() == 1 ? "Orca" : run.names().get(health.indexOf(busiest)),
+                        Formats.percent(busiest.cpuShare()),
+                        Formats.exact(busiest.cpuLimit().orElseThrow())));
   }
 
   /** Reports the drone that was frozen longest, and tells whether that was too long. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HealthSamplerTest {
@@ -33,6 +35,21 @@ class HealthSamplerTest {
     assertThat(running.sample(Duration.ofHours(1).toNanos()).gcShare()).isPositive();
     // Each collector counts in whole milliseconds.
     assertThat(stopped.sample(0).gcShare()).isLessThan(0.003);
+  }
+
+  @Test
+  void measuresCpuAgainstALimitThatCanBeReached() {
+    HealthSampler limited = new HealthSampler(0, OptionalDouble.of(1e-6));
+    DroneHealth busy =
+        Stream.generate(() -> limited.sample(0))
+            .limit(10_000_000)
+            .filter(each -> each.cpuShare() > 0)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(busy.cpuShare()).isEqualTo(1);
+    assertThat(busy.cpuLimit()).hasValue(1e-6);
+    assertThat(new HealthSampler(0, OptionalDouble.of(1e6)).sample(0).cpuLimit()).isEmpty();
   }
 
   @Test

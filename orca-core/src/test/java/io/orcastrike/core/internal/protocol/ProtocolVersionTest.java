@@ -24,7 +24,8 @@ class ProtocolVersionTest {
           entry(9, "6b24aaa8b32d3a6a"),
           entry(10, "60a34db82285ca4f"),
           entry(11, "f335bc5d0dc5672e"),
-          entry(12, "7beb5f693f4b150e"));
+          entry(12, "7beb5f693f4b150e"),
+          entry(13, "564cddd596334845"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -27,6 +27,7 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 
 /** Slices that no drone has recorded. */
@@ -98,7 +99,7 @@ final class Slices {
             DroneStatsBuilder.builder()
                 .lag(micros(1))
                 .probe(micros(2))
-                .health(new DroneHealthData(0.5, 0.25, 64))
+                .health(new DroneHealthData(0.5, 0.25, 64, OptionalDouble.of(1.5)))
                 .inFlight(3)
                 .users(4)
                 .oldestMicros(5)

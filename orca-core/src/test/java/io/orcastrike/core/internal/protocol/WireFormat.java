@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
@@ -50,6 +51,7 @@ final class WireFormat {
   WireFormat() throws IOException {
     ResultRecords.forEach(encodedAs::put);
     encodedAs.put(PlanOverrides.class, EncodedOverrides.class);
+    encodedAs.put(OptionalDouble.class, double[].class);
     for (Message message : Messages.all()) {
       typeNames.put(message.getClass(), encoded(message).get("type").asText());
     }

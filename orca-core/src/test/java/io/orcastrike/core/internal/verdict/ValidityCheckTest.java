@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -159,6 +160,28 @@ class ValidityCheckTest {
             .generator(ON_TIME, ON_TIME, new DroneHealthData(0.95, 0.2, 10), true));
 
     assertThat(reasons()).isEmpty();
+  }
+
+  @Test
+  void namesTheCpuLimitOnlyIfTheRunIsInvalid() {
+    drone(
+        Slices.second(0)
+            .load(1_000, 1_000, 0)
+            .succeeded(1_000, 5)
+            .generator(
+                ON_TIME, ON_TIME, new DroneHealthData(0.3, 0, 10, OptionalDouble.of(2)), false));
+    assertThat(run().reasons()).noneMatch(reason -> reason.contains("CPU limit"));
+
+    drone(
+        Slices.second(0)
+            .load(1_000, 1_000, 0)
+            .succeeded(1_000, 5)
+            .generator(
+                ON_TIME,
+                late(700_000),
+                new DroneHealthData(1, 0, 10, OptionalDouble.of(0.25)),
+                false));
+    assertThat(run().reasons()).contains("d2 used up to 100% of its container's CPU limit of 0.25");
   }
 
   /** A generator that is always so late. */

@@ -8,6 +8,7 @@ import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
 import io.orcastrike.cli.doctor.MachineChecks.PortsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.ProcessorsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.TemporaryFolderCheck;
+import io.orcastrike.core.internal.drone.CpuLimit;
 import io.orcastrike.core.internal.plugin.Endpoint;
 import io.orcastrike.redis.RedisAcl;
 import io.orcastrike.redis.RedisAddress;
@@ -45,7 +46,7 @@ public final class CheckList {
           system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1;
     }
     all.add(new JavaCheck(Runtime.version().feature(), Runtime.version().toString()));
-    all.add(new ProcessorsCheck(runtime.availableProcessors(), line("/sys/fs/cgroup/cpu.max")));
+    all.add(new ProcessorsCheck(runtime.availableProcessors(), CpuLimit.read()));
     all.add(new MachineChecks(runtime.maxMemory(), memory));
     all.add(new OpenFilesCheck(files));
     all.add(new PortsCheck(line("/proc/sys/net/ipv4/ip_local_port_range")));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * Checks the available memory.
@@ -120,18 +121,16 @@ record MachineChecks(long heap, long memory) implements Check {
    * Checks the available CPU.
    *
    * @param processors the count the JVM sees
-   * @param cpuMax the control group's {@code cpu.max}: microseconds in each period, and the period
+   * @param quota the container's limit, in processors
    */
-  record ProcessorsCheck(int processors, Optional<String> cpuMax) implements Check {
+  record ProcessorsCheck(int processors, OptionalDouble quota) implements Check {
 
     @Override
     public List<Diagnosis> run() {
-      Optional<Double> quota = cpuMax.flatMap(ProcessorsCheck::quota);
       String figure =
-          "%s%s"
-              .formatted(
-                  processors, quota.map(max -> ", CPU quota " + Formats.number(max)).orElse(""));
-      if (quota.filter(max -> max < processors).isPresent()) {
+          processors
+              + (quota.isPresent() ? ", CPU quota " + Formats.exact(quota.getAsDouble()) : "");
+      if (quota.orElse(processors) < processors) {
         return List.of(
             Diagnosis.warning(
                 "processors",
@@ -146,13 +145,6 @@ record MachineChecks(long heap, long memory) implements Check {
                   "processors",
                   figure,
                   "use at least two CPUs per drone: with one, garbage collection delays the load"));
-    }
-
-    private static Optional<Double> quota(String text) {
-      String[] parts = text.strip().split(" ", -1);
-      return parts.length == 2 && parts[0].matches("\\d+") && parts[1].matches("[1-9]\\d*")
-          ? Optional.of(Double.parseDouble(parts[0]) / Double.parseDouble(parts[1]))
-          : Optional.empty();
     }
   }
 

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,11 +57,10 @@ class ReadingsTest {
 
   @Test
   void warnsAboutCpuQuota() throws Exception {
-    found(new ProcessorsCheck(4, Optional.empty()), Level.OK, "4");
-    found(new ProcessorsCheck(4, Optional.of("max 100000")), Level.OK, "4");
-    found(new ProcessorsCheck(2, Optional.of("200000 100000")), Level.OK, "2, CPU quota 2");
-    found(new ProcessorsCheck(2, Optional.of("150000 100000")), Level.WARNING, "quota 1.5");
-    found(new ProcessorsCheck(1, Optional.empty()), Level.WARNING, "1");
+    found(new ProcessorsCheck(4, OptionalDouble.empty()), Level.OK, "4");
+    found(new ProcessorsCheck(2, OptionalDouble.of(2)), Level.OK, "2, CPU quota 2");
+    found(new ProcessorsCheck(2, OptionalDouble.of(1.5)), Level.WARNING, "quota 1.5");
+    found(new ProcessorsCheck(1, OptionalDouble.empty()), Level.WARNING, "1");
   }
 
   @Test
