@@ -44,6 +44,7 @@ final class DroneRun {
   private @Nullable FutureTask<List<String>> cleanup;
   private String failure = "";
   private boolean atLimit;
+  private boolean aborted;
   private long loadEnd;
   private int cut;
 
@@ -89,6 +90,10 @@ final class DroneRun {
    */
   void abort(String why) {
     load.abort();
+    if (why.isEmpty() && !aborted) { // a drone in trouble may have delayed the requests itself
+      load.failStuck(clock.nanos());
+    }
+    aborted = true;
     if (failure.isEmpty() && cleanup == null) {
       failure = why;
     }
@@ -147,7 +152,9 @@ final class DroneRun {
   Optional<MetricsSnapshot> cut() {
     long now = clock.nanos();
     int second = (int) Math.max(0, (now - t0 - AFTER_END) / SECOND);
-    if (now - t0 < AFTER_END || second <= cut || cleanup != null) {
+    // After an abort, the leader may not wait for the cleanup, and so for the last snapshot.
+    boolean awaitsLast = cleanup != null && (!aborted || cut * SECOND >= loadEnd - t0);
+    if (now - t0 < AFTER_END || second <= cut || awaitsLast) {
       return Optional.empty();
     }
     cut = second;

@@ -212,6 +212,11 @@ public final class DroneLoad {
     aborted = true;
   }
 
+  /** Fails the requests that have hung for seconds, which an abort would only interrupt. */
+  public void failStuck(long now) {
+    parts.forEach(part -> part.run.inFlight().running().forEach(each -> each.failIfStuck(now)));
+  }
+
   /**
    * Enforces end times and grace periods. Called often.
    *

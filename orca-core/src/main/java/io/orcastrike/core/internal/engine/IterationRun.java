@@ -181,6 +181,17 @@ public final class IterationRun {
     }
   }
 
+  /** Cuts off the iteration if its request is stuck by the rule for an aborted run. */
+  void failIfStuck(long now) {
+    if (hasEnded() || holds) {
+      return;
+    }
+    GraceCheck.Result result = new GraceCheck(Grace.ABORTED, now, 0).of(this);
+    if (result.decision() == Grace.Decision.STUCK) {
+      cutOff(now, () -> recordStuck(result.step(), now));
+    }
+  }
+
   private void recordStuck(StepRecorder.@Nullable Mark step, long now) {
     Throwable failure = new StuckException();
     steps.recordStuck(step, failure, now);

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  * @param perRequest after which a request without an answer is stuck, unless it has a longer
  *     timeout
  * @param deadline after which every iteration has been cut off, even if its request had time left
+ * @param firstAnswer after which a request is stuck if there is no time to wait at all, and its
+ *     step has never succeeded
  */
-public record Grace(long period, long perRequest, long deadline) {
+public record Grace(long period, long perRequest, long deadline, long firstAnswer) {
   private static final long USUAL = Duration.ofSeconds(30).toNanos();
 
   /** How long arrivals get unless the plan or a maximum duration says otherwise. */
@@ -28,6 +30,13 @@ public record Grace(long period, long perRequest, long deadline) {
 
   private static final long AFTER_STOP = Duration.ofSeconds(5).toNanos();
   private static final int OVERDUE = 3;
+
+  /** The grace of an aborted run, which only tells stuck requests from young ones. */
+  public static final Grace ABORTED = new Grace(0, 0, 0, Duration.ofSeconds(2).toNanos());
+
+  private Grace(long period, long perRequest, long deadline) {
+    this(period, perRequest, deadline, USUAL);
+  }
 
   /** What becomes of an iteration that is still running. */
   public enum Decision {
@@ -133,7 +142,7 @@ public record Grace(long period, long perRequest, long deadline) {
       return Decision.STUCK;
     }
     if (deadline == 0) { // no request can take all of it, so its time before the end counts
-      return longestSuccess == 0 && unanswered >= USUAL ? Decision.STUCK : Decision.INTERRUPT;
+      return longestSuccess == 0 && unanswered >= firstAnswer ? Decision.STUCK : Decision.INTERRUPT;
     }
     long allowance =
         timeout == 0 ? perRequest : Math.max(perRequest, Math.min(timeout, JOURNEY) + MOMENT);

@@ -87,6 +87,26 @@ class EndOfLoadTest {
   }
 
   @Test
+  void failsOnlyTheRequestsThatHaveHungForSecondsAtAnAbort() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                arrivalRate(perSecond(1)).hold(Duration.ofMinutes(1)),
+                it -> it.step("pay", () -> hang())));
+    bench.at(0).until(() -> begun.get() == 1);
+    bench.at(1_000).until(() -> begun.get() == 2);
+    bench.at(2_000).until(() -> begun.get() == 3);
+    bench.load.abort();
+    bench.load.failStuck(bench.clock.nanos());
+    MetricsSnapshot snapshot = bench.ended();
+
+    assertThat(Counts.of(snapshot, 0).checkBalance())
+        .returns(1L, Counts::failed)
+        .returns(2L, Counts::interrupted);
+    assertThat(snapshot.errors()).extracting(error -> error.key().step()).containsExactly("pay");
+  }
+
+  @Test
   void detectsIterationsThatIgnoreInterrupts() {
     AtomicBoolean free = new AtomicBoolean();
     Bench bench =
