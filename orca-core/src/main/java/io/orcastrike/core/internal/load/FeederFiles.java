@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Row;
+import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -77,16 +78,25 @@ public final class FeederFiles {
       ClassLoader tests,
       BiFunction<byte[], String, FileRows> reader) {
     synchronized (READ) {
-      byte[] text = text(resource, tests);
-      FileRows cached = READ.getOrDefault(source, NOTHING).get();
-      if (cached != null && cached.isOf(text)) {
-        return cached;
+      try {
+        byte[] text = text(resource, tests);
+        FileRows cached = READ.getOrDefault(source, NOTHING).get();
+        if (cached != null && cached.isOf(text)) {
+          return cached;
+        }
+        requireUtf8(text, resource);
+        FileRows rows = reader.apply(text, resource);
+        READ.values().removeIf(old -> old.refersTo(null));
+        READ.put(source, new WeakReference<>(rows));
+        return rows;
+      } catch (OutOfMemoryError e) {
+        throw new IllegalArgumentException(
+            ("feeder file \"%s\" does not fit in the heap of %s MB; reading a file takes up to"
+                 + " three times its size, so raise -Xmx (for the orca command, in ORCA_JAVA_OPTS)"
+                 + " or use a smaller file")
+                .formatted(resource, Formats.count(Runtime.getRuntime().maxMemory() >> 20)),
+            e);
       }
-      requireUtf8(text, resource);
-      FileRows rows = reader.apply(text, resource);
-      READ.values().removeIf(old -> old.refersTo(null));
-      READ.put(source, new WeakReference<>(rows));
-      return rows;
     }
   }
 
