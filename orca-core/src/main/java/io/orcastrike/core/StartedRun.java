@@ -100,7 +100,8 @@ final class StartedRun implements Run {
                 test.plan().targetMetrics(),
                 test.plan().measuredFrom(),
                 test.mask()),
-            isLocal ? asked.drones : asked.swarmSize);
+            isLocal ? asked.drones : asked.swarmSize,
+            isLocal);
     StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
     return run;

@@ -61,8 +61,8 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString())
-        .contains("0 of 3 drones joined")
-        .contains("refused: prepare failed: NoClassDefFoundError: com/example/Client");
+        .doesNotContain("joined")
+        .contains(": prepare failed: NoClassDefFoundError: com/example/Client");
     assertThat(script.calls("prepare")).isEqualTo(3);
     assertThat(script.calls("cleanup")).isEqualTo(3);
     assertThat(script.calls("tearDown")).isEqualTo(1);
@@ -82,7 +82,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString())
-        .contains("drone-2 refused: prepare failed: IllegalStateException: no disk");
+        .startsWith("drone-2: prepare failed: IllegalStateException: no disk");
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
     Threads.assertGone("orca-");
   }
@@ -115,7 +115,7 @@ class LocalRunFailuresTest {
                   return Script.plan(iterations(1), it -> {});
                 });
     RunReport report = script.run().start().await();
-    assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString()).contains("secret \"x\" is not set");
   }
 

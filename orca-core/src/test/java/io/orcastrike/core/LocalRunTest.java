@@ -295,12 +295,13 @@ class LocalRunTest {
     Script script =
         new Script().plan(parameters -> Script.plan(iterations(totals.remove()), it -> {}));
     RunReport report = script.run().drones(2).start().await();
-    assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons())
         .map(Notice::toString)
         .singleElement()
         .asString()
-        .contains("0 of 2 drones joined", " refused: its plan differs", "first at: load load");
+        .doesNotContain("joined")
+        .contains(": its plan differs", "first at: load load");
     // The first refusal ends the run, so the other drone may not have come to it.
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
   }

@@ -119,7 +119,7 @@ class PlanMistakesTest {
 
     assertThat(checkOnce()).isEqualTo(4);
     assertThat(console.err()).contains(words);
-    assertThat(run()).isEqualTo(3);
+    assertThat(run()).isEqualTo(4);
     assertThat(console.out()).contains(words);
   }
 

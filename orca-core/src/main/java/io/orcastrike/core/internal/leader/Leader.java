@@ -57,6 +57,7 @@ public final class Leader {
   private final RunSinks sinks;
   private final RunProbes probes;
   private final int everyone;
+  private final boolean isLocal;
   private final ReportAssembler reports;
   private final RunControl control;
   private final Channels channels;
@@ -81,6 +82,7 @@ public final class Leader {
    *
    * @param bundle the test, if the leader sends it to the drones
    * @param everyone the total number of drones; 0 if unknown
+   * @param isLocal whether the run has its own drones, in this process
    */
   public Leader(
       String runId,
@@ -92,7 +94,8 @@ public final class Leader {
       Optional<InlineBundle> bundle,
       RunSinks sinks,
       RunProbes probes,
-      int everyone) {
+      int everyone,
+      boolean isLocal) {
     this.runId = runId;
     this.test = test;
     this.swarm = swarm;
@@ -103,6 +106,7 @@ public final class Leader {
     this.sinks = sinks;
     this.probes = probes;
     this.everyone = everyone;
+    this.isLocal = isLocal;
     this.reports = new ReportAssembler(runId, test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     this.control = new RunControl(reports, log);
     this.channels = new Channels(swarm.namespace());
@@ -183,7 +187,7 @@ public final class Leader {
       throw e;
     }
     if (load.isEmpty()) {
-      reports.notStarted(machine, outbox.failure());
+      reports.notStarted(machine, outbox.failure(), isLocal);
     }
   }
 
@@ -247,7 +251,10 @@ public final class Leader {
       sendWaitingStop(machine);
       switch (effect) {
         case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
-        case Effect.Refused refused -> sinks.refused(refused.drone(), refused.reason());
+        case Effect.Refused refused -> {
+          reports.refused(refused.drone(), refused.reason());
+          sinks.refused(refused.drone(), refused.reason());
+        }
         case Effect.Waiting waiting -> sinks.waiting(waiting.reason());
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));

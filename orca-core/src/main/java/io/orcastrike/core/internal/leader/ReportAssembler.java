@@ -64,6 +64,7 @@ final class ReportAssembler {
   private final List<SteeringEvent> steering = new ArrayList<>();
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
+  private Optional<String> refusal = Optional.empty();
   private Verified verified = Verified.NOTHING;
 
   /** Creates the assembler of a run, which counts as started now unless its load starts. */
@@ -93,16 +94,24 @@ final class ReportAssembler {
     return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + masked);
   }
 
+  /** Records why a drone does not take part. The first reason wins. */
+  void refused(String drone, String reason) {
+    refusal = refusal.or(() -> Optional.of(drone + ": " + reason));
+  }
+
   /**
    * Records why the state machine started no load, unless the leader itself has failed.
    *
    * @param unsent why the leader's last message was not sent, if it was not
+   * @param isLocal whether the drones are the run's own, so that none can be missing
    */
-  void notStarted(LeaderStateMachine machine, Optional<IOException> unsent) {
+  void notStarted(LeaderStateMachine machine, Optional<IOException> unsent, boolean isLocal) {
     if (failure != null) {
       return;
     }
-    if (machine.prepareFailed()) {
+    if (isLocal) {
+      fail(Verdict.NOT_PREPARED, refusal.or(machine::failure).orElse(""));
+    } else if (machine.prepareFailed()) {
       fail(Verdict.NOT_PREPARED, machine.failure().orElse(""));
     } else if (unsent.isPresent() && !isEnding()) {
       unreachable(unsent.get());

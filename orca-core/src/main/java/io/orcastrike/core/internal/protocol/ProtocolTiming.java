@@ -89,6 +89,7 @@ public record ProtocolTiming(
           .confirmBy(Duration.ZERO)
           .goRepeat(Duration.ofMillis(20))
           .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
+          .quorumWithin(SWARM.prepare.plus(SWARM.quorumWithin)) // so that prepare times out first
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
           .keep(Duration.ofSeconds(1))
