@@ -201,7 +201,7 @@ public record DebugRun(
     } catch (TestLifecycle.SetUpException | Preparation.RefusedException e) {
       failure = Optional.of(String.valueOf(e.getMessage()));
     } finally {
-      leader.tearDown().ifPresent(warnings::add);
+      leader.tearDown(() -> false).ifPresent(warnings::add);
     }
     if (failure.isEmpty()) {
       warnings.addAll(leader.unusedParameters(read));

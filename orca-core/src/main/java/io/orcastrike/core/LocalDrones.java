@@ -8,13 +8,16 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.TestLifecycle;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.transport.InProcessTransport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /**
  * The in-process drones of a local run.
@@ -22,6 +25,9 @@ import java.util.UUID;
  * <p>Used by one thread at a time: the leader's.
  */
 final class LocalDrones implements AutoCloseable {
+  /** Longer than all of the limits on the cleanup of a drone. */
+  private static final Duration MAX_CLOSING = Duration.ofMinutes(2);
+
   private final InProcessTransport transport = new InProcessTransport();
   private final List<Drone> drones = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
@@ -72,12 +78,18 @@ final class LocalDrones implements AutoCloseable {
     }
   }
 
-  /** Stops the drones and waits for them to end. */
   @Override
   public void close() throws InterruptedException {
+    close(() -> false);
+  }
+
+  /** Stops the drones and waits for them to end, unless the wait is stopped. */
+  void close(BooleanSupplier stopped) throws InterruptedException {
     drones.forEach(Drone::close);
     for (Thread thread : threads) {
-      thread.join();
+      if (TimeLimit.await(thread::join, MAX_CLOSING, stopped) != TimeLimit.Outcome.DONE) {
+        break;
+      }
     }
     transport.close();
   }

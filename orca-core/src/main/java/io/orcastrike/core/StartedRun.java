@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.leader.RunFolder;
 import io.orcastrike.core.internal.leader.RunSinks;
+import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
@@ -111,14 +112,15 @@ final class StartedRun implements Run {
       Leader leader, LocalDrones local, RunFolder folder, JournalWriter log, RunSinks sinks)
       throws InterruptedException, IOException {
     try (folder;
-        log;
-        local) {
+        log) {
       local.start();
       RunReport report = leader.lead();
       if (report.complete() && !log.hasFailed() && !sinks.isResultUnsaved()) {
         folder.removeJournal();
       }
       return report;
+    } finally {
+      local.close(leader.termination().begin(Stage.DRONES));
     }
   }
 

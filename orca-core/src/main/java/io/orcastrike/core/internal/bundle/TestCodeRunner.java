@@ -1,15 +1,14 @@
 package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.text.TextClipper;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -19,8 +18,6 @@ import java.util.function.UnaryOperator;
 public final class TestCodeRunner {
   /** Longer messages of exceptions are clipped: they travel to the leader. */
   private static final int MAX_LENGTH = 1_000;
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private TestCodeRunner() {}
 
@@ -77,28 +74,19 @@ public final class TestCodeRunner {
               return true;
             });
     try {
-      return await(task, within, stopped);
-    } catch (ExecutionException e) {
-      return Optional.of(Objects.requireNonNullElse(e.getCause(), e));
+      return switch (TimeLimit.await(TimeLimit.endOf(task), within, stopped)) {
+        case DONE ->
+            task.state() == Future.State.FAILED
+                ? Optional.of(task.exceptionNow())
+                : Optional.empty();
+        case STOPPED ->
+            Optional.of(new InterruptedException("had not returned when the run was stopped"));
+        case TIMED_OUT ->
+            Optional.of(new TimeoutException("did not return within " + Formats.duration(within)));
+      };
     } finally {
       task.cancel(true);
     }
-  }
-
-  private static Optional<Throwable> await(
-      FutureTask<Boolean> task, Duration within, BooleanSupplier stopped)
-      throws InterruptedException, ExecutionException {
-    for (long waited = 0; waited < within.toMillis(); waited += POLL_INTERVAL.toMillis()) {
-      try {
-        task.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        return Optional.empty();
-      } catch (TimeoutException e) {
-        if (stopped.getAsBoolean()) {
-          return Optional.of(new InterruptedException("the run was stopped"));
-        }
-      }
-    }
-    return Optional.of(new TimeoutException("did not return within " + Formats.duration(within)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RecordedInterval;
@@ -11,8 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Passes recorded intervals from the run's folder to a sink, at the sink's own pace. */
@@ -73,15 +73,19 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     Thread.ofPlatform().daemon().name("orca-check-" + sink.name()).start(check);
   }
 
-  /** Returns why the sink cannot be reached, if so; waits for a bounded time. */
-  Optional<String> awaitCheck() throws InterruptedException {
+  /** Returns why the sink cannot be reached, if so; waits for a bounded time, or until stopped. */
+  Optional<String> awaitCheck(BooleanSupplier stopped) throws InterruptedException {
     try {
-      return check.get(checkDeadline - Clock.system().nanos(), TimeUnit.NANOSECONDS);
+      Duration left = Duration.ofNanos(checkDeadline - Clock.system().nanos());
+      return switch (TimeLimit.await(TimeLimit.endOf(check), left, stopped)) {
+        case DONE -> check.get();
+        case TIMED_OUT ->
+            Optional.of(
+                "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
+        case STOPPED -> Optional.empty();
+      };
     } catch (ExecutionException e) {
       return Optional.of("%s: %s".formatted(sink.name(), reason(e)));
-    } catch (TimeoutException e) {
-      return Optional.of(
-          "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
     } finally {
       check.cancel(true);
     }

@@ -4,6 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Channels;
@@ -59,6 +60,7 @@ public final class Leader {
   private final int everyone;
   private final boolean isLocal;
   private final ReportAssembler reports;
+  private final Termination termination;
   private final RunControl control;
   private final Channels channels;
   private final LeaderOutbox outbox;
@@ -108,7 +110,8 @@ public final class Leader {
     this.everyone = everyone;
     this.isLocal = isLocal;
     this.reports = new ReportAssembler(runId, test, Instant.EPOCH.plusNanos(clock.wallNanos()));
-    this.control = new RunControl(reports, log);
+    this.termination = new Termination(clock);
+    this.control = new RunControl(reports, log, termination);
     this.channels = new Channels(swarm.namespace());
     this.outbox = new LeaderOutbox(swarm.transport(), codec);
     this.clockGap = clock.wallNanos() - clock.nanos();
@@ -117,6 +120,11 @@ public final class Leader {
   /** Ends the run early. Thread-safe. */
   public void end(StopReason ending) {
     control.end(ending);
+  }
+
+  /** Returns the time limits that apply if the run is terminated. */
+  public Termination termination() {
+    return termination;
   }
 
   /** Requests a load change. Thread-safe. */
@@ -132,12 +140,12 @@ public final class Leader {
   /** Leads the run to its end and returns the report. Called once. */
   public RunReport lead() throws InterruptedException {
     try (probes) {
-      Optional<String> refusal = sinks.check();
+      Optional<String> refusal = sinks.check(control::hasEnding);
       if (refusal.isPresent()) {
         reports.fail(Verdict.NOT_PREPARED, refusal.get());
       } else {
         Map<String, String> values = test.setUp(control::hasEnding);
-        probes.start();
+        probes.start(control::hasEnding);
         probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
         run(test.settings().invitation(values));
         finish();
@@ -150,11 +158,12 @@ public final class Leader {
       verify(() -> true);
     } finally {
       control.refuseCommands();
-      test.tearDown().ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
+      test.tearDown(termination.begin(Stage.TEAR_DOWN))
+          .ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
     probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
     sinks.warnings().forEach(text -> reports.warn(Notice.Kind.SINK, text));
-    return sinks.end(reports.build(load));
+    return sinks.end(reports.build(load), () -> termination.begin(Stage.SINKS));
   }
 
   /** Announces the run, and drives the state machine until the drones are released. */
@@ -218,6 +227,7 @@ public final class Leader {
           sendWaitingStop(machine);
         });
     pending.addAll(control.apply(machine, load, now()));
+    pending.addAll(control.enforceTermination(machine, now()));
     pending.addAll(machine.tick(now()));
     List<Effect> effects = List.copyOf(pending);
     pending.clear();
@@ -330,7 +340,7 @@ public final class Leader {
 
   /** Records the last of the measurements, and verifies the load. */
   private void finish() throws IOException, InterruptedException {
-    probes.stop();
+    probes.stop(termination.begin(Stage.PROBES));
     if (load.isPresent()) {
       takeFromProbes(load.get());
       load.get().results().add(probes.takeTotals());

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.internal.leader.Termination.Stage;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.JournalEntry;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 
 /**
  * Collects requests to end or steer a run from any thread, and turns them into orders on the
@@ -24,6 +26,7 @@ final class RunControl {
 
   private final ReportAssembler reports;
   private final JournalWriter log;
+  private final Termination termination;
   private final SteeringQueue requests = new SteeringQueue();
   private final ConcurrentLinkedQueue<StopReason> endings = new ConcurrentLinkedQueue<>();
   private final List<Runnable> answers = new ArrayList<>();
@@ -31,9 +34,13 @@ final class RunControl {
   /** Whether somebody wants the run to end at once. */
   private volatile boolean skipsVerification;
 
-  RunControl(ReportAssembler reports, JournalWriter log) {
+  /** Whether to give up on the drones. Empty until a termination has aborted the load. */
+  private Optional<BooleanSupplier> dronesOverdue = Optional.empty();
+
+  RunControl(ReportAssembler reports, JournalWriter log, Termination termination) {
     this.reports = reports;
     this.log = log;
+    this.termination = termination;
   }
 
   /** Ends the run at somebody's request. Thread-safe. */
@@ -42,6 +49,7 @@ final class RunControl {
       skipsVerification = true;
     }
     endings.add(ending);
+    termination.asked(ending.verdict());
   }
 
   /** Ends the load by the leader's own decision. The load is still verified. */
@@ -82,6 +90,18 @@ final class RunControl {
     }
     answers.addAll(applyCommands(machine, load, now, effects));
     return effects;
+  }
+
+  /** Aborts the load of a terminated run, and later gives up on its drones. */
+  List<Effect> enforceTermination(LeaderStateMachine machine, ClockReading now) {
+    if (dronesOverdue.isEmpty() && termination.isOverdue(Stage.ITERATIONS) && !hasEnding()) {
+      dronesOverdue = Optional.of(termination.begin(Stage.DRONES));
+      return machine.order(Message.Order.ABORT, "the run was terminated", now);
+    }
+    return dronesOverdue.filter(BooleanSupplier::getAsBoolean).isPresent()
+        ? machine.giveUp(
+            "it had not reported the end of its load and cleanup when the run was stopped", now)
+        : List.of();
   }
 
   /** Takes the responses to the commands applied so far, to give after journaling and sending. */

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Drives all sinks of a run. The report goes to interval sinks, then to those that save the result,
@@ -79,11 +81,11 @@ public final class RunSinks {
    *
    * @return why a required sink is unreachable, if one is
    */
-  Optional<String> check() throws InterruptedException {
+  Optional<String> check(BooleanSupplier stopped) throws InterruptedException {
     records.forEach(IntervalSinkRunner::beginCheck);
     List<String> refusals = new ArrayList<>();
     for (IntervalSinkRunner record : records) {
-      Optional<String> problem = record.awaitCheck();
+      Optional<String> problem = record.awaitCheck(stopped);
       if (problem.isPresent()) {
         boolean required = record.isRequired();
         String text =
@@ -123,29 +125,40 @@ public final class RunSinks {
    * @return the report with its final delivery results
    */
   RunReport end(RunReport report) throws InterruptedException {
+    return end(report, () -> () -> false);
+  }
+
+  /**
+   * Like {@link #end(RunReport)}, but may give up sooner on the sinks that do not save the result.
+   *
+   * @param waits begins a wait, and returns what tells whether to give it up
+   */
+  RunReport end(RunReport report, Supplier<BooleanSupplier> waits) throws InterruptedException {
     boolean hasStarted = !report.info().drones().isEmpty();
     Duration max = hasStarted ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
     records.forEach(feed -> feed.calls().ended(report));
+    BooleanSupplier recordsOverdue = waits.get();
     for (IntervalSinkRunner feed : records) {
       if (feed.isRequired()) {
-        feed.calls().join(max);
+        feed.calls().join(max, recordsOverdue);
       } else {
-        feed.calls().await(shorter(max, maxOptional));
+        feed.calls().await(shorter(max, maxOptional), recordsOverdue);
       }
     }
     List<SinkRunner> savers = others.stream().filter(SinkRunner::isResultUnsaved).toList();
     RunReport delivered = withDeliveries(report, false);
     savers.forEach(feed -> feed.ended(delivered));
     for (SinkRunner feed : savers) {
-      feed.join(maxEnding);
+      feed.join(maxEnding, () -> false);
     }
     RunReport saved = withDeliveries(report, isResultUnsaved());
     others.stream().filter(feed -> !savers.contains(feed)).forEach(feed -> feed.ended(saved));
+    BooleanSupplier othersOverdue = waits.get();
     for (IntervalSinkRunner feed : records) {
-      feed.calls().join(max);
+      feed.calls().join(max, recordsOverdue);
     }
     for (SinkRunner feed : others) {
-      feed.join(maxEnding);
+      feed.join(maxEnding, othersOverdue);
     }
     return withDeliveries(report, isResultUnsaved());
   }

@@ -1,6 +1,8 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.net.TimeLimit;
+import io.orcastrike.core.internal.net.TimeLimit.Outcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -114,23 +117,28 @@ final class SinkRunner {
   }
 
   /**
-   * Waits for the sink to close, and tells whether it has. The time counts from {@link #ended}, so
-   * the waits for several sinks do not add up.
+   * Waits for the sink to close. The time counts from {@link #ended}, so the waits for several
+   * sinks do not add up.
    */
-  boolean await(Duration max) throws InterruptedException {
-    return thread.join(max.minusNanos(Clock.system().nanos() - endingSince));
+  Outcome await(Duration max, BooleanSupplier stopped) throws InterruptedException {
+    return TimeLimit.await(
+        thread::join, max.minusNanos(Clock.system().nanos() - endingSince), stopped);
   }
 
-  /** Like {@link #await}, but interrupts the sink on timeout. */
-  void join(Duration max) throws InterruptedException {
+  /** Like {@link #await}, but interrupts the sink if it has not closed. */
+  void join(Duration max, BooleanSupplier stopped) throws InterruptedException {
     if (givenUp) {
       return;
     }
-    if (!await(max)) {
+    Outcome outcome = await(max, stopped);
+    if (outcome != Outcome.DONE) {
       givenUp = true;
       thread.interrupt();
-      warnings.add("sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds()));
-      thread.join(MAX_CLOSING);
+      warnings.add(
+          outcome == Outcome.STOPPED
+              ? "sink %s had not finished when the run was stopped".formatted(sink.name())
+              : "sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds()));
+      TimeLimit.await(thread::join, MAX_CLOSING, stopped);
     }
   }
 

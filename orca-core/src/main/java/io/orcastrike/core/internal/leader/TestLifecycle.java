@@ -149,15 +149,19 @@ public final class TestLifecycle {
     }
   }
 
-  /** Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any. */
-  public Optional<String> tearDown() throws InterruptedException {
+  /**
+   * Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any.
+   *
+   * @param stopped whether there is no time left, so that the call is interrupted
+   */
+  public Optional<String> tearDown(BooleanSupplier stopped) throws InterruptedException {
     Map<String, String> given = Map.copyOf(values);
     try (loaded) {
       return TestCodeRunner.call(
               "orca-teardown",
               loaded.classLoader(),
               MAX_TEAR_DOWN,
-              () -> false,
+              stopped,
               () -> loaded.test().tearDown(parameters, given))
           .map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask));
     }

@@ -6,14 +6,64 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /** Waits a bounded time for code that may hang, such as a request to a server. */
 public final class TimeLimit {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
   private TimeLimit() {}
+
+  /** How a wait ended. */
+  public enum Outcome {
+    DONE,
+    TIMED_OUT,
+    STOPPED
+  }
+
+  /** A timed wait, such as {@link Thread#join(Duration)}. */
+  @FunctionalInterface
+  public interface Wait {
+    /** Returns false if the time ran out. */
+    boolean await(Duration max) throws InterruptedException;
+  }
+
+  /**
+   * Waits until something is done, the time is over, or the wait is stopped.
+   *
+   * @param stopped polled while waiting
+   */
+  public static Outcome await(Wait wait, Duration max, BooleanSupplier stopped)
+      throws InterruptedException {
+    Duration left = max;
+    while (left.compareTo(POLL_INTERVAL) > 0) {
+      if (wait.await(POLL_INTERVAL)) {
+        return Outcome.DONE;
+      }
+      if (stopped.getAsBoolean()) {
+        return Outcome.STOPPED;
+      }
+      left = left.minus(POLL_INTERVAL);
+    }
+    return wait.await(left) ? Outcome.DONE : Outcome.TIMED_OUT;
+  }
+
+  /** Returns the wait for a task to end, whether it succeeds or fails. */
+  public static Wait endOf(Future<?> task) {
+    return max -> {
+      try {
+        task.get(max.toNanos(), TimeUnit.NANOSECONDS);
+        return true;
+      } catch (ExecutionException | TimeoutException e) {
+        return task.isDone();
+      }
+    };
+  }
 
   /**
    * Calls code on a new thread. The thread is interrupted if the wait ends before the call does.

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,18 +49,21 @@ public final class RunProbes implements AutoCloseable {
     this.buffer = new ProbeBuffer(clock, required, measuredFrom, mask);
   }
 
-  /** Starts all probes, and waits until they are ready or have failed. */
-  public void start() throws InterruptedException {
-    start(MAX_START);
+  /** Starts all probes, and waits until they are ready, have failed, or the wait is stopped. */
+  public void start(BooleanSupplier stopped) throws InterruptedException {
+    start(MAX_START, stopped);
   }
 
-  void start(Duration within) throws InterruptedException {
+  void start(Duration within, BooleanSupplier stopped) throws InterruptedException {
     probes.forEach(probe -> watches.add(new Watch(probe)));
     watches.forEach(watch -> watch.thread.start());
     long end = clock.nanos() + within.toNanos();
     for (Watch watch : watches) {
-      if (!watch.started.await(end - clock.nanos(), TimeUnit.NANOSECONDS)) {
-        watch.abandon("did not start within %s s".formatted(within.toSeconds()));
+      TimeLimit.Wait started = max -> watch.started.await(max.toNanos(), TimeUnit.NANOSECONDS);
+      switch (TimeLimit.await(started, Duration.ofNanos(end - clock.nanos()), stopped)) {
+        case DONE -> {}
+        case TIMED_OUT -> watch.abandon("did not start within %s s".formatted(within.toSeconds()));
+        case STOPPED -> watch.abandon("had not started when the run was stopped");
       }
     }
   }
@@ -79,19 +84,25 @@ public final class RunProbes implements AutoCloseable {
   }
 
   /** Tells the probes to stop, and waits until they have delivered what they still had. */
-  public void stop() throws InterruptedException {
-    stop(MAX_STOP);
+  public void stop(BooleanSupplier stopped) throws InterruptedException {
+    stop(MAX_STOP, stopped);
   }
 
-  void stop(Duration within) throws InterruptedException {
+  void stop(Duration within, BooleanSupplier stopped) throws InterruptedException {
     buffer.end(now());
     close();
     long end = clock.nanos() + within.toNanos();
     for (Watch watch : watches) {
-      if (!watch.abandoned && !watch.thread.join(Duration.ofNanos(end - clock.nanos()))) {
-        watch.abandon(
-            "did not stop within %s s, so its last seconds may be missing"
-                .formatted(within.toSeconds()));
+      TimeLimit.Wait ended = max -> watch.abandoned || watch.thread.join(max);
+      switch (TimeLimit.await(ended, Duration.ofNanos(end - clock.nanos()), stopped)) {
+        case DONE -> {}
+        case TIMED_OUT ->
+            watch.abandon(
+                "did not stop within %s s, so its last seconds may be missing"
+                    .formatted(within.toSeconds()));
+        case STOPPED ->
+            watch.abandon(
+                "had not finished when the run was stopped, so its last seconds may be missing");
       }
     }
   }

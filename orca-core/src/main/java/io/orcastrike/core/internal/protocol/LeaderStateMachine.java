@@ -534,6 +534,15 @@ public final class LeaderStateMachine {
     }
   }
 
+  /** Stops waiting for a team that was ordered to end. Unfinished drones are lost. */
+  public List<Effect> giveUp(String why, ClockReading read) {
+    if (state == State.RUNNING) {
+      giveUpTeam(why, steady(read));
+    }
+    releaseBy = read.nanos();
+    return effects.taken();
+  }
+
   private void giveUpTeam(String why, ClockReading now) {
     team.undone().forEach(peer -> lose(peer, why, now));
     releaseWhenFinished(now);

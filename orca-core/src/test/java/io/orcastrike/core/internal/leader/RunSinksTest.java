@@ -350,7 +350,7 @@ class RunSinksTest {
     }
     RunSinks feeds = feeds(PATIENT);
 
-    assertThat(feeds.check()).isEmpty();
+    assertThat(feeds.check(() -> false)).isEmpty();
     assertThat(feeds.warnings()).isEmpty();
     feeds.end(PASSED);
   }
@@ -388,7 +388,7 @@ class RunSinksTest {
     }
     RunSinks feeds = feeds(PATIENT);
     String refusal = "cannot reach required sink: elsewhere: no route";
-    assertThat(feeds.check()).hasValue(refusal + "; " + refusal);
+    assertThat(feeds.check(() -> false)).hasValue(refusal + "; " + refusal);
     assertThat(feeds.warnings()).containsExactly("cannot reach sink: elsewhere: no route");
     feeds.end(PASSED);
   }

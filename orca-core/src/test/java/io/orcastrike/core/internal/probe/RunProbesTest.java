@@ -125,9 +125,9 @@ class RunProbesTest {
     Probe slowStop = new Fake("b", recorder -> never::await);
     try (RunProbes first = probes(slowStart);
         RunProbes second = probes(slowStop)) {
-      first.start(Duration.ZERO);
-      second.start();
-      second.stop(Duration.ZERO);
+      first.start(Duration.ZERO, () -> false);
+      second.start(() -> false);
+      second.stop(Duration.ZERO, () -> false);
 
       assertThat(first.warnings()).containsExactly("a: did not start within 0 s");
       assertThat(second.warnings()).singleElement().asString().startsWith("b: did not stop");

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
+ * SIGTERM and SIGHUP also {@linkplain Run#stop limit the time} that is left.
  *
  * <p>Uses the JDK's signal class by reflection, to avoid a compiler warning that cannot be
  * suppressed. If the class is missing, signals end the process as usual.
@@ -85,7 +86,10 @@ public final class SignalHandler implements AutoCloseable {
     isReceiving.set(false);
     switch (received.incrementAndGet()) {
       case 1 -> {
-        screen.line("stopping: waiting for running iterations; press Ctrl-C again to abort");
+        screen.line(
+            verdict == Verdict.TERMINATED
+                ? "stopping: received SIG%s; writing the result within 8 s".formatted(name)
+                : "stopping: waiting for running iterations; press Ctrl-C again to abort");
         target.stop(verdict, "stopped by SIG" + name);
       }
       case 2 -> {

@@ -1,0 +1,124 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.users;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.leader.NotedRecordSink;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Probe;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs whose process is about to be killed. */
+@Tag("machine")
+@Timeout(30)
+class TerminatedRunTest {
+  private final CountDownLatch hanging = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+  @AfterEach
+  void release() throws InterruptedException {
+    released.complete(true);
+    Threads.assertGone("orca-");
+  }
+
+  @Test
+  void namesEverythingThatHadNotFinished() throws Exception {
+    Script script =
+        new Script()
+            .load(
+                users(1).hold(Duration.ofMinutes(10)),
+                it -> {
+                  it.recordRequest("pay", Duration.ofMillis(1));
+                  it.step(
+                      "pay",
+                      () -> {
+                        hanging.countDown();
+                        return released.get();
+                      });
+                })
+            .cleanup(drone -> hang())
+            .tearDown(values -> hang());
+
+    RunReport report =
+        terminate(script.run().probe(probe(() -> this::hang)).sink(sinkHangingAt("ended")));
+
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .anyMatch(text -> text.startsWith("drone drone-1 was lost: it had not reported the end"));
+    assertThat(report.warnings())
+        .filteredOn(each -> each.text().contains("when the run was stopped"))
+        .map(Notice::kind)
+        .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE, Notice.Kind.SINK);
+    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(script.calls("tearDown")).isEqualTo(1);
+  }
+
+  @Test
+  void waitsForNothingThatPrecedesTheLoad() throws Exception {
+    Script script = new Script();
+    Probe probe =
+        probe(
+            () -> {
+              hang();
+              return () -> {};
+            });
+
+    RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")));
+
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .singleElement()
+        .asString()
+        .endsWith("had not started when the run was stopped");
+    assertThat(script.calls()).containsExactly("setUp", "tearDown");
+  }
+
+  private RunReport terminate(Orca.Builder builder) throws Exception {
+    Run run = builder.start();
+    hanging.await();
+    run.stop(Verdict.TERMINATED, "SIGTERM");
+    RunReport report = run.await();
+    assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);
+    return report;
+  }
+
+  /** Ignores interrupts. */
+  private void hang() {
+    hanging.countDown();
+    released.join();
+  }
+
+  private NotedRecordSink sinkHangingAt(String method) {
+    return new NotedRecordSink() {
+      @Override
+      protected void on(String call) {
+        if (call.equals(method)) {
+          hang();
+        }
+      }
+    };
+  }
+
+  private static Probe probe(Supplier<AutoCloseable> session) {
+    return new Probe() {
+      @Override
+      public String name() {
+        return "database";
+      }
+
+      @Override
+      public AutoCloseable start(Recorder recorder) {
+        return session.get();
+      }
+    };
+  }
+}
