@@ -26,7 +26,7 @@ public final class LoadTestRunner {
   }
 
   /**
-   * Runs a test.
+   * Runs a test. If the JVM shuts down meanwhile, the run first ends as {@link Verdict#TERMINATED}.
    *
    * @return the report, even if the load never started
    * @throws AssertionError if there is no such test
@@ -34,7 +34,14 @@ public final class LoadTestRunner {
    *     run is aborted and over by then, so that its load does not overlap the next test
    */
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
-    Run run = start(asked);
+    try (ShutdownGuard guard = new ShutdownGuard()) {
+      Run run = start(asked);
+      guard.abortWith(run::abort);
+      return await(run);
+    }
+  }
+
+  private static RunReport await(Run run) throws InterruptedException {
     try {
       return run.await();
     } catch (InterruptedException e) {

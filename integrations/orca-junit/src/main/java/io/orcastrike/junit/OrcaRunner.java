@@ -192,8 +192,9 @@ public final class OrcaRunner {
     options.accept(search);
     long before = lastModified(folder);
     CapacityFinder.Result result;
-    try {
+    try (ShutdownGuard guard = new ShutdownGuard()) {
       CapacityFinder finder = search.folder(folder).build();
+      guard.abortWith(finder::abort);
       result =
           finder.find(
               new CapacityFinder.Listener() {
