@@ -2,12 +2,22 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Script;
+import io.orcastrike.junit.LoadTestRunner;
+import io.orcastrike.report.file.ResultJson;
 import java.io.BufferedReader;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +116,57 @@ class ProcessTest {
     signal(process, "TERM");
     assertThat(out(process)).startsWith("TERMINATED  long");
     assertThat(process.waitFor()).isEqualTo(143);
+    assertThat(folder.resolve("err")).content().contains("aborting");
+  }
+
+  @Test
+  void writesTheResultOfAJUnitTestOnSigterm() throws Exception {
+    List<String> command = SwarmProcess.command(List.of());
+    command.set(command.indexOf(Main.class.getName()), Cancelled.class.getName());
+    Process process = launch(command);
+    awaitLine(process, "hanging");
+    signal(process, "TERM");
+    assertThat(out(process)).containsOnlyOnce("tearDown");
+    assertThat(process.waitFor()).isEqualTo(143);
+    assertThat(folder.resolve("result.json")).content().contains("TERMINATED");
+  }
+
+  /** Runs a test as JUnit does. */
+  public static final class Cancelled {
+    public static void main(String[] arguments) throws InterruptedException {
+      Orca.Builder run =
+          Orca.test(
+              () ->
+                  new LoadTest() {
+                    @Override
+                    public Plan plan(Parameters parameters) {
+                      return Script.plan(
+                          LoadProfile.iterations(1),
+                          it -> {
+                            System.err.println("hanging");
+                            Script.waitForever(it);
+                          });
+                    }
+
+                    @Override
+                    public void tearDown(Parameters parameters, Map<String, String> values) {
+                      System.out.println("tearDown");
+                    }
+                  });
+      LoadTestRunner.run(run.sink(new ResultJson(Path.of("."))));
+    }
+  }
+
+  @Test
+  void namesAFeederFileThatDoesNotFitInTheHeap() throws Exception {
+    try (RandomAccessFile file = new RandomAccessFile(folder.resolve("big.csv").toFile(), "rw")) {
+      file.setLength(150 << 20);
+    }
+    Process process = start("Big", Sources.feeding("Big", "big.csv"));
+    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(folder.resolve("err"))
+        .content()
+        .contains("\"big.csv\" does not fit in the heap of 12", "-Xmx");
   }
 
   @Test
@@ -130,7 +191,11 @@ class ProcessTest {
   }
 
   private Process begin(String... arguments) throws Exception {
-    return new ProcessBuilder(SwarmProcess.command(List.of(arguments)))
+    return launch(SwarmProcess.command(List.of(arguments)));
+  }
+
+  private Process launch(List<String> command) throws Exception {
+    return new ProcessBuilder(command)
         .directory(folder.toFile())
         .redirectError(folder.resolve("err").toFile())
         .start();
