@@ -226,7 +226,7 @@ public final class Preparation {
         RequestLog.prepare(settings.requestLog().get());
       } catch (IOException e) {
         throw new RefusedException(
-            "cannot write the request log: " + e + "; choose another folder", true);
+            "cannot write the request log: " + e + "; choose another folder", false);
       }
     }
     try {
