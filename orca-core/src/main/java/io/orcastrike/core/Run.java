@@ -51,10 +51,10 @@ public interface Run extends AutoCloseable {
    * Stops the load gracefully, without waiting. No new iterations start, and running ones get 5
    * seconds to finish, or up to 30 seconds for an open request. Does nothing if the run has ended.
    *
-   * <p>{@link Verdict#TERMINATED} means that the process is about to be killed, so the run ends
-   * within 8 seconds. Running iterations get one second. Drones, probes, {@code tearDown} and sinks
-   * that do not finish in time are abandoned, and the report names them. Only a sink that saves the
-   * result is waited for as usual.
+   * <p>{@link Verdict#TERMINATED} means that the process is about to be killed, so the result is
+   * saved within 8 seconds. Running iterations get one second. Drones, probes, {@code tearDown} and
+   * sinks that do not finish in time are abandoned, and the report names them. Only a sink that
+   * saves the result is waited for as usual.
    *
    * @param verdict the resulting verdict, such as {@link Verdict#INTERRUPTED}
    * @param reason in plain words, for the report
@@ -63,8 +63,8 @@ public interface Run extends AutoCloseable {
   void stop(Verdict verdict, String reason);
 
   /**
-   * Like {@link #stop}, but interrupts running iterations. A request that has hung for seconds
-   * counts as failed. May be called after {@code stop}.
+   * Like {@link #stop}, but interrupts running iterations. A request that has hung for seconds, and
+   * far longer than its step has ever needed, counts as failed. May be called after {@code stop}.
    */
   void abort(Verdict verdict, String reason);
 

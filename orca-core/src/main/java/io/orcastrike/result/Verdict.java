@@ -12,7 +12,10 @@ public enum Verdict {
   USAGE(2),
   /** No quorum of drones, or a server that is needed was out of reach. */
   NO_QUORUM(3),
-  /** The test's {@code setUp} or {@code prepare}, or a required sink's check, failed; no load. */
+  /**
+   * No load started, because the test could not be set up or prepared, or a required sink's check
+   * failed.
+   */
   NOT_PREPARED(4),
   /** The run ended early: lost drones, a manual abort, endless iterations or System.exit. */
   NOT_COMPLETED(5),
@@ -24,7 +27,7 @@ public enum Verdict {
   FAILED(99),
   /** Stopped by an interrupt, with the full result up to then. */
   INTERRUPTED(130),
-  /** Stopped by a termination signal, with the full result up to then. */
+  /** Stopped by a termination signal, with the result up to then. */
   TERMINATED(143),
   /** Only a later version can tell the verdict. It occurs only in results read from files. */
   UNKNOWN(98);

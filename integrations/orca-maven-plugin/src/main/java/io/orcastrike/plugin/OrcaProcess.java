@@ -72,10 +72,11 @@ final class OrcaProcess {
   }
 
   /** Stops the run and lets it write its result. */
-  private static void stop(Process process) {
+  private void stop(Process process) {
+    boolean hasTerminal = builder.redirectInput().equals(ProcessBuilder.Redirect.INHERIT);
     try {
-      // Ctrl-C reaches both processes, and a second signal would abort running iterations.
-      if (!process.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS)) {
+      // Ctrl-C reaches both processes, and SIGTERM would cut iterations and tearDown short.
+      if (!process.waitFor(hasTerminal ? STOP_SECONDS : SIGNAL_SECONDS, TimeUnit.SECONDS)) {
         process.toHandle().destroy(); // unlike Process.destroy, leaves the output open
         process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
       }

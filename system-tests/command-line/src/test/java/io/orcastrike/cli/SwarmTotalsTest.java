@@ -63,7 +63,9 @@ class SwarmTotalsTest {
     assertThat(result.verdict()).isEqualTo("TERMINATED");
     assertThat(result.isComplete()).isTrue();
     result.assertBalanced();
-    assertThat(result.total("interrupted")).isEqualTo(result.total("started"));
+    // A request that is older than 2 s at the abort has failed.
+    assertThat(result.total("interrupted") + result.total("failed"))
+        .isEqualTo(result.total("started"));
     assertThat(target.numbers()).doesNotHaveDuplicates();
     assertThat(SwarmTarget.lastNanos(target.arrivals())).isLessThan(aborted + SwarmTarget.nanos(2));
     assertThat(target.numbers().size()).isLessThanOrEqualTo((int) result.total("started"));

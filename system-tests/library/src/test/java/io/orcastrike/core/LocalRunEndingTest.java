@@ -66,9 +66,9 @@ class LocalRunEndingTest {
                 });
     Run run = script.run().drones(2).start();
     running.await();
-    run.abort(Verdict.TERMINATED, "SIGTERM");
+    run.abort(Verdict.INTERRUPTED, "SIGINT");
     RunReport report = run.await();
-    assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.complete()).isTrue();
     assertThat(report.totals().interrupted()).isEqualTo(4);
     assertThat(report.totals().balanced()).isTrue();
@@ -117,17 +117,16 @@ class LocalRunEndingTest {
   void endsRunWhenAbortingThresholdFails() throws Exception {
     Script script =
         new Script()
-            .plan(
-                parameters ->
-                    Plan.named("tiny")
-                        .load("load", users(4).pacing(Duration.ofMillis(8)).hold(LONG))
-                        .scenario(
-                            "scenario",
-                            it -> {
-                              throw new IllegalStateException("down");
-                            })
-                        .threshold(errorRate().below(0.5).abort())
-                        .build());
+            .plan(parameters ->
+                Plan.named("tiny")
+                    .load("load", users(4).pacing(Duration.ofMillis(8)).hold(LONG))
+                    .scenario(
+                        "scenario",
+                        it -> {
+                          throw new IllegalStateException("down");
+                        })
+                    .threshold(errorRate().below(0.5).abort())
+                    .build());
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons().getFirst().toString())

@@ -172,7 +172,7 @@ public final class IterationRun {
     GraceCheck.Result result = new GraceCheck(grace, now, sinceLoad).of(this);
     switch (result.decision()) {
       case WAIT -> {}
-      case STUCK -> cutOff(now, () -> recordStuck(result.step(), now));
+      case STUCK -> cutOff(now, () -> recordStuck(result.step(), new StuckException(), now));
       case INTERRUPT -> {
         if (cutOff(now) && !holds && !isStopped && !workload.schedule().isTrial()) {
           recorder.interrupted(now - start);
@@ -188,12 +188,11 @@ public final class IterationRun {
     }
     GraceCheck.Result result = new GraceCheck(Grace.ABORTED, now, 0).of(this);
     if (result.decision() == Grace.Decision.STUCK) {
-      cutOff(now, () -> recordStuck(result.step(), now));
+      cutOff(now, () -> recordStuck(result.step(), StuckException.ofAbortedRun(), now));
     }
   }
 
-  private void recordStuck(StepRecorder.@Nullable Mark step, long now) {
-    Throwable failure = new StuckException();
+  private void recordStuck(StepRecorder.@Nullable Mark step, StuckException failure, long now) {
     steps.recordStuck(step, failure, now);
     record(IterationOutcome.FAILED, failure);
     recorder.stuck();

@@ -210,6 +210,9 @@ public final class Leader {
       throw e;
     }
     if (load.isEmpty()) {
+      if (reports.isEnding()) {
+        machine.stillPreparing().ifPresent(text -> reports.warn(Notice.Kind.DRONE, text));
+      }
       reports.notStarted(machine, outbox.failure(), isLocal);
     }
   }

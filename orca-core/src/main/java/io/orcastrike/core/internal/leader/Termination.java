@@ -13,21 +13,23 @@ import java.util.function.BooleanSupplier;
  * <p>Safe for use by many threads.
  */
 public final class Termination {
-  /** What a wait gets even if its stage is overdue, since most need far less. */
-  private static final long MIN_WAIT_NANOS = 1_000_000_000L;
 
-  /** What the leader waits for, in order. The time after the last is for writing the result. */
+  /** What the leader waits for, in order. */
   public enum Stage {
-    ITERATIONS(1_000),
-    DRONES(3_500),
-    PROBES(4_000),
-    TEAR_DOWN(5_500),
-    SINKS(6_000);
+    ITERATIONS(1_000, 0),
+    DRONES(3_500, 1_000),
+    PROBES(4_000, 200),
+    TEAR_DOWN(5_500, 1_000),
+    SINKS(6_000, 500);
 
     private final long endNanos;
 
-    Stage(long endMillis) {
+    /** What a wait gets even if its stage is overdue, since most need less. */
+    private final long minNanos;
+
+    Stage(long endMillis, long minMillis) {
       this.endNanos = endMillis * 1_000_000;
+      this.minNanos = minMillis * 1_000_000;
     }
   }
 
@@ -57,11 +59,11 @@ public final class Termination {
   /** Begins a wait, and returns what tells whether to give it up. */
   public BooleanSupplier begin(Stage stage) {
     long begun = clock.nanos();
-    return () -> isOverdue(stage) && hasWaited(begun);
+    return () -> isOverdue(stage) && waited(begun) >= stage.minNanos;
   }
 
-  private synchronized boolean hasWaited(long begun) {
+  private synchronized long waited(long begun) {
     long now = clock.nanos();
-    return Math.min(now - begun, now - terminatedAt.orElseThrow()) >= MIN_WAIT_NANOS;
+    return Math.min(now - begun, now - terminatedAt.orElseThrow());
   }
 }

@@ -476,15 +476,18 @@ public final class LeaderStateMachine {
         missedStarts == 0 ? registry.describe(min, now) : registry.unconfirmed(missedStarts, now));
     describeVanished().ifPresent(parts::add);
     parts.addAll(candidates.obstacles());
-    candidates
-        .preparing(Duration.ZERO)
-        .ifPresent(names -> parts.add("still loading or preparing the test: " + names));
+    stillPreparing().ifPresent(parts::add);
     if (registry.isEmpty() && candidates.nobodyAnswers()) {
       parts.add(
           "none answered: check that drones are running, have the leader's address and namespace,"
               + " and trust its key");
     }
     return String.join("; ", parts);
+  }
+
+  /** Says which drones have not finished preparing the test, if any. */
+  public Optional<String> stillPreparing() {
+    return candidates.preparing(Duration.ZERO).map("still loading or preparing the test: "::concat);
   }
 
   private Optional<String> describeVanished() {

@@ -5,10 +5,15 @@ public final class StuckException extends Exception {
   private static final long serialVersionUID = 1;
 
   public StuckException() {
-    super(
-        "no response in the time allowed after the load or a ramp down; see grace(...)",
-        null,
-        false,
-        false);
+    this("no response in the time allowed after the load or a ramp down; see grace(...)");
+  }
+
+  private StuckException(String message) {
+    super(message, null, false, false);
+  }
+
+  /** Returns the error of a request that was overdue when the run was aborted. */
+  public static StuckException ofAbortedRun() {
+    return new StuckException("still no response when the run was aborted");
   }
 }

@@ -78,7 +78,7 @@ class LeaderJournalTest {
 
   private void addEvent(Event event) {
     if (stopsAt.test(event) && events.stream().noneMatch(stopsAt)) {
-      leader.end(new StopReason(Verdict.TERMINATED, Notice.Kind.STEERING, "by hand", false));
+      leader.end(new StopReason(Verdict.INTERRUPTED, Notice.Kind.STEERING, "by hand", false));
     }
     events.add(event);
   }
@@ -293,9 +293,8 @@ class LeaderJournalTest {
         events.stream()
             .filter(event -> event.what() == What.WRITTEN)
             .filter(event -> event.message() instanceof Message.Batch)
-            .map(
-                event ->
-                    (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
+            .map(event ->
+                (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
             .toList();
     assertThat(all).doesNotHaveDuplicates();
   }
@@ -316,7 +315,7 @@ class LeaderJournalTest {
         .anyMatch(event -> isOrder(event, What.WRITTEN, Message.Order.RELEASE))
         .last()
         .matches(event -> event.what() == What.SYNCED);
-    assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.complete()).isTrue();
   }
 

@@ -25,7 +25,7 @@ class ProtocolVersionTest {
           entry(10, "60a34db82285ca4f"),
           entry(11, "f335bc5d0dc5672e"),
           entry(12, "7beb5f693f4b150e"),
-          entry(13, "564cddd596334845"));
+          entry(13, "752e9a372f1a3d24"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -76,7 +76,7 @@ public final class SignalHandler implements AutoCloseable {
       case 1 -> {
         screen.line(
             verdict == Verdict.TERMINATED
-                ? "stopping: received SIG%s; writing the result within 8 s".formatted(name)
+                ? "stopping: received SIG%s".formatted(name)
                 : "stopping: waiting for running iterations; press Ctrl-C again to abort");
         target.stop(verdict, "stopped by SIG" + name);
       }
