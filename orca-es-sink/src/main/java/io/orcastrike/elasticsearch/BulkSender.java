@@ -1,6 +1,5 @@
 package io.orcastrike.elasticsearch;
 
-import co.elastic.clients.elasticsearch.core.BulkRequest;
 import co.elastic.clients.elasticsearch.core.BulkResponse;
 import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
 import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
@@ -78,7 +77,7 @@ final class BulkSender {
       readiness.require();
       left = known.without(documents);
       counts.known(documents.size() - left.size());
-      return left.isEmpty() ? List.of() : sort(left, connection.client().bulk(of(left)));
+      return left.isEmpty() ? List.of() : sort(left, bulk(left));
     } catch (IOException | RuntimeException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for " + server);
@@ -100,7 +99,7 @@ final class BulkSender {
     }
   }
 
-  private static BulkRequest of(List<Document> documents) {
+  private BulkResponse bulk(List<Document> documents) throws IOException {
     List<BulkOperation> operations = new ArrayList<>();
     for (Document document : documents) {
       BinaryData body = BinaryData.of(document.bytes(), "application/json");
@@ -110,7 +109,11 @@ final class BulkSender {
                   operation.create(
                       create -> create.index(document.stream()).id(document.id()).document(body))));
     }
-    return BulkRequest.of(request -> request.operations(operations).requireDataStream(true));
+    // Older clients have no method for this parameter.
+    return connection
+        .client()
+        .withTransportOptions(options -> options.setParameter("require_data_stream", "true"))
+        .bulk(request -> request.operations(operations));
   }
 
   private List<Document> sort(List<Document> documents, BulkResponse response) {

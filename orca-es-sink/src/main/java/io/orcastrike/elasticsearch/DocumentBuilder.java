@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.result.Distribution;
@@ -92,7 +93,7 @@ final class DocumentBuilder {
     String[] names = field.split("\\.", -1);
     ObjectNode parent = root;
     for (int i = 0; i < names.length - 1; i++) {
-      parent = parent.withObjectProperty(names[i]);
+      parent = parent.withObject(JsonPointer.empty().appendProperty(names[i]));
     }
     return parent;
   }

@@ -71,9 +71,9 @@ final class Mapping {
     ObjectNode at = properties;
     String[] names = field.split("\\.", -1);
     for (int i = 0; i < names.length - 1; i++) {
-      at = at.withObjectProperty(names[i]).withObjectProperty("properties");
+      at = at.withObject("/" + names[i] + "/properties");
     }
-    return at.withObjectProperty(names[names.length - 1]);
+    return at.withObject("/" + names[names.length - 1]);
   }
 
   ObjectNode properties() {

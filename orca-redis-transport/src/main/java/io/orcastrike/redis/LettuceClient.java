@@ -66,11 +66,12 @@ final class LettuceClient implements AutoCloseable {
    * Creates a resolver like Lettuce's own, for the given DNS server. Names are cached for their
    * TTL.
    */
+  @SuppressWarnings("deprecation") // older versions of Netty 4.1 lack datagramChannelType
   private static AddressResolverGroup<InetSocketAddress> resolver(HostAndPort dns) {
     InetSocketAddress server = new InetSocketAddress(dns.name(), dns.port());
     return new DnsAddressResolverGroup(
         new DnsNameResolverBuilder()
-            .datagramChannelType(Transports.datagramChannelClass())
+            .channelType(Transports.datagramChannelClass())
             .socketChannelType(Transports.socketChannelClass().asSubclass(SocketChannel.class))
             .nameServerProvider(new SingletonDnsServerAddressStreamProvider(server)));
   }
@@ -90,7 +91,6 @@ final class LettuceClient implements AutoCloseable {
         .protocolVersion(ProtocolVersion.RESP3)
         .autoReconnect(false)
         .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-        .replayFilter(command -> true)
         .requestQueueSize(MAX_QUEUED)
         .timeoutOptions(TimeoutOptions.enabled())
         .socketOptions(

@@ -21,7 +21,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.orcastrike.core.internal.load.PlanOverrides;
-import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.ResultRecords;
@@ -85,22 +84,6 @@ public final class Codec {
 
   private record VersionedEntry(int version, JournalEntry entry) {}
 
-  /** These Jackson mix-ins mark the only fields that may be null. */
-  @SuppressWarnings("UnusedVariable")
-  private abstract static class NullableBeat {
-    @JsonSetter(nulls = Nulls.SET)
-    @Nullable Long go;
-  }
-
-  @SuppressWarnings("UnusedVariable")
-  private abstract static class NullableBatch {
-    @JsonSetter(nulls = Nulls.SET)
-    @Nullable MetricsSnapshot snapshot;
-
-    @JsonSetter(nulls = Nulls.SET)
-    Message.@Nullable FinalReport last;
-  }
-
   private static ObjectMapper json() {
     SimpleModule values = new SimpleModule();
     values.addSerializer(new DistributionSerializer());
@@ -121,8 +104,6 @@ public final class Codec {
         .addModule(values)
         .addMixIn(Message.class, TypedMessage.class)
         .addMixIn(JournalEntry.class, TypedEntry.class)
-        .addMixIn(Message.LeaderHeartbeat.class, NullableBeat.class)
-        .addMixIn(Message.Batch.class, NullableBatch.class)
         .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
         .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
         .visibility(PropertyAccessor.GETTER, Visibility.NONE)

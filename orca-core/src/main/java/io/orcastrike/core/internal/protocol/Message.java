@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
@@ -130,7 +132,7 @@ public sealed interface Message {
   record LeaderHeartbeat(
       Order order,
       String reason,
-      @Nullable Long go,
+      @JsonSetter(nulls = Nulls.SET) @Nullable Long go,
       List<Loss> losses,
       List<LoadChange> steering,
       Map<String, Long> finished)
@@ -222,9 +224,9 @@ public sealed interface Message {
   record Batch(
       long number,
       long oldestHeld,
-      @Nullable MetricsSnapshot snapshot,
+      @JsonSetter(nulls = Nulls.SET) @Nullable MetricsSnapshot snapshot,
       boolean closes,
-      @Nullable FinalReport last)
+      @JsonSetter(nulls = Nulls.SET) @Nullable FinalReport last)
       implements Message {
     /** Returns how much memory its distributions take, in bytes. */
     public long unpackedBytes() {

@@ -68,8 +68,9 @@ final class JsonSearch {
       } else if (visit(rest.tail())) {
         return true;
       } else if (takesAll && !unquotes && found.size() + emptyArrays == before) {
-        JsonPointer missing = in.getParsingContext().pathAsPointer().append(rest.tail());
-        throw new JsonException("", "no JSON value at " + HeaderField.quoted(missing.toString()));
+        // JsonPointer.append of Jackson 2.15 would append the whole pointer, not its tail.
+        String missing = in.getParsingContext().pathAsPointer().toString() + rest.tail();
+        throw new JsonException("", "no JSON value at " + HeaderField.quoted(missing));
       }
     }
     emptyArrays += takesAll && index == 0 ? 1 : 0;

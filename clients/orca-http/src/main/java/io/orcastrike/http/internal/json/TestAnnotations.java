@@ -1,6 +1,8 @@
 package io.orcastrike.http.internal.json;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
@@ -42,13 +44,13 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
   @Override
   protected <A extends Annotation> @Nullable A _findAnnotation(Annotated on, Class<A> type) {
     A ours = on.getAnnotation(type);
-    if (ours != null) {
-      return ours;
-    }
-    return annotations(on)
-        .filter(each -> is(each, type))
+    return ours != null ? ours : first(annotations(on), type);
+  }
+
+  private static <A extends Annotation> @Nullable A first(Stream<Annotation> all, Class<A> type) {
+    return all.filter(each -> is(each, type))
         .findFirst()
-        .map(each -> type.cast(AnnotationTranslator.translate(each)))
+        .map(each -> type.cast(type.isInstance(each) ? each : AnnotationTranslator.translate(each)))
         .orElse(null);
   }
 
@@ -74,10 +76,43 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     return super.findEnumValues(config, withTranslatedConstants(type), values, names);
   }
 
+  /** Jackson 2.15 calls this overload. */
+  @Override
+  @SuppressWarnings("deprecation")
+  public String[] findEnumValues(Class<?> type, Enum<?>[] values, String[] names) {
+    for (int i = 0; i < values.length; i++) {
+      JsonProperty name = annotationOf(values[i], JsonProperty.class);
+      if (name != null && !name.value().isEmpty()) {
+        names[i] = name.value();
+      }
+    }
+    return names;
+  }
+
   @Override
   public void findEnumAliases(
       MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[][] aliases) {
     super.findEnumAliases(config, withTranslatedConstants(type), values, aliases);
+  }
+
+  /** Jackson 2.15 calls this overload. */
+  @Override
+  @SuppressWarnings("deprecation")
+  public void findEnumAliases(Class<?> type, Enum<?>[] values, String[][] aliases) {
+    for (int i = 0; i < values.length; i++) {
+      JsonAlias alias = annotationOf(values[i], JsonAlias.class);
+      if (alias != null) {
+        aliases[i] = alias.value();
+      }
+    }
+  }
+
+  private static <A extends Annotation> @Nullable A annotationOf(Enum<?> constant, Class<A> type) {
+    return first(
+        Stream.of(constant.getDeclaringClass().getFields())
+            .filter(field -> field.getName().equals(constant.name()))
+            .flatMap(field -> Stream.of(field.getAnnotations())),
+        type);
   }
 
   /** Jackson reads the annotations of enum constants without {@link #_findAnnotation}. */
