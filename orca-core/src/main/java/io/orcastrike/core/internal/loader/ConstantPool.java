@@ -4,6 +4,8 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The constant pool of a class file.
@@ -16,6 +18,10 @@ import java.nio.ByteBuffer;
 final class ConstantPool {
   private static final int TEXT = 1;
   private static final int CLASS = 7;
+  private static final int FIELD = 9;
+  private static final int METHOD = 10;
+  private static final int INTERFACE_METHOD = 11;
+  private static final int NAME_AND_TYPE = 12;
 
   /** The offset of the constant count. The first constant follows it. */
   private static final int COUNT_AT = 8;
@@ -61,7 +67,7 @@ final class ConstantPool {
       case TEXT -> 2 + Short.toUnsignedInt(file.getShort(at));
       case CLASS, 8, 16, 19, 20 -> 2;
       case 15 -> 3;
-      case 3, 4, 9, 10, 11, 12, 17, 18 -> 4;
+      case 3, 4, FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE, 17, 18 -> 4;
       case 5, 6 -> 8;
       default -> throw new IOException("invalid class file: unknown constant pool tag " + kind);
     };
@@ -91,7 +97,33 @@ final class ConstantPool {
 
   /** Returns the name of a class, with dots. */
   String className(int index) throws IOException {
-    int name = is(CLASS, index) ? Short.toUnsignedInt(file.getShort(places[index] + 1)) : 0;
-    return text(name).replace('/', '.');
+    return text(operand(CLASS, index, 0)).replace('/', '.');
+  }
+
+  /** A field, method or constructor that a class uses. */
+  record Member(String owner, String name, String descriptor) {}
+
+  /** Returns the members that the class uses. */
+  List<Member> members() throws IOException {
+    List<Member> members = new ArrayList<>();
+    for (int i = 1; i < places.length; i++) {
+      int kind = file.get(places[i]);
+      if (kind == FIELD || kind == METHOD || kind == INTERFACE_METHOD) {
+        int member = operand(kind, i, 1);
+        members.add(
+            new Member(
+                className(operand(kind, i, 0)),
+                text(operand(NAME_AND_TYPE, member, 0)),
+                text(operand(NAME_AND_TYPE, member, 1))));
+      }
+    }
+    return members;
+  }
+
+  /** Returns one of the indexes that a constant holds, or 0 if it is of another kind. */
+  private int operand(int kind, int index, int position) {
+    return is(kind, index)
+        ? Short.toUnsignedInt(file.getShort(places[index] + 1 + 2 * position))
+        : 0;
   }
 }

@@ -76,7 +76,7 @@ public final class OrcaVersion {
     }
   }
 
-  /** Refuses a test that was built for a later version than the host's. */
+  /** Refuses a test that was built for a later major or minor version than the host's. */
   static void requireSupported(String builtFor, Object test) throws TestNotFoundException {
     Optional<String> host = ofHost();
     if (host.isPresent() && isNewer(builtFor, host.get())) {
@@ -89,12 +89,17 @@ public final class OrcaVersion {
     }
   }
 
-  private static boolean isNewer(String version, String than) {
+  /** Compares major and minor versions only, since a patch does not change an API. */
+  static boolean isNewer(String version, String than) {
     try {
-      return Version.parse(version).compareTo(Version.parse(than)) > 0;
+      return withoutPatch(version).compareTo(withoutPatch(than)) > 0;
     } catch (IllegalArgumentException e) {
       return false; // not one version, but a range in a POM, for example
     }
+  }
+
+  private static Version withoutPatch(String version) {
+    return Version.parse(version.replaceFirst("^(\\d+\\.\\d+).*", "$1"));
   }
 
   private static Optional<String> read(@Nullable InputStream file) throws IOException {

@@ -1,14 +1,17 @@
 package io.orcastrike.core.internal.loader;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.internal.loader.ConstantPool.Member;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +139,27 @@ final class TestClassScanner {
     } catch (ClassNotFoundException e) {
       return Ancestry.ORPHAN;
     }
+  }
+
+  /** Returns the members of Orca's shared modules that the main file's own classes use. */
+  Set<Member> usedApi() {
+    Set<Member> used = new LinkedHashSet<>();
+    for (String name : classes()) {
+      try {
+        ClassPathResource content = main().find(name.replace('.', '/') + ".class");
+        if (content != null && !HostLibrary.isOfOrca(name)) {
+          new ConstantPool(content.classBytes())
+              .members().stream()
+                  .filter(
+                      each ->
+                          HostLibrary.isOfOrca(each.owner()) && HostLibrary.isShared(each.owner()))
+                  .forEach(used::add);
+        }
+      } catch (IOException | SecurityException e) {
+        // reported when the class is loaded, which it may never be
+      }
+    }
+    return used;
   }
 
   /** Returns a class's header, or null if its class file is missing or invalid. */

@@ -99,6 +99,7 @@ public record TestFiles(
         }
         loader.registerDrivers();
         TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
+        ApiCheck.require(candidates.usedApi(), loader, main);
         return new OpenedTest(new TestInstantiator(this, loader, candidates).make(), loader);
       } catch (TestNotFoundException | IOException | RuntimeException | Error e) {
         loader.close();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The host is Orca 1.9.0, as a resource of these tests says. */
@@ -40,7 +41,7 @@ class OrcaVersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.9.1", "1.10.0-SNAPSHOT", "1.10.0", "2"})
+  @ValueSource(strings = {"1.10.0-SNAPSHOT", "1.10.0", "2"})
   void refusesJarForNewerOrca(String version) throws Exception {
     String jar = write(shop().manifest("Orca-Version", version));
 
@@ -48,7 +49,8 @@ class OrcaVersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.10.0", "1.8.12", "1.9.0-SNAPSHOT", "1.9.0", "1.9"})
+  @ValueSource(
+      strings = {"0.10.0", "1.8.12", "1.9.0-SNAPSHOT", "1.9.0", "1.9", "1.9.1", "1.9.12-SNAPSHOT"})
   void loadsJarForSameOrOlderOrca(String version) throws Exception {
     String jar = write(shop().manifest("Orca-Version", version));
 
@@ -94,6 +96,31 @@ class OrcaVersionTest {
     try (LoadedBundle loaded = load(sent)) {
       assertThat(loaded.classLoader().getResourceAsStream(PROPERTIES)).hasContent("version=1.9.0");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Rate | public static void gone() {} | Rate.gone() | Rate.gone",
+        "Rate | public static void perSecond(double n) {} | Rate.perSecond(1) | Rate.perSecond",
+        "Rate | public static int gone; | Rate.gone++ | Rate.gone",
+        "Rate | public Rate(char c) {} | new Rate((char) 1) | Rate.<init>",
+        "Gone | public static void call() {} | Gone.call() | Gone.call"
+      })
+  void asksToRebuildJarForIncompatibleApi(String type, String member, String use, String named)
+      throws Exception {
+    String api = "package io.orcastrike.api; public class %s { %s }".formatted(type, member);
+    String test =
+        Compiled.test("public class Shop implements LoadTest", "void later() { " + use + "; }");
+    Path old = Compiled.folder(folder, Map.of(type + ".java", api));
+    String jar =
+        write(new Jar().with("", Compiled.folder(folder, Map.of("Shop.java", test), List.of(old))));
+
+    assertThatThrownBy(() -> new JarLoader().load(jar))
+        .isInstanceOf(TestNotFoundException.class)
+        .hasMessageContaining("io.orcastrike.api." + named)
+        .hasMessageEndingWith("rebuild it for Orca 1.9.0");
   }
 
   private static void assertRefused(String version, ThrowingCallable loading) {
