@@ -20,7 +20,11 @@ module io.orcastrike.core {
   exports io.orcastrike.result;
   exports io.orcastrike.spi;
   exports io.orcastrike.core.internal.bundle to
-      io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report, io.orcastrike.testkit;
+      io.orcastrike.elasticsearch,
+      io.orcastrike.junit,
+      io.orcastrike.probes,
+      io.orcastrike.report,
+      io.orcastrike.testkit;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.export to
@@ -28,7 +32,13 @@ module io.orcastrike.core {
   exports io.orcastrike.core.internal.load to
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.loader to
-      io.orcastrike.maven;
+      io.orcastrike.elasticsearch,
+      io.orcastrike.junit,
+      io.orcastrike.maven,
+      io.orcastrike.micrometer,
+      io.orcastrike.otlp,
+      io.orcastrike.redis,
+      io.orcastrike.spring;
   exports io.orcastrike.core.internal.metrics to
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.profile to
@@ -42,7 +52,7 @@ module io.orcastrike.core {
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.text to
-      io.orcastrike.elasticsearch, io.orcastrike.probes, io.orcastrike.report;
+      io.orcastrike.elasticsearch, io.orcastrike.junit, io.orcastrike.probes, io.orcastrike.report;
   exports io.orcastrike.core.internal.time to
       io.orcastrike.testkit;
   exports io.orcastrike.result.internal to

@@ -3,6 +3,7 @@ package io.orcastrike.junit;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.TextSummary;
@@ -115,7 +116,7 @@ public final class OrcaRunner {
     }
     assertVerdict(report, expected);
     // The report of a smoke run is of use only when the test fails, and the error then links to it.
-    System.out.println(summary(report) + (isSmoke() ? "" : link));
+    print(summary(report) + (isSmoke() ? "" : link));
     return report;
   }
 
@@ -151,7 +152,7 @@ public final class OrcaRunner {
         throw new AssertionError(
             text + "\n  to accept the change, run once with Baseline.accepting()");
       }
-      System.out.println(text);
+      print(text);
     }
     return report;
   }
@@ -199,7 +200,7 @@ public final class OrcaRunner {
               new CapacityFinder.Listener() {
                 @Override
                 public void planned(String trialTime) {
-                  System.out.println(trialTime);
+                  print(trialTime);
                   finder.warnings().forEach(OrcaRunner::warn);
                 }
               });
@@ -218,7 +219,7 @@ public final class OrcaRunner {
     if (result.verdict() != Verdict.PASSED) {
       throw new AssertionError(text);
     }
-    System.out.println(text + link);
+    print(text + link);
     return result.capacity();
   }
 
@@ -293,13 +294,18 @@ public final class OrcaRunner {
     return details.stream().map(line -> "\n  " + line).collect(Collectors.joining("", head, ""));
   }
 
+  private static void print(String text) {
+    System.out.println(ForeignText.inert(text));
+  }
+
   private static void warn(String warning) {
-    System.out.println("warning: " + warning);
+    print("warning: " + warning);
   }
 
   /** Returns an error that also says where the reports are. */
   AssertionError withPlaces(AssertionError error) {
-    StringBuilder message = new StringBuilder(String.valueOf(error.getMessage()));
+    StringBuilder message =
+        new StringBuilder(ForeignText.inert(String.valueOf(error.getMessage())));
     pages.forEach(page -> message.append(link(page)));
     return switch (error) {
       case AssertionFailedError failed when error.getClass() == AssertionFailedError.class ->

@@ -116,7 +116,8 @@ final class ReportMapper {
   /** Returns the text of a document, with a line break at its end; every character is ASCII. */
   static String text(JsonNode document) {
     try {
-      return JSON.writeValueAsString(document) + "\n";
+      // The same string to a parser, but no command to a CI server that reads it in a log.
+      return JSON.writeValueAsString(document).replace("##", "#\\u0023") + "\n";
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException("cannot write JSON to memory", e);
     }

@@ -342,4 +342,12 @@ class ResultJsonTest {
         .isInstanceOf(NoSuchFileException.class)
         .hasMessageContaining(file.toString());
   }
+
+  @Test
+  void escapesCiCommandsWithoutChangingTheText() throws Exception {
+    String text = ReportMapper.text(ReportMapper.document("##[a] ###[b]"));
+
+    assertThat(text).doesNotContain("##");
+    assertThat(ReportMapper.JSON.readTree(text).get("schema").asText()).isEqualTo("##[a] ###[b]");
+  }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.orcastrike.api.internal.ErrorMessage;
-import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.core.internal.text.ForeignText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ record ImportResponse(URI where, int status, String location, String body) {
 
   /** Returns the start of a text from the network, in one line and without control characters. */
   static String quoted(String text) {
-    return TextClipper.clip(text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip(), MAX_QUOTED);
+    return ForeignText.line(text, MAX_QUOTED);
   }
 
   /** Why one object was not imported, as Kibana says it and in plain words. */

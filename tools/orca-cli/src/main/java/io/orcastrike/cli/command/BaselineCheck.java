@@ -4,6 +4,7 @@ import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
@@ -62,14 +63,12 @@ final class BaselineCheck {
     TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
     // On a terminal, details would push the run's own verdict off the screen.
     String text = output.quiet || capabilities.terminal() ? summary.brief() : summary.text();
-    print(
-        (output.quiet ? "" : System.lineSeparator())
-            + GitHubAnnotations.inert(text).stripTrailing());
+    print((output.quiet ? "" : System.lineSeparator()) + ForeignText.inert(text).stripTrailing());
     if (!output.quiet && capabilities.terminal()) {
       comparison.notes().forEach(each -> note(TerminalText.harmless(each)));
     }
     if (!isAccepted && GitHubAnnotations.runs(console.environment())) {
-      GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
+      GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::verbatim);
     }
   }
 

@@ -5,7 +5,7 @@ import io.orcastrike.cli.option.CompareOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.GitHubAnnotations;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
@@ -96,8 +96,7 @@ public final class CompareCommand implements Callable<Integer> {
     console.print(
         json
             ? ComparisonJson.text(first, second, comparison)
-            : GitHubAnnotations.inert(
-                console.styled(TextSummary.of(first, second, comparison)).text()));
+            : ForeignText.inert(console.styled(TextSummary.of(first, second, comparison)).text()));
     return comparison.outcome().exitCode();
   }
 

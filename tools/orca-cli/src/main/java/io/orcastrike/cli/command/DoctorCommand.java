@@ -102,7 +102,7 @@ public final class DoctorCommand implements Callable<Integer> {
     List<Diagnosis> found = checks().run();
     boolean trouble =
         found.stream().anyMatch(diagnosis -> diagnosis.level() == Diagnosis.Level.TROUBLE);
-    console.print(
+    console.printSummary(
         json
             ? document(found, trouble) + System.lineSeparator()
             : String.join(

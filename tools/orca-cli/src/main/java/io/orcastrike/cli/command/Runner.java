@@ -162,7 +162,7 @@ final class Runner {
       console.printSummary(output.quiet ? summary.brief() : summary.text());
     }
     if (GitHubAnnotations.runs(console.environment())) {
-      GitHubAnnotations.annotations(report).forEach(console.screen()::line);
+      GitHubAnnotations.annotations(report).forEach(console.screen()::verbatim);
     }
   }
 }

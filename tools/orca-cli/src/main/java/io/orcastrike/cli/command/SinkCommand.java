@@ -69,7 +69,7 @@ public final class SinkCommand {
       boolean isComplete = true;
       for (ResultSink sink : sinks.sinks(console, run -> place)) {
         Delivery delivery = deliver(place, IntervalSink.required(sink));
-        console.print("%s: %s%n".formatted(delivery.sink(), delivery.text()));
+        console.printSummary("%s: %s%n".formatted(delivery.sink(), delivery.text()));
         isComplete &= delivery.complete();
       }
       return isComplete ? 0 : Verdict.NO_QUORUM.exitCode();

@@ -3,15 +3,16 @@ package io.orcastrike.cli.process;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.orcastrike.core.internal.text.ForeignText;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
  * Formats a log line: time, level, logger and message. Further lines are indented and control
- * characters are escaped, so a message cannot forge lines or control the terminal. A logback
- * pattern would slow startup: it loads all that a pattern might need, including time zones, which
- * opens every jar.
+ * characters are escaped, so a message cannot forge lines or CI commands, or control the terminal.
+ * A logback pattern would slow startup: it loads all that a pattern might need, including time
+ * zones, which opens every jar.
  */
 final class LogLayout extends LayoutBase<ILoggingEvent> {
   private static final Pattern LINE_END = Pattern.compile("\\r?\\n");
@@ -33,9 +34,10 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
     if (message.length > 1) {
       line += indented(message[1]);
     }
-    return event.getThrowableProxy() == null
-        ? line
-        : line + indented(ThrowableProxyUtil.asString(event.getThrowableProxy()));
+    return ForeignText.inert(
+        event.getThrowableProxy() == null
+            ? line
+            : line + indented(ThrowableProxyUtil.asString(event.getThrowableProxy())));
   }
 
   private static String indented(String lines) {

@@ -1,6 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.core.internal.bundle.Platform;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.spi.Clock;
@@ -85,9 +86,9 @@ public record Console(
         .outcomeLast(capabilities.terminal());
   }
 
-  /** Prints a result for people. Text from a target in it cannot command GitHub Actions. */
+  /** Prints a result for people. Text from a target in it cannot pose as a CI command. */
   public void printSummary(String text) {
-    print(GitHubAnnotations.runs(environment) ? GitHubAnnotations.inert(text) : text);
+    print(ForeignText.inert(text));
   }
 
   /** Prints a result. Write errors are checked at the end. */

@@ -11,18 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Writes and neutralizes GitHub Actions commands. On either stream, the runner treats as a command
- * any line that starts with two colons or contains two hashes and a bracket.
- */
+/** Writes GitHub Actions commands that annotate a job with a run's outcome. */
 public final class GitHubAnnotations {
   private static final int MAX_ANNOTATIONS = 10;
   private static final int MAX_LINES = 20;
   private static final int MAX_LENGTH = 400;
-  private static final Pattern BEGIN = Pattern.compile("(?m)^([\\s\\p{Z}]*):(?=:)");
 
   private GitHubAnnotations() {}
 
@@ -69,11 +64,6 @@ public final class GitHubAnnotations {
           Optional.of(command("warning", what + "not comparable with its baseline", why));
       case BETTER, NOISE -> Optional.empty();
     };
-  }
-
-  /** Neutralizes any runner commands in a text. */
-  public static String inert(String text) {
-    return BEGIN.matcher(text).replaceAll("$1: ").replace("##[", "## [");
   }
 
   private static String text(Delivery delivery) {

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.core.internal.text.ForeignText;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -23,8 +24,13 @@ public final class Screen {
     this.stream = stream;
   }
 
-  /** Prints a line, or several. */
+  /** Prints a line, or several. Text from a server in it cannot pose as a CI command. */
   public void line(String text) {
+    verbatim(ForeignText.inert(text));
+  }
+
+  /** Prints a line as it is, such as a CI command of Orca's own. */
+  public void verbatim(String text) {
     lock.lock();
     try {
       if (above == null) {
@@ -90,7 +96,7 @@ public final class Screen {
         }
         for (int i = offset; i < offset + length; i++) {
           if (bytes[i] == '\n') {
-            line(begun.toString(stream.charset()));
+            verbatim(begun.toString(stream.charset()));
             begun.reset();
           } else if (bytes[i] != '\r') {
             begun.write(bytes[i]);

@@ -49,4 +49,10 @@ class LogLayoutTest {
     return new LogLayout()
         .doLayout(new LoggingEvent("", logger, Level.WARN, "drone {} is late", thrown, values));
   }
+
+  @Test
+  void neutralizesCiCommands() {
+    assertThat(line(new IOException("\n::error::a"), "\n::error::b"))
+        .contains(": :error::a", ": :error::b");
+  }
 }

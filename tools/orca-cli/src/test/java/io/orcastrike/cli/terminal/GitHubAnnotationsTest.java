@@ -103,14 +103,6 @@ class GitHubAnnotationsTest {
   }
 
   @Test
-  void escapesWorkflowCommandsInSummary() {
-    assertThat(
-            GitHubAnnotations.inert(
-                "a\n  ::error::b\n\u00a0::add-mask::c\nx ##[set-output name=y]z\nd::e\n"))
-        .isEqualTo("a\n  : :error::b\n\u00a0: :add-mask::c\nx ## [set-output name=y]z\nd::e\n");
-  }
-
-  @Test
   void isEnabledOnlyOnGitHubActions() {
     assertThat(GitHubAnnotations.runs(Map.of())).isFalse();
     assertThat(GitHubAnnotations.runs(Map.of("GITHUB_ACTIONS", "true"))).isTrue();

@@ -33,4 +33,12 @@ class ScreenTest {
     screen.line("five");
     assertThat(console.err()).isEqualTo("five" + System.lineSeparator());
   }
+
+  @Test
+  void neutralizesCiCommandsExceptOrcasOwn() {
+    screen.line("a\n::error::forged");
+    screen.verbatim("::error::own");
+
+    assertThat(console.err().lines()).containsExactly("a", ": :error::forged", "::error::own");
+  }
 }

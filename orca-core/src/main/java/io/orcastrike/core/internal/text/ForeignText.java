@@ -1,0 +1,27 @@
+package io.orcastrike.core.internal.text;
+
+import java.util.regex.Pattern;
+
+/** Makes text that may come from a server safe to print. Mask secrets first. */
+public final class ForeignText {
+  private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}\\p{Zl}\\p{Zp}]+");
+  private static final Pattern COMMAND =
+      Pattern.compile("(?m)^[\\h\\f\\x0b]*+:(?=:)|##(?=(?i:vso|teamcity)?\\[)");
+
+  private ForeignText() {}
+
+  /**
+   * Puts a space into whatever a CI server would take for a command: {@code ::} at the start of a
+   * line, and {@code ##[}, {@code ##vso[} or {@code ##teamcity[} anywhere.
+   */
+  public static String inert(String text) {
+    return COMMAND.matcher(text).replaceAll("$0 ");
+  }
+
+  /**
+   * Returns the start of a text as one {@linkplain #inert inert} line without control characters.
+   */
+  public static String line(String text, int maxLength) {
+    return TextClipper.text(inert(BLANKS.matcher(text).replaceAll(" ").strip()), maxLength);
+  }
+}
