@@ -5,6 +5,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.TargetMetric;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,6 +19,14 @@ public interface Probe {
 
   /** Returns the probe's name for use in warnings; never with credentials. */
   String name();
+
+  /**
+   * Returns the passwords and tokens that the probe sends; none by default. A server may quote
+   * them, so they are masked in all that this probe records or throws, except for its sources.
+   */
+  default List<String> secrets() {
+    return List.of();
+  }
 
   /**
    * Starts watching in the background. Called before the drones are asked to join. The run waits 15

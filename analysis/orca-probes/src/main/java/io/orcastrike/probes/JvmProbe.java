@@ -120,6 +120,11 @@ public final class JvmProbe implements Probe {
   }
 
   @Override
+  public List<String> secrets() {
+    return target.secrets();
+  }
+
+  @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
     return Session.start(target, samples, packages, recorder);
   }

@@ -6,6 +6,7 @@ import io.orcastrike.probes.internal.postgres.DatabaseAddress;
 import io.orcastrike.probes.internal.postgres.DatabasePoller;
 import io.orcastrike.result.StatementResult;
 import io.orcastrike.spi.Probe;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -73,6 +74,11 @@ public final class PostgresProbe implements Probe {
   @Override
   public String name() {
     return address.url();
+  }
+
+  @Override
+  public List<String> secrets() {
+    return address.secrets();
   }
 
   @Override

@@ -110,6 +110,11 @@ public final class PrometheusProbe implements Probe {
   }
 
   @Override
+  public List<String> secrets() {
+    return endpoint.secrets();
+  }
+
+  @Override
   public AutoCloseable start(Recorder recorder) throws InterruptedException {
     Scraper scraper = new Scraper(endpoint, series, recorder, INTERVAL, TIMEOUT);
     scraper.start();

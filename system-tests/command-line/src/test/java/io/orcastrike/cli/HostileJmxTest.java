@@ -193,6 +193,16 @@ class HostileJmxTest {
         .doesNotContain("<script>hostile");
   }
 
+  @Test
+  void showsNoPasswordOrCiCommandOfTheTarget() throws Exception {
+    answer = "wrong password s3cret\n::error::forged ##[error]forged";
+
+    assertThat(run() + console.out() + console.err())
+        .contains("wrong password ***")
+        .doesNotContain("s3cret", "##[")
+        .doesNotContainPattern("(?m)^\\s*::");
+  }
+
   /** The JDK downloads events on a thread of its own, which does not catch such an exception. */
   @Test
   @Tag("machine")

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Masks the secrets that a test has requested in text, including their encoded forms. It remembers
@@ -37,7 +39,7 @@ public final class SecretMask implements UnaryOperator<String> {
   /** When the remembered texts exceed this many characters, they are forgotten. */
   private static final int MAX_REMEMBERED = 250_000;
 
-  private final Parameters parameters;
+  private final Supplier<Set<Secret>> requested;
   private final Search credentials;
   private volatile Known known = new Known(Set.of());
 
@@ -82,12 +84,36 @@ public final class SecretMask implements UnaryOperator<String> {
   }
 
   public SecretMask(Parameters parameters) {
-    this.parameters = parameters;
-    this.credentials =
-        new Search(
-            parameters.given().values().stream()
-                .flatMap(value -> Addresses.credentials(value).stream())
-                .flatMap(SecretMask::withDecoded));
+    this(
+        parameters::revealed,
+        parameters.given().values().stream()
+            .flatMap(value -> Addresses.credentials(value).stream()));
+  }
+
+  private SecretMask(Supplier<Set<Secret>> requested, Stream<String> credentials) {
+    this.requested = requested;
+    this.credentials = new Search(credentials.flatMap(SecretMask::withDecoded));
+  }
+
+  /** Returns a mask for the credentials of a probe or sink. */
+  public static SecretMask of(List<String> credentials) {
+    return new SecretMask(Set::of, credentials.stream());
+  }
+
+  /** Returns the token of an Authorization header, and the password or key that it encodes. */
+  public static List<String> credentialsIn(@Nullable String authorization) {
+    if (authorization == null) {
+      return List.of();
+    }
+    String token = authorization.substring(authorization.indexOf(' ') + 1);
+    try {
+      String pair = new String(Base64.getDecoder().decode(token), UTF_8);
+      return authorization.startsWith("Bearer ") || !pair.contains(":")
+          ? List.of(token)
+          : List.of(token, pair.substring(pair.indexOf(':') + 1));
+    } catch (IllegalArgumentException e) {
+      return List.of(token); // it is not Base64
+    }
   }
 
   @Override
@@ -96,7 +122,7 @@ public final class SecretMask implements UnaryOperator<String> {
   }
 
   private String maskSecrets(String text) {
-    Set<Secret> revealed = parameters.revealed();
+    Set<Secret> revealed = requested.get();
     if (revealed.isEmpty()) {
       return text;
     }

@@ -44,7 +44,7 @@ public final class DatabaseHistory {
   private double grain;
 
   DatabaseHistory(String source, UnaryOperator<String> mask) {
-    this.source = mask.apply(source);
+    this.source = source;
     this.mask = mask;
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.api.Cost;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
@@ -10,6 +11,7 @@ import io.orcastrike.core.internal.profile.DumpRecorder;
 import io.orcastrike.core.internal.profile.MethodWeights;
 import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.ProbeResult;
@@ -114,7 +116,7 @@ final class ProbeBuffer {
   /** Removes and returns what is not part of any batch. */
   synchronized ProbeTotals takeTotals() {
     Map<String, List<CostResult.Method>> largest = new HashMap<>();
-    methods.forEach((cost, weights) -> largest.put(cost.id(), weights.largest(mask)));
+    methods.forEach((cost, weights) -> largest.put(cost.id(), weights.largest()));
     ProbeTotals taken =
         new ProbeTotals(
             probes.stream().map(each -> new ProbeResult(each.type, each.hasData)).toList(),
@@ -132,21 +134,23 @@ final class ProbeBuffer {
   }
 
   /** Returns a recorder with limits of its own. */
-  synchronized Probe.Recorder recorder(String probe, String type) {
-    probes.add(new OfProbe(probe, type));
+  synchronized Probe.Recorder recorder(String probe, String type, List<String> secrets) {
+    probes.add(new OfProbe(probe, type, SecretMask.of(secrets)));
     return probes.getLast();
   }
 
   private final class OfProbe implements Probe.Recorder, DumpRecorder, DatabaseRecorder {
     private final String probe;
     private final String type;
+    private final SecretMask credentials;
     private final Set<List<String>> counters = new HashSet<>();
     private boolean hasData;
     private int metrics;
     private int warned;
     private boolean sawInfinity;
 
-    OfProbe(String probe, String type) {
+    OfProbe(String probe, String type, SecretMask credentials) {
+      this.credentials = credentials;
       this.probe = probe;
       this.type = type;
     }
@@ -195,7 +199,9 @@ final class ProbeBuffer {
     public void sampled(Cost cost, Instant time, Optional<Site> site, double weight) {
       synchronized (ProbeBuffer.this) {
         if (start != null && seconds(start, time) >= measuredFrom) {
-          methods.computeIfAbsent(cost, any -> new MethodWeights()).add(site, weight);
+          methods
+              .computeIfAbsent(cost, any -> new MethodWeights())
+              .add(site.map(each -> each.masked(this::masked)), weight);
         }
       }
     }
@@ -212,7 +218,8 @@ final class ProbeBuffer {
     }
 
     private DumpHistory history(String source) {
-      return dumps.computeIfAbsent(source, any -> new DumpHistory(source, mask));
+      return dumps.computeIfAbsent(
+          source, any -> new DumpHistory(mask.apply(source), this::masked));
     }
 
     @Override
@@ -272,7 +279,8 @@ final class ProbeBuffer {
     }
 
     private DatabaseHistory database(String source) {
-      return databases.computeIfAbsent(source, any -> new DatabaseHistory(source, mask));
+      return databases.computeIfAbsent(
+          source, any -> new DatabaseHistory(mask.apply(source), this::masked));
     }
 
     private void record(
@@ -356,9 +364,17 @@ final class ProbeBuffer {
       return next;
     }
 
+    /**
+     * Masks text from the target. The probe's name and sources are the user's own words, so a
+     * password such as "postgres" is not looked for in them.
+     */
+    private String masked(String text) {
+      return credentials.apply(mask.apply(text));
+    }
+
     /** Masks before it clips, since a part of a secret would not be recognized. */
     private String harmless(String name) {
-      String masked = mask.apply(name);
+      String masked = required.contains(name) ? mask.apply(name) : masked(name);
       if (masked.length() <= MAX_TEXT || required.contains(masked)) {
         return masked;
       }
@@ -371,16 +387,18 @@ final class ProbeBuffer {
           TextClipper.name(mask.apply(metric.source()), MAX_TEXT),
           harmless(metric.name()),
           metric.kind(),
-          TextClipper.text(mask.apply(metric.description()), MAX_TEXT),
+          TextClipper.text(masked(metric.description()), MAX_TEXT),
           metric.cause(),
-          TextClipper.name(mask.apply(metric.resource()), MAX_TEXT));
+          TextClipper.name(masked(metric.resource()), MAX_TEXT));
     }
 
     @Override
     public void warn(String text) {
+      // Searching megabytes would take seconds, and the masks also find a clipped secret.
+      String beginning = TextClipper.clip(text, 10 * MAX_WARNING);
+      String line = ForeignText.line(mask.apply(probe) + ": " + masked(beginning), MAX_WARNING);
       synchronized (ProbeBuffer.this) {
-        if (warned < MAX_WARNINGS
-            && warnings.add(TextClipper.text(mask.apply(probe + ": " + text), MAX_WARNING))) {
+        if (warned < MAX_WARNINGS && warnings.add(line)) {
           warned++;
         }
       }

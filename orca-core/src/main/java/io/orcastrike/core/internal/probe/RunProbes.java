@@ -121,7 +121,8 @@ public final class RunProbes implements AutoCloseable {
 
     Watch(Probe probe) {
       this.probe = probe;
-      this.recorder = buffer.recorder(probe.name(), probe.getClass().getSimpleName());
+      this.recorder =
+          buffer.recorder(probe.name(), probe.getClass().getSimpleName(), probe.secrets());
     }
 
     @SuppressWarnings("try") // the session is only closed

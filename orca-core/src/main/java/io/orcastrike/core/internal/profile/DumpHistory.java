@@ -47,9 +47,9 @@ public final class DumpHistory {
 
   private record Timed(int second, ThreadDump dump) {}
 
-  /** Creates an empty history, whose texts pass through the mask of the test's secrets. */
+  /** Creates an empty history, whose texts pass through a mask for secrets. */
   public DumpHistory(String source, UnaryOperator<String> mask) {
-    this.source = mask.apply(source);
+    this.source = source;
     this.mask = mask;
   }
 

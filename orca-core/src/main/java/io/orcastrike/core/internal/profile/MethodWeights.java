@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Adds up weighted samples by method.
@@ -37,13 +36,13 @@ public final class MethodWeights {
    * Returns the largest shares. Samples arrive at random, so the variance of a method's sum is the
    * sum of its squared weights.
    */
-  public List<Method> largest(UnaryOperator<String> mask) {
+  public List<Method> largest() {
     return methods.entrySet().stream()
         .map(
             each ->
                 new Method(
-                    mask.apply(each.getKey().method()),
-                    mask.apply(each.getKey().label()),
+                    each.getKey().method(),
+                    each.getKey().label(),
                     each.getValue().sum() / total,
                     Math.sqrt(each.getValue().squares()) / total))
         .sorted(Comparator.comparingDouble(Method::share).reversed().thenComparing(Method::name))

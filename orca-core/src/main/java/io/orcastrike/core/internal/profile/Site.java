@@ -19,7 +19,8 @@ public record Site(
     this(method, 0, label, "", "", "");
   }
 
-  Site masked(UnaryOperator<String> mask) {
+  /** Returns a copy without secrets. */
+  public Site masked(UnaryOperator<String> mask) {
     return new Site(
         mask.apply(method),
         line,

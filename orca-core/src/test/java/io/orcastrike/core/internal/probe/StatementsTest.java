@@ -42,7 +42,8 @@ class StatementsTest {
     TargetHistory load = new TargetHistory(Set.of(), 0);
     CostHistory costs = new CostHistory(load, 0);
     ProbeBuffer buffer = new ProbeBuffer(Clock.system(), Set.of(), 0, text -> text);
-    DatabaseRecorder recorder = (DatabaseRecorder) buffer.recorder("db", "PostgresProbe");
+    DatabaseRecorder recorder =
+        (DatabaseRecorder) buffer.recorder("db", "PostgresProbe", List.of());
     Instant first = Instant.ofEpochMilli(firstMillis);
     Instant middle = Instant.ofEpochMilli(1_500);
     Instant last = Instant.ofEpochMilli(lastMillis);
@@ -88,7 +89,8 @@ class StatementsTest {
     CostHistory costs = new CostHistory(load, warmUp);
     ProbeBuffer buffer =
         new ProbeBuffer(Clock.system(), Set.of(), warmUp, text -> text.replace("s3cret", "***"));
-    DatabaseRecorder recorder = (DatabaseRecorder) buffer.recorder("db", "PostgresProbe");
+    DatabaseRecorder recorder =
+        (DatabaseRecorder) buffer.recorder("db", "PostgresProbe", List.of());
     buffer.begin(Instant.EPOCH, Instant.EPOCH);
     recorder.sized("db", Map.of("users", 1L, "Roles", 2L, "pets", 4L));
     for (int second = 0; second < seconds + LENGTH; second++) {

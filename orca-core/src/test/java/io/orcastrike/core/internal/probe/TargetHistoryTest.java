@@ -29,7 +29,7 @@ class TargetHistoryTest {
 
   private final ProbeBuffer buffer =
       new ProbeBuffer(Clock.system(), Set.of("needed"), 0, text -> text.replace("hunter2", "***"));
-  private final Probe.Recorder recorder = buffer.recorder("shop", "Probe");
+  private final Probe.Recorder recorder = buffer.recorder("shop", "Probe", List.of());
   private final TargetHistory history = new TargetHistory(Set.of("queue"), 61);
 
   TargetHistoryTest() {

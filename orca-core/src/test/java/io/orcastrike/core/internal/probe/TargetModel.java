@@ -144,7 +144,7 @@ final class TargetModel {
   /** Adds a JVM without dumps, whose threads were pinned for so many seconds at each site. */
   TargetModel pinned(String source, Map<Site, Integer> seconds) {
     ProbeBuffer buffer = new ProbeBuffer(Clock.system(), Set.of(), 0, text -> text);
-    DumpRecorder recorder = (DumpRecorder) buffer.recorder(source, "JvmProbe");
+    DumpRecorder recorder = (DumpRecorder) buffer.recorder(source, "JvmProbe", List.of());
     buffer.begin(Instant.EPOCH, Instant.EPOCH);
     seconds.forEach(
         (site, time) -> recorder.pinned(source, Instant.EPOCH, site, Duration.ofSeconds(time)));

@@ -79,6 +79,11 @@ public final class JmxTarget {
     return host.isEmpty() ? "pid " + portOrPid : host + ":" + portOrPid;
   }
 
+  /** Returns the password, if there is one. */
+  public List<String> secrets() {
+    return login.stream().skip(1).toList();
+  }
+
   private boolean isThisProcess() {
     return host.isEmpty() && portOrPid == ProcessHandle.current().pid();
   }

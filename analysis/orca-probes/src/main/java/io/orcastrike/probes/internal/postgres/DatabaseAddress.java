@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -82,6 +83,12 @@ public final class DatabaseAddress {
   /** Returns the URL without its query. */
   public String url() {
     return SCHEME + source;
+  }
+
+  /** Returns the password, if there is one. */
+  public List<String> secrets() {
+    String password = properties.get("password");
+    return password == null ? List.of() : List.of(password);
   }
 
   /** Returns host, port and database. */

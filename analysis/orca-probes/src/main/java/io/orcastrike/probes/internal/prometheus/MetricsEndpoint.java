@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.prometheus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -12,8 +13,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +99,13 @@ public final class MetricsEndpoint {
   /** Returns the URL without its query, which may hold a token. */
   public String address() {
     return Addresses.shown(url.toString());
+  }
+
+  /** Returns the credentials, and each {@code name=value} of the query, which may be one. */
+  public List<String> secrets() {
+    Stream<String> query =
+        Stream.ofNullable(url.getRawQuery()).flatMap(all -> Stream.of(all.split("&")));
+    return Stream.concat(SecretMask.credentialsIn(authorization).stream(), query).toList();
   }
 
   /** Returns a short name that differs between pages, even on one host. */
