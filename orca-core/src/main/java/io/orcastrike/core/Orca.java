@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.leader.DroneQuery;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.internal.text.TraceLinks;
@@ -96,11 +97,13 @@ public final class Orca {
    */
   @Experimental
   public static Recovery recover(TestLoader loader, Path folder) {
+    MinimumVersion.JACKSON.require();
     return new Recovery(loader, folder);
   }
 
   /** Returns a builder for a swarm drone that finds tests with its own loader. */
   public static DroneBuilder drone(TestLoader loader, Swarm swarm) {
+    MinimumVersion.JACKSON.require();
     return new DroneBuilder(loader, swarm);
   }
 
@@ -113,6 +116,7 @@ public final class Orca {
    */
   @Experimental
   public static List<DroneInfo> drones(Swarm swarm) throws IOException, InterruptedException {
+    MinimumVersion.JACKSON.require();
     return new DroneQuery(swarm, Clock.system()).ask();
   }
 
@@ -151,6 +155,7 @@ public final class Orca {
     Optional<InlineBundle> bundle = Optional.empty();
 
     Builder(TestLoader loader, String test) {
+      MinimumVersion.JACKSON.require();
       this.loader = loader;
       this.test = test;
     }

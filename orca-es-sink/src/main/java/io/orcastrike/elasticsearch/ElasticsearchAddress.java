@@ -1,6 +1,8 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.elasticsearch.internal.Credentials;
 import io.orcastrike.spi.PluginSettings;
 import java.net.URI;
@@ -32,6 +34,7 @@ public final class ElasticsearchAddress {
   private final String cloudId;
   private final @Nullable String authorization;
   private final Optional<Path> trusted;
+  private final SecretMask mask;
 
   private ElasticsearchAddress(
       List<URI> nodes, String cloudId, @Nullable String authorization, Optional<Path> trusted) {
@@ -39,6 +42,7 @@ public final class ElasticsearchAddress {
     this.cloudId = cloudId;
     this.authorization = authorization;
     this.trusted = trusted;
+    this.mask = SecretMask.of(SecretMask.credentialsIn(authorization));
   }
 
   /**
@@ -47,6 +51,7 @@ public final class ElasticsearchAddress {
    * @throws IllegalArgumentException if it is neither, or holds a password or a query
    */
   public static ElasticsearchAddress at(String address) {
+    MinimumVersion.ELASTICSEARCH.require();
     if (address.startsWith(CLOUD) && address.length() > CLOUD.length()) {
       return new ElasticsearchAddress(
           List.of(), address.substring(CLOUD.length()), null, Optional.empty());
@@ -130,6 +135,11 @@ public final class ElasticsearchAddress {
 
   @Nullable String authorization() {
     return authorization;
+  }
+
+  /** Returns the mask for text from the server, which may quote the credentials. */
+  SecretMask mask() {
+    return mask;
   }
 
   Optional<Path> trusted() {

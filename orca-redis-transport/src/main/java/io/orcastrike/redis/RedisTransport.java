@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ public final class RedisTransport implements Transport {
 
   private RedisTransport(RedisAddress address, RedisTimeouts timing, boolean lazy)
       throws IOException {
+    MinimumVersion.LETTUCE.require();
     Path trusted = address.trusted();
     if (trusted != null && !Files.isReadable(trusted)) {
       throw new IOException("cannot read trusted certificates: " + trusted);

@@ -1,6 +1,7 @@
 package io.orcastrike.junit;
 
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.RunReport;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -42,7 +43,9 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
   private static final Namespace NAMESPACE = Namespace.create(OrcaExtension.class);
 
   /** Called by JUnit. */
-  public OrcaExtension() {}
+  public OrcaExtension() {
+    MinimumVersion.JUNIT.require();
+  }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

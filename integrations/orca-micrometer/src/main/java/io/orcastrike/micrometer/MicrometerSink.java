@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -35,6 +36,7 @@ public final class MicrometerSink implements ResultSink {
   private Set<String> lastThresholds = Set.of();
 
   private MicrometerSink(MeterRegistry registry, Tags tags, boolean isRemovedAtEnd) {
+    MinimumVersion.MICROMETER.require();
     this.registry = registry;
     this.tags = tags;
     this.isRemovedAtEnd = isRemovedAtEnd;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -193,6 +194,7 @@ public final class OtlpSink implements ResultSink {
     private boolean delta;
 
     private Builder(URI url) {
+      MinimumVersion.OPENTELEMETRY.require();
       this.url = url;
     }
 

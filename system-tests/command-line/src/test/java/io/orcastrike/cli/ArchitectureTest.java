@@ -251,7 +251,8 @@ class ArchitectureTest {
         "org.jsoup");
     usesOnly(
         Module.ES_SINK.classes(),
-        "elasticsearch api.internal result spi core.internal.net core.internal.text",
+        "elasticsearch api.internal result spi core.internal.net core.internal.text"
+            + " core.internal.bundle.SecretMask core.internal.loader.MinimumVersion",
         "javax.net.ssl",
         "org.slf4j",
         "com.fasterxml.jackson",
@@ -260,7 +261,7 @@ class ArchitectureTest {
         "org.apache.http");
     usesOnly(
         Module.REDIS_TRANSPORT.classes(),
-        "redis api.internal spi core.internal.net",
+        "redis api.internal spi core.internal.net core.internal.loader.MinimumVersion",
         "javax.naming",
         "javax.net.ssl",
         "org.slf4j",
@@ -284,7 +285,8 @@ class ArchitectureTest {
         "io.netty");
     usesOnly(
         Module.OTLP.classes(),
-        "otlp api.internal result spi core.internal.export core.internal.net",
+        "otlp api.internal result spi core.internal.export core.internal.net"
+            + " core.internal.loader.MinimumVersion",
         "javax.net.ssl",
         "io.opentelemetry");
     usesOnly(in("grpc"), "grpc api", "io.grpc");
@@ -292,7 +294,7 @@ class ArchitectureTest {
         in("grpc.json"), "grpc api http.JsonText http.JsonCodec", "io.grpc", "com.google.protobuf");
     usesOnly(
         Module.MICROMETER.classes(),
-        "micrometer result spi core.internal.export",
+        "micrometer result spi core.internal.export core.internal.loader.MinimumVersion",
         "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
@@ -304,10 +306,11 @@ class ArchitectureTest {
   @Test
   void librariesAreUsedInFewClasses() {
     // The results among them have annotations only, for the mappers of applications.
+    // So has Message, since Jackson 2.15 ignores mix-ins for the components of a record.
     onlyUserOf(
         "com.fasterxml..",
         Module.CORE.classes(),
-        "Codec|JsonRows|Distribution|StatsData|CustomValuesData");
+        "Codec|Message|JsonRows|Distribution|StatsData|CustomValuesData");
     onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(
