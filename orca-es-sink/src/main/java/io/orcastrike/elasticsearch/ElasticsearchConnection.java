@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadFactory;
 import javax.net.ssl.SSLContext;
 import org.apache.http.Header;
 import org.apache.http.HttpHost;
+import org.apache.http.HttpResponseInterceptor;
 import org.apache.http.impl.nio.client.HttpAsyncClientBuilder;
 import org.apache.http.impl.nio.reactor.IOReactorConfig;
 import org.apache.http.message.BasicHeader;
@@ -55,8 +56,19 @@ final class ElasticsearchConnection implements AutoCloseable {
                         .setConnectTimeout(CONNECT_MILLIS)
                         .setSocketTimeout(ANSWER_MILLIS)
                         .setConnectionRequestTimeout(ANSWER_MILLIS))
-            .setHttpClientConfigCallback(http -> small(http, tls))
+            .setHttpClientConfigCallback(
+                http -> small(http, tls).addInterceptorLast(maskWarnings(server)))
             .build());
+  }
+
+  /** The client logs the Warning headers of each response. */
+  private static HttpResponseInterceptor maskWarnings(ElasticsearchAddress server) {
+    return (response, context) -> {
+      for (Header warning : response.getHeaders("Warning")) {
+        response.removeHeader(warning);
+        response.addHeader("Warning", server.mask().apply(warning.getValue()));
+      }
+    };
   }
 
   private static RestClientBuilder builder(ElasticsearchAddress server) throws IOException {

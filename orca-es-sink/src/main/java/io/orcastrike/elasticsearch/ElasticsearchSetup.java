@@ -81,8 +81,8 @@ public final class ElasticsearchSetup {
           }
         }
       }
-    } catch (IOException | ElasticsearchException e) {
-      throw new IOException(ErrorExplainer.of(server, e), e);
+    } catch (IOException | RuntimeException e) {
+      throw ErrorExplainer.exception(server, e);
     }
   }
 

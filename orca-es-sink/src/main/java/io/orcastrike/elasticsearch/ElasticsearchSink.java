@@ -1,6 +1,5 @@
 package io.orcastrike.elasticsearch;
 
-import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Progress;
@@ -60,8 +59,8 @@ public final class ElasticsearchSink implements IntervalSink {
   public void check() throws IOException {
     try (ElasticsearchConnection asking = ElasticsearchConnection.to(settings.server)) {
       TemplateCheck.check(asking, settings.templates);
-    } catch (IOException | ElasticsearchException e) {
-      throw new IOException(ErrorExplainer.of(settings.server, e), e);
+    } catch (IOException | RuntimeException e) {
+      throw ErrorExplainer.exception(settings.server, e);
     }
   }
 

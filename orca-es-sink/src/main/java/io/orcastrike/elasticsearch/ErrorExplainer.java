@@ -2,7 +2,8 @@ package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch._types.ErrorCause;
 import io.orcastrike.core.internal.net.ConnectionError;
-import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.core.internal.text.ForeignText;
+import java.io.IOException;
 import org.apache.http.ConnectionClosedException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,11 @@ final class ErrorExplainer {
 
   private ErrorExplainer() {}
 
+  /** Returns an exception that explains why a request failed, and quotes no credentials. */
+  static IOException exception(ElasticsearchAddress server, Exception thrown) {
+    return new IOException(of(server, thrown), server.mask().exception(thrown));
+  }
+
   /** Explains why a request failed. */
   static String of(ElasticsearchAddress server, Exception thrown) {
     if (thrown instanceof MissingTemplatesException) {
@@ -24,40 +30,40 @@ final class ErrorExplainer {
     if (answer.cause() != null) {
       return of(server, answer.status(), answer.cause());
     }
-    String text = ofNetwork(thrown);
+    String text = ofNetwork(server, thrown);
     if (text.isEmpty() && answer.status() > 0) {
-      text = ofHttpStatus(answer.status(), String.valueOf(thrown.getMessage()));
+      text = ofHttpStatus(server, answer.status(), String.valueOf(thrown.getMessage()));
     }
     return text.isEmpty()
-        ? "%s: %s".formatted(server, clip(thrown.toString()))
+        ? "%s: %s".formatted(server, quoted(server, thrown.toString()))
         : "%s %s".formatted(server, text);
   }
 
-  private static String ofNetwork(Exception thrown) {
+  private static String ofNetwork(ElasticsearchAddress server, Exception thrown) {
     for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectionClosedException) {
-        return closed(String.valueOf(cause.getMessage()));
+        return closed(server, String.valueOf(cause.getMessage()));
       }
     }
-    return ConnectionError.of(thrown).map(ErrorExplainer::ofConnection).orElse("");
+    return ConnectionError.of(thrown).map(error -> ofConnection(server, error)).orElse("");
   }
 
-  private static String ofConnection(ConnectionError error) {
-    String unreachable = "cannot be reached (%s): ".formatted(clip(error.text()));
+  private static String ofConnection(ElasticsearchAddress server, ConnectionError error) {
+    String unreachable = "cannot be reached (%s): ".formatted(quoted(server, error.text()));
     return switch (error.kind()) {
       case UNKNOWN_HOST -> unreachable + "check the address";
       case TLS -> unreachable + "specify the CA certificate file, or check that it uses TLS";
       case CANNOT_CONNECT, CONNECT_TIMEOUT -> unreachable + WILL_RETRY;
       case READ_TIMEOUT -> "timed out: " + WILL_RETRY;
-      case BROKEN -> closed(error.text());
+      case BROKEN -> closed(server, error.text());
     };
   }
 
-  private static String closed(String reason) {
-    return "closed the connection (%s): %s".formatted(clip(reason), WILL_RETRY);
+  private static String closed(ElasticsearchAddress server, String reason) {
+    return "closed the connection (%s): %s".formatted(quoted(server, reason), WILL_RETRY);
   }
 
-  private static String ofHttpStatus(int status, String message) {
+  private static String ofHttpStatus(ElasticsearchAddress server, int status, String message) {
     return switch (status) {
       case 401 -> "rejected the credentials (401): check the user and password, or the API key";
       case 403 ->
@@ -68,14 +74,14 @@ final class ErrorExplainer {
           "is unavailable behind its proxy (%s): %s".formatted(status, WILL_RETRY);
       default ->
           "does not appear to be Elasticsearch (%s, %s): check the address"
-              .formatted(status, clip(message));
+              .formatted(status, quoted(server, message));
     };
   }
 
   /** Says why a request, or one document, was refused. */
   static String of(ElasticsearchAddress server, int status, @Nullable ErrorCause cause) {
     boolean isBlock = cause != null && String.valueOf(cause.type()).contains("cluster_block");
-    String reason = cause == null ? "" : clip(reason(cause));
+    String reason = cause == null ? "" : quoted(server, reason(cause));
     String what =
         switch (status) {
           case 401 -> "rejected the credentials (401): check the user and password, or the API key";
@@ -110,7 +116,7 @@ final class ErrorExplainer {
     return text;
   }
 
-  private static String clip(String text) {
-    return TextClipper.clip(text.replaceAll("\\s+", " "), MAX_LENGTH);
+  private static String quoted(ElasticsearchAddress server, String text) {
+    return ForeignText.line(server.mask().apply(text), MAX_LENGTH);
   }
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Who asks is told to the server, and to nobody else. */
@@ -131,6 +132,23 @@ class CredentialsTest {
     for (String secret : List.of(KEY, PASSWORD, PAIR, "horse", "ApiKey ", "Basic ")) {
       assertThat(texts).noneMatch(text -> text.contains(secret));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 400, 403, 503})
+  void masksCredentialsThatTheServerQuotes(int status) throws Exception {
+    try (FaultyElasticsearch server = FaultyElasticsearch.start()) {
+      ElasticsearchAddress asked = ElasticsearchAddress.at(server.url()).user("orca", PASSWORD);
+      server.everywhere(Fault.error(status, "echo", PAIR + " is " + PASSWORD));
+      server.warn("warned of " + PAIR);
+      capture(() -> ElasticsearchSink.to(asked).build().check());
+      capture(() -> ElasticsearchSetup.of(asked).install());
+      sink = settings(asked).pause(backoff -> healed(server)).build();
+      Deliveries.deliver(sink, REPORT);
+    }
+    logged.list.forEach(event -> texts.add(event.getFormattedMessage()));
+
+    assertThat(String.join("\n", texts)).contains("warned of ***").doesNotContain(PAIR, "horse");
   }
 
   private void healed(FaultyElasticsearch server) {

@@ -49,6 +49,7 @@ public final class FaultyElasticsearch implements AutoCloseable {
   private Fault everywhere;
   private Fault.OfItem ofItem;
   private Fault ofSearch;
+  private String warning;
   private final CountDownLatch held = new CountDownLatch(1);
   private boolean holds;
   private boolean hidesShards;
@@ -89,6 +90,11 @@ public final class FaultyElasticsearch implements AutoCloseable {
   /** Answers the next bulk requests in these ways, one each. */
   public void next(Fault... faults) {
     bulks.addAll(Arrays.asList(faults));
+  }
+
+  /** Adds a Warning header to every response. */
+  public synchronized void warn(String text) {
+    warning = text;
   }
 
   public synchronized void ofItem(Fault.OfItem fault) {
@@ -174,9 +180,15 @@ public final class FaultyElasticsearch implements AutoCloseable {
       }
       synchronized (this) {
         authorizations.add("" + exchange.getRequestHeaders().getFirst("Authorization"));
+        if (warning != null) {
+          exchange.getResponseHeaders().add("Warning", warning);
+        }
         Fault fault = everywhere == null && isBulk ? bulks.poll() : everywhere;
         if (fault == null && isBulk && body.length > maxBytes) {
           fault = Fault.html(413);
+        }
+        if (isBulk && !"require_data_stream=true".equals(exchange.getRequestURI().getQuery())) {
+          fault = Fault.error(400, "unsafe", "this request could create a plain index");
         }
         if (fault == null && path.endsWith("_search")) {
           searches++;

@@ -7,13 +7,16 @@ import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.common.export.HttpSender;
 import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.common.export.MessageWriter;
+import io.orcastrike.core.internal.net.ConnectionError;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Wraps an exporter's sender to record the status of the response, which the exporter itself
- * reports only in an internal exception. Senders are public since OpenTelemetry 1.59. With an older
- * version, such as that of Spring Boot 3.5, nothing is recorded.
+ * reports only in an internal exception. It keeps the collector's text, which may quote a
+ * credential, from the exporter's log. Senders are public since OpenTelemetry 1.59. With an older
+ * version, such as that of Spring Boot 3.5, it does neither.
  *
  * <p>Safe for use by many threads.
  */
@@ -43,7 +46,7 @@ final class StatusRecorder {
     }
   }
 
-  /** Holds all uses of the newer types, so that they are loaded only if they exist. */
+  /** Holds the uses of the newer types, so that they are loaded only if they exist. */
   private final class RecordingLoader implements ComponentLoader {
     private final ComponentLoader components =
         ComponentLoader.forClassLoader(StatusRecorder.class.getClassLoader());
@@ -67,8 +70,17 @@ final class StatusRecorder {
         @Override
         public void send(
             MessageWriter body, Consumer<HttpResponse> onResponse, Consumer<Throwable> onError) {
-          Consumer<HttpResponse> recorder = response -> status = response.getStatusCode();
-          sender.send(body, recorder.andThen(onResponse), onError);
+          sender.send(
+              body,
+              response -> {
+                status = response.getStatusCode();
+                onResponse.accept(new BareResponse(status));
+              },
+              error ->
+                  onError.accept(
+                      error instanceof IOException && ConnectionError.of(error).isEmpty()
+                          ? new IOException("invalid HTTP response")
+                          : error));
         }
 
         @Override
@@ -76,6 +88,18 @@ final class StatusRecorder {
           return sender.shutdown();
         }
       };
+    }
+  }
+
+  private record BareResponse(int getStatusCode) implements HttpResponse {
+    @Override
+    public String getStatusMessage() {
+      return "";
+    }
+
+    @Override
+    public byte[] getResponseBody() {
+      return new byte[0];
     }
   }
 }

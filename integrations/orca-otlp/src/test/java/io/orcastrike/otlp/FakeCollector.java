@@ -1,5 +1,6 @@
 package io.orcastrike.otlp;
 
+import com.google.protobuf.CodedOutputStream;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -59,6 +60,13 @@ final class FakeCollector implements AutoCloseable {
     if (status == STALLED) {
       exchange.sendResponseHeaders(200, 100);
       exchange.getResponseBody().flush();
+    } else if (status == 401) {
+      exchange.sendResponseHeaders(status, 0);
+      // A google.rpc.Status, whose field 2 is the message.
+      CodedOutputStream refusal = CodedOutputStream.newInstance(exchange.getResponseBody());
+      refusal.writeString(2, "invalid key " + headers.getFirst("key"));
+      refusal.flush();
+      exchange.close();
     } else if (status != SILENT) {
       exchange.sendResponseHeaders(status, -1);
       exchange.close();

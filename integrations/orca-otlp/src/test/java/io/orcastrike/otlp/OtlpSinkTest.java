@@ -1,5 +1,6 @@
 package io.orcastrike.otlp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -24,6 +25,7 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +35,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -248,6 +252,24 @@ class OtlpSinkTest extends ResultSinkContract {
         .hasMessage(
             "cannot export metrics to %s/v1/metrics: HTTP 401; check OTEL_EXPORTER_OTLP_HEADERS",
             collector.url());
+  }
+
+  @Test
+  void keepsAQuotedKeyFromTheExportersLog() {
+    collector.statuses.add(401);
+    OtlpSink sink = OtlpSink.to(collector.url()).header("key", "hunter2").build();
+    ByteArrayOutputStream logged = new ByteArrayOutputStream();
+    StreamHandler handler = new StreamHandler(logged, new SimpleFormatter());
+    Logger log = Logger.getLogger("io.opentelemetry");
+    log.addHandler(handler);
+    try {
+      assertThatThrownBy(() -> sink.ended(REPORT)).hasMessageContaining("HTTP 401");
+    } finally {
+      log.removeHandler(handler);
+      handler.close();
+    }
+
+    assertThat(logged.toString(UTF_8)).contains("401").doesNotContain("hunter2");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch.internal.kibana;
 
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.elasticsearch.internal.Credentials;
 import io.orcastrike.elasticsearch.internal.TrustedCertificates;
 import io.orcastrike.spi.PluginSettings;
@@ -148,6 +149,14 @@ public final class KibanaInstaller {
               .send(request, address.kibana(), timeout)
               .objects((int) DashboardFiles.kibana().lines().count());
       return new Installed(objects, address.dashboard(DashboardFiles.OVERVIEW));
+    } catch (IOException e) {
+      SecretMask mask =
+          SecretMask.of(
+              SecretMask.credentialsIn(request.headers().firstValue("Authorization").orElse(null)));
+      Throwable masked = mask.exception(e);
+      throw masked instanceof IOException unchanged
+          ? unchanged
+          : new IOException(mask.apply(String.valueOf(e.getMessage())), masked.getCause());
     }
   }
 

@@ -136,4 +136,14 @@ class KibanaRefusalTest {
       assertThat(other.requests()).isEmpty();
     }
   }
+
+  @Test
+  void masksAPasswordThatKibanaQuotes() throws Exception {
+    try (FakeKibana kibana = FakeKibana.answering(401, JSON.formatted(401, "wrong: hunter2"))) {
+      assertThatIOException()
+          .isThrownBy(KibanaInstaller.at(kibana.address()).as("ann", () -> "hunter2")::install)
+          .withMessageContaining("wrong: ***")
+          .withNoCause();
+    }
+  }
 }
