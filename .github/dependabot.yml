@@ -35,7 +35,7 @@ updates:
       # An extension that is built with JUnit 5 runs on 5 and 6.
       - dependency-name: "org.junit*"
         update-types: ["version-update:semver-major"]
-      # Spring Boot 3 and 4 are both tested.
+      # Spring Boot 3 and 4 are both tested. Reject updates to the boot-3 modules, which test the oldest supported versions.
       - dependency-name: "org.springframework.boot:*"
         update-types: ["version-update:semver-major"]
       # Tests name old versions on purpose. Orca's own comes from jackson-bom.

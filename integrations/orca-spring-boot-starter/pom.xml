@@ -18,7 +18,7 @@
 
   <properties>
     <module.name>io.orcastrike.spring</module.name>
-    <!-- The oldest that is supported. boot-3 and boot-4 repeat the tests with Spring Boot's own versions. -->
+    <!-- boot-3 and boot-4 repeat the tests with the oldest and the newest Spring Boot, and its libraries. -->
     <spring-boot.version>3.5.16</spring-boot.version>
   </properties>
 

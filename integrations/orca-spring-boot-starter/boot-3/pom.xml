@@ -17,8 +17,22 @@
   <name>Orca Starter under Spring Boot 3</name>
 
   <properties>
-    <spring-boot.version>3.5.16</spring-boot.version>
+    <!-- The oldest that is supported: do not update. -->
+    <spring-boot.version>3.2.0</spring-boot.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- The oldest that orca-otlp supports, which is newer than Spring Boot's. -->
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>1.49.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -77,5 +91,48 @@
       <version>2.0.5</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-es-sink</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-es-sink</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-micrometer</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/../src/test/java</root>
+                <root>${project.basedir}/../src/boot-test/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

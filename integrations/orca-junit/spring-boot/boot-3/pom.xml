@@ -15,6 +15,7 @@
   <name>Orca under Spring Boot 3</name>
 
   <properties>
-    <spring-boot.version>3.5.16</spring-boot.version>
+    <!-- The oldest that is supported: do not update. -->
+    <spring-boot.version>3.2.0</spring-boot.version>
   </properties>
 </project>

@@ -1,6 +1,7 @@
 package io.orcastrike.spring;
 
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;
 import io.orcastrike.maven.MavenLoader;
@@ -10,9 +11,11 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -33,7 +36,9 @@ import org.springframework.core.Ordered;
 @AutoConfiguration
 @EnableConfigurationProperties(OrcaProperties.class)
 public final class OrcaAutoConfiguration {
-  OrcaAutoConfiguration() {}
+  OrcaAutoConfiguration() {
+    MinimumVersion.JACKSON.require();
+  }
 
   /** A fallback, so that an application's own loader can delegate to it. */
   @Bean
@@ -83,7 +88,14 @@ public final class OrcaAutoConfiguration {
 
   @Bean
   OrcaRuns orcaRuns(
-      TestLoader loader, Optional<Swarm> swarm, SinkBeans sinks, OrcaProperties properties) {
+      ObjectProvider<TestLoader> loaders,
+      Optional<Swarm> swarm,
+      SinkBeans sinks,
+      OrcaProperties properties) {
+    // Spring Boot 3.2 and 3.3 ignore @Fallback.
+    List<TestLoader> own = loaders.stream().filter(each -> !(each instanceof MavenLoader)).toList();
+    TestLoader loader =
+        loaders.getIfUnique(() -> own.size() == 1 ? own.getFirst() : loaders.getObject());
     return new OrcaRuns(loader, swarm, sinks, properties);
   }
 
