@@ -22,7 +22,8 @@ public interface Probe {
 
   /**
    * Returns the passwords and tokens that the probe sends; none by default. A server may quote
-   * them, so they are masked in all that this probe records or throws, except for its sources.
+   * them, so they are masked in what this probe records or throws. One of up to ten lowercase
+   * letters is masked only in warnings and errors, since it may well be a part of a name.
    */
   default List<String> secrets() {
     return List.of();

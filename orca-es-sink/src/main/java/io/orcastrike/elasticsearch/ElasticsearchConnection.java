@@ -50,12 +50,11 @@ final class ElasticsearchConnection implements AutoCloseable {
     return new ElasticsearchConnection(
         builder
             .setCompressionEnabled(true)
-            .setRequestConfigCallback(
-                config ->
-                    config
-                        .setConnectTimeout(CONNECT_MILLIS)
-                        .setSocketTimeout(ANSWER_MILLIS)
-                        .setConnectionRequestTimeout(ANSWER_MILLIS))
+            .setRequestConfigCallback(config ->
+                config
+                    .setConnectTimeout(CONNECT_MILLIS)
+                    .setSocketTimeout(ANSWER_MILLIS)
+                    .setConnectionRequestTimeout(ANSWER_MILLIS))
             .setHttpClientConfigCallback(
                 http -> small(http, tls).addInterceptorLast(maskWarnings(server)))
             .build());

@@ -117,6 +117,6 @@ final class ErrorExplainer {
   }
 
   private static String quoted(ElasticsearchAddress server, String text) {
-    return ForeignText.line(server.mask().apply(text), MAX_LENGTH);
+    return ForeignText.line(text, server.mask(), MAX_LENGTH);
   }
 }

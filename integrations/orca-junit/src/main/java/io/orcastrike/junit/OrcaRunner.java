@@ -6,12 +6,9 @@ import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.file.CollapsedStacks;
-import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -100,8 +97,7 @@ public final class OrcaRunner {
     if (settings.smoke()) {
       asked.scale(settings.scale()).maxDuration(settings.duration());
     }
-    asked.sink(new ResultJson(folder)).sink(new SummaryMarkdown(folder));
-    asked.sink(new HtmlReportSink(folder)).sink(new CollapsedStacks(folder));
+    asked.sink(ResultFiles.in(folder));
     long before = lastModified(folder);
     RunReport report;
     String link;

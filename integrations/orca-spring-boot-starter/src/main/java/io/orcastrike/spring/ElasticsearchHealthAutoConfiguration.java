@@ -39,6 +39,7 @@ final class ElasticsearchHealthAutoConfiguration {
   static BeanDefinitionRegistryPostProcessor orcaElasticsearchHealth(Environment environment) {
     return beans -> {
       if (beans.containsBeanDefinition(CHECK)
+          && !environment.containsProperty("management.health.elasticsearch.enabled")
           && !Binder.get(environment).bind("spring.elasticsearch.uris", String[].class).isBound()) {
         beans.removeBeanDefinition(CHECK);
       }

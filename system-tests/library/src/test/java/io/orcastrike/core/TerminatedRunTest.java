@@ -66,11 +66,10 @@ class TerminatedRunTest {
   void waitsForNothingThatPrecedesTheLoad() throws Exception {
     Script script = new Script();
     Probe probe =
-        probe(
-            () -> {
-              hang();
-              return () -> {};
-            });
+        probe(() -> {
+          hang();
+          return () -> {};
+        });
 
     RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")));
 

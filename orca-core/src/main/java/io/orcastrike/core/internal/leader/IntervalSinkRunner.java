@@ -31,11 +31,10 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     this.sink = sink;
     this.folder = folder;
     this.check =
-        new FutureTask<>(
-            () -> {
-              sink.check();
-              return Optional.empty();
-            });
+        new FutureTask<>(() -> {
+          sink.check();
+          return Optional.empty();
+        });
     this.calls = new SinkRunner(sink, this);
   }
 

@@ -22,8 +22,11 @@ final class ApiCheck {
         throw TestNotFoundException.of(
             "the test was built for an incompatible version of Orca",
             test,
-            "it uses %s.%s, which is missing or different in this version"
-                .formatted(member.owner(), member.name()),
+            "it uses %s, which is missing or different in this version"
+                .formatted(
+                    member.name().equals("<init>")
+                        ? "a constructor of " + member.owner()
+                        : member.owner() + "." + member.name()),
             "rebuild it for "
                 + OrcaVersion.ofHost().map("Orca "::concat).orElse("this version of Orca"));
       }
@@ -52,10 +55,8 @@ final class ApiCheck {
           Stream.of(type.getMethods(), type.getDeclaredMethods(), Object.class.getMethods())
               .flatMap(Stream::of)
               .filter(each -> each.getName().equals(member.name()))
-              .map(
-                  each ->
-                      methodType(each.getReturnType(), each.getParameterTypes())
-                          .descriptorString());
+              .map(each ->
+                  methodType(each.getReturnType(), each.getParameterTypes()).descriptorString());
     } else {
       descriptors =
           Stream.of(type.getFields())

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 final class ProbeBuffer {
+  /** Masking a password such as "test" in "latest_orders" would garble the name, and reveal it. */
+  private static final Pattern WORD = Pattern.compile("[a-z]{1,10}");
+
   /** The limit for each probe. Metrics that thresholds need are accepted up to twice this limit. */
   private static final int MAX_METRICS = 100;
 
@@ -135,7 +139,7 @@ final class ProbeBuffer {
 
   /** Returns a recorder with limits of its own. */
   synchronized Probe.Recorder recorder(String probe, String type, List<String> secrets) {
-    probes.add(new OfProbe(probe, type, SecretMask.of(secrets)));
+    probes.add(new OfProbe(probe, type, secrets));
     return probes.getLast();
   }
 
@@ -143,14 +147,17 @@ final class ProbeBuffer {
     private final String probe;
     private final String type;
     private final SecretMask credentials;
+    private final SecretMask credentialsInNames;
     private final Set<List<String>> counters = new HashSet<>();
     private boolean hasData;
     private int metrics;
     private int warned;
     private boolean sawInfinity;
 
-    OfProbe(String probe, String type, SecretMask credentials) {
-      this.credentials = credentials;
+    OfProbe(String probe, String type, List<String> secrets) {
+      this.credentials = SecretMask.of(secrets);
+      this.credentialsInNames =
+          SecretMask.of(secrets.stream().filter(WORD.asMatchPredicate().negate()).toList());
       this.probe = probe;
       this.type = type;
     }
@@ -364,17 +371,14 @@ final class ProbeBuffer {
       return next;
     }
 
-    /**
-     * Masks text from the target. The probe's name and sources are the user's own words, so a
-     * password such as "postgres" is not looked for in them.
-     */
+    /** Masks a name from the target, such as that of a metric, a method or a table. */
     private String masked(String text) {
-      return credentials.apply(mask.apply(text));
+      return credentialsInNames.apply(mask.apply(text));
     }
 
     /** Masks before it clips, since a part of a secret would not be recognized. */
     private String harmless(String name) {
-      String masked = required.contains(name) ? mask.apply(name) : masked(name);
+      String masked = masked(name);
       if (masked.length() <= MAX_TEXT || required.contains(masked)) {
         return masked;
       }
@@ -394,9 +398,8 @@ final class ProbeBuffer {
 
     @Override
     public void warn(String text) {
-      // Searching megabytes would take seconds, and the masks also find a clipped secret.
-      String beginning = TextClipper.clip(text, 10 * MAX_WARNING);
-      String line = ForeignText.line(mask.apply(probe) + ": " + masked(beginning), MAX_WARNING);
+      String line =
+          mask.apply(probe) + ": " + ForeignText.line(text, mask.andThen(credentials), MAX_WARNING);
       synchronized (ProbeBuffer.this) {
         if (warned < MAX_WARNINGS && warnings.add(line)) {
           warned++;

@@ -1,8 +1,9 @@
 package io.orcastrike.core.internal.text;
 
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Makes text that may come from a server safe to print. Mask secrets first. */
+/** Makes text that may come from a server safe to print. */
 public final class ForeignText {
   private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}\\p{Zl}\\p{Zp}]+");
   private static final Pattern COMMAND =
@@ -19,9 +20,12 @@ public final class ForeignText {
   }
 
   /**
-   * Returns the start of a text as one {@linkplain #inert inert} line without control characters.
+   * Returns the start of a text as one {@linkplain #inert inert} line without secrets or control
+   * characters.
    */
-  public static String line(String text, int maxLength) {
-    return TextClipper.text(inert(BLANKS.matcher(text).replaceAll(" ").strip()), maxLength);
+  public static String line(String text, Function<String, String> mask, int maxLength) {
+    // Searching megabytes would take seconds, and the masks also find a clipped secret.
+    String masked = mask.apply(TextClipper.clip(text, 10 * maxLength));
+    return TextClipper.text(inert(BLANKS.matcher(masked).replaceAll(" ").strip()), maxLength);
   }
 }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class ProbeBufferTest {
   private final ProbeBuffer buffer =
       new ProbeBuffer(Clock.system(), Set.of("shop_orders"), 0, text -> text);
-  private final Probe.Recorder recorder = buffer.recorder("shop:80", "Probe", List.of("shop"));
+  private final Probe.Recorder recorder =
+      buffer.recorder("shop:80", "Probe", List.of("shop", "s3cret"));
 
   @Test
   void masksAPasswordOnlyInTheTextOfItsProbe() {
@@ -24,14 +25,14 @@ class ProbeBufferTest {
   }
 
   @Test
-  void masksNamesUnlessAThresholdHasThem() {
+  void masksAPasswordInNamesUnlessItIsAnOrdinaryWord() {
     buffer.begin(Instant.EPOCH, Instant.EPOCH);
-    for (String name : List.of("logins{password=shop}", "shop_orders")) {
+    for (String name : List.of("logins{password=s3cret}", "shop_orders{status=ok}")) {
       recorder.count("shop:80", name, Instant.EPOCH, Instant.ofEpochSecond(1), 1);
     }
 
     assertThat(buffer.take().orElseThrow().increases())
         .extracting(ProbeBatch.Increase::name)
-        .containsExactly("logins{password=***}", "shop_orders");
+        .containsExactly("logins{password=***}", "shop_orders{status=ok}");
   }
 }

@@ -17,6 +17,7 @@ class ForeignTextTest {
 
   @Test
   void makesOneLineWithoutControlCharacters() {
-    assertThat(ForeignText.line("\033\n::a\r\nb\u009bcdef", 10)).isEqualTo(": :a b cd…");
+    assertThat(ForeignText.line("\033\n::a\r\nb\u009bcdef", text -> text, 10))
+        .isEqualTo(": :a b cd…");
   }
 }

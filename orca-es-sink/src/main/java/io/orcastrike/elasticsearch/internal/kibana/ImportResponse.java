@@ -149,7 +149,8 @@ record ImportResponse(URI where, int status, String location, String body) {
 
   /** Returns the start of a text from the network, in one line and without control characters. */
   static String quoted(String text) {
-    return ForeignText.line(text, MAX_QUOTED);
+    return ForeignText.line(
+        text, same -> same, MAX_QUOTED); // the installer masks the whole message
   }
 
   /** Why one object was not imported, as Kibana says it and in plain words. */

@@ -104,7 +104,9 @@ public final class MetricsEndpoint {
   /** Returns the credentials, and each {@code name=value} of the query, which may be one. */
   public List<String> secrets() {
     Stream<String> query =
-        Stream.ofNullable(url.getRawQuery()).flatMap(all -> Stream.of(all.split("&")));
+        Stream.ofNullable(url.getRawQuery())
+            .flatMap(all -> Stream.of(all.split("&")))
+            .filter(each -> each.contains("="));
     return Stream.concat(SecretMask.credentialsIn(authorization).stream(), query).toList();
   }
 
