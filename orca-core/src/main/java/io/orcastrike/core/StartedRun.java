@@ -48,14 +48,15 @@ final class StartedRun implements Run {
     this.id = id;
     this.leader = Optional.of(leading);
     this.result =
-        new FutureTask<>(() -> {
-          try {
-            return lead.call();
-          } finally {
-            lastProgress = leading.progress();
-            leader = Optional.empty();
-          }
-        });
+        new FutureTask<>(
+            () -> {
+              try {
+                return lead.call();
+              } finally {
+                lastProgress = leading.progress();
+                leader = Optional.empty();
+              }
+            });
   }
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {

@@ -30,9 +30,10 @@ class LocalRunFailuresTest {
     Queue<Map<String, String>> values = new ConcurrentLinkedQueue<>();
     Script script =
         new Script()
-            .setUp(parameters -> {
-              throw new IllegalStateException("no target");
-            })
+            .setUp(
+                parameters -> {
+                  throw new IllegalStateException("no target");
+                })
             .tearDown(values::add);
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
@@ -51,11 +52,12 @@ class LocalRunFailuresTest {
     CountDownLatch preparing = new CountDownLatch(3);
     Script script =
         new Script()
-            .prepare(context -> {
-              preparing.countDown();
-              preparing.await(); // the first refusal ends the run
-              throw new NoClassDefFoundError("com/example/Client");
-            });
+            .prepare(
+                context -> {
+                  preparing.countDown();
+                  preparing.await(); // the first refusal ends the run
+                  throw new NoClassDefFoundError("com/example/Client");
+                });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString())
@@ -71,11 +73,12 @@ class LocalRunFailuresTest {
   void failsWhenOneDroneCannotPrepare() throws Exception {
     Script script =
         new Script()
-            .prepare(context -> {
-              if (context.drone().equals("drone-2")) {
-                throw new IllegalStateException("no disk");
-              }
-            });
+            .prepare(
+                context -> {
+                  if (context.drone().equals("drone-2")) {
+                    throw new IllegalStateException("no disk");
+                  }
+                });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString())
@@ -88,9 +91,10 @@ class LocalRunFailuresTest {
   void reportsReasonOfAnyLength() throws Exception {
     Script script =
         new Script()
-            .prepare(context -> {
-              throw new IllegalStateException("no target" + ", nowhere".repeat(100_000));
-            });
+            .prepare(
+                context -> {
+                  throw new IllegalStateException("no target" + ", nowhere".repeat(100_000));
+                });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString())
@@ -103,12 +107,13 @@ class LocalRunFailuresTest {
     Queue<Integer> first = new ConcurrentLinkedQueue<>(java.util.List.of(1));
     Script script =
         new Script()
-            .plan(parameters -> {
-              if (first.poll() == null) {
-                throw new IllegalStateException("secret \"x\" is not set");
-              }
-              return Script.plan(iterations(1), it -> {});
-            });
+            .plan(
+                parameters -> {
+                  if (first.poll() == null) {
+                    throw new IllegalStateException("secret \"x\" is not set");
+                  }
+                  return Script.plan(iterations(1), it -> {});
+                });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst().toString()).contains("secret \"x\" is not set");
@@ -118,21 +123,24 @@ class LocalRunFailuresTest {
   void reportsCleanupFailuresAsWarnings() throws Exception {
     Script script =
         new Script()
-            .cleanup(drone -> {
-              throw new IllegalStateException("still open on " + drone);
-            })
-            .tearDown(values -> {
-              throw new AssertionError("target is gone");
-            });
+            .cleanup(
+                drone -> {
+                  throw new IllegalStateException("still open on " + drone);
+                })
+            .tearDown(
+                values -> {
+                  throw new AssertionError("target is gone");
+                });
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.warnings())
         .map(Notice::toString)
         .hasSize(3)
         .anySatisfy(text -> assertThat(text).startsWith("tearDown failed: AssertionError: target"))
-        .anySatisfy(text ->
-            assertThat(text)
-                .startsWith("drone-1: cleanup failed: IllegalStateException: still open on"))
+        .anySatisfy(
+            text ->
+                assertThat(text)
+                    .startsWith("drone-1: cleanup failed: IllegalStateException: still open on"))
         .anySatisfy(text -> assertThat(text).startsWith("drone-2: cleanup failed"));
     assertThat(report.drones()).allMatch(drone -> drone.warnings().size() == 1);
   }
@@ -142,10 +150,11 @@ class LocalRunFailuresTest {
     for (boolean asName : new boolean[] {false, true}) {
       Script script =
           new Script()
-              .setUp(parameters -> {
-                String secret = parameters.secret("token").reveal();
-                return asName ? Map.of(secret, "x") : Map.of("auth", "Bearer " + secret);
-              });
+              .setUp(
+                  parameters -> {
+                    String secret = parameters.secret("token").reveal();
+                    return asName ? Map.of(secret, "x") : Map.of("auth", "Bearer " + secret);
+                  });
       RunReport report =
           script.run().secrets(name -> Optional.of("sesame")).drones(2).start().await();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
@@ -187,10 +196,11 @@ class LocalRunFailuresTest {
     CountDownLatch preparing = new CountDownLatch(2);
     Script script =
         new Script()
-            .prepare(context -> {
-              preparing.countDown();
-              new CountDownLatch(1).await();
-            });
+            .prepare(
+                context -> {
+                  preparing.countDown();
+                  new CountDownLatch(1).await();
+                });
     Run run = script.run().drones(2).start();
     preparing.await();
     run.abort(Verdict.INTERRUPTED, "Ctrl-C");
@@ -207,19 +217,20 @@ class LocalRunFailuresTest {
     CountDownLatch cleaned = new CountDownLatch(1);
     Script script =
         new Script()
-            .prepare(context -> {
-              preparing.countDown();
-              boolean waiting = true;
-              while (waiting) {
-                try {
-                  stubborn.await();
-                  waiting = false;
-                } catch (InterruptedException e) {
-                  // it does not listen; but the engine has said what it wants
-                  stubborn.countDown();
-                }
-              }
-            })
+            .prepare(
+                context -> {
+                  preparing.countDown();
+                  boolean waiting = true;
+                  while (waiting) {
+                    try {
+                      stubborn.await();
+                      waiting = false;
+                    } catch (InterruptedException e) {
+                      // it does not listen; but the engine has said what it wants
+                      stubborn.countDown();
+                    }
+                  }
+                })
             .cleanup(drone -> cleaned.countDown());
     Run run = script.run().start();
     preparing.await();

@@ -165,9 +165,10 @@ class LocalRunTest {
   void doesNotWarnAboutUnusedParametersWhenTestEndsEarly() throws Exception {
     Script script =
         new Script()
-            .setUp(parameters -> {
-              throw new IllegalStateException("no target");
-            })
+            .setUp(
+                parameters -> {
+                  throw new IllegalStateException("no target");
+                })
             .prepare(context -> context.parameters().text("colour"));
     RunReport report = script.run().parameter("colour", "blue").start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
@@ -187,12 +188,13 @@ class LocalRunTest {
   void keepsSetupApartFromFreeFormResults() throws Exception {
     Script script =
         new Script()
-            .prepare(context -> {
-              context.result("setup.colour", "blue");
-              context.forClient().reportSetup("TLS", "JDK");
-              context.forClient().reportSetup("TLS", "BoringSSL");
-              context.forClient().reportSetup("TLS", "JDK");
-            });
+            .prepare(
+                context -> {
+                  context.result("setup.colour", "blue");
+                  context.forClient().reportSetup("TLS", "JDK");
+                  context.forClient().reportSetup("TLS", "BoringSSL");
+                  context.forClient().reportSetup("TLS", "JDK");
+                });
     RunReport report = script.run().start().await();
     DroneResult drone = report.drones().getFirst();
     assertThat(drone.setup()).isEqualTo(Map.of("TLS", List.of("BoringSSL", "JDK")));
@@ -204,14 +206,15 @@ class LocalRunTest {
   void judgesStepByItsMaskedName() throws Exception {
     Script script =
         new Script()
-            .plan(parameters ->
-                Plan.named("tiny")
-                    .load("load", iterations(3))
-                    .scenario(
-                        "scenario",
-                        it -> it.step("key " + parameters.secret("key").reveal(), () -> {}))
-                    .threshold(Metric.max().step("key ***").below(Duration.ofHours(1)))
-                    .build());
+            .plan(
+                parameters ->
+                    Plan.named("tiny")
+                        .load("load", iterations(3))
+                        .scenario(
+                            "scenario",
+                            it -> it.step("key " + parameters.secret("key").reveal(), () -> {}))
+                        .threshold(Metric.max().step("key ***").below(Duration.ofHours(1)))
+                        .build());
 
     RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
 
@@ -224,9 +227,10 @@ class LocalRunTest {
     Script script =
         new Script()
             .prepare(context -> context.parameters().secret("token"))
-            .tearDown(values -> {
-              throw new IllegalStateException("the server said sesame");
-            });
+            .tearDown(
+                values -> {
+                  throw new IllegalStateException("the server said sesame");
+                });
 
     RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
 
@@ -237,20 +241,22 @@ class LocalRunTest {
   void masksSecretsEverywhere() throws Exception {
     Script script =
         new Script()
-            .prepare(context -> {
-              String secret = context.parameters().secret("token").reveal();
-              context.parameters().secret("short").reveal();
-              context.result("session", "as " + secret);
-              context.forClient().reportSetup("login", "as " + secret);
-            })
+            .prepare(
+                context -> {
+                  String secret = context.parameters().secret("token").reveal();
+                  context.parameters().secret("short").reveal();
+                  context.result("session", "as " + secret);
+                  context.forClient().reportSetup("login", "as " + secret);
+                })
             .load(
                 iterations(3),
                 it -> {
                   throw new IllegalStateException("denied for sesame-open-sesame");
                 })
-            .cleanup(drone -> {
-              throw new IllegalStateException("still open: sesame-open-sesame");
-            });
+            .cleanup(
+                drone -> {
+                  throw new IllegalStateException("still open: sesame-open-sesame");
+                });
     RunReport report =
         script
             .run()
@@ -272,12 +278,13 @@ class LocalRunTest {
   void failsAtStartWhenFeederFileIsMissing() {
     Script script =
         new Script()
-            .plan(parameters ->
-                Plan.named("tiny")
-                    .load("load", iterations(3))
-                    .scenario("scenario", it -> {})
-                    .feed(Feeder.csv("no-such-file.csv"))
-                    .build());
+            .plan(
+                parameters ->
+                    Plan.named("tiny")
+                        .load("load", iterations(3))
+                        .scenario("scenario", it -> {})
+                        .feed(Feeder.csv("no-such-file.csv"))
+                        .build());
     assertThatThrownBy(() -> script.run().start()).hasMessageContaining("no-such-file.csv");
     assertThat(script.calls()).isEmpty();
   }
@@ -304,15 +311,16 @@ class LocalRunTest {
     Set<String> before = Threads.dumped("orca-", folder);
     Script script =
         new Script()
-            .plan(parameters ->
-                Plan.named("tiny")
-                    .load("arrivals", arrivalRate(perSecond(19)).hold(Duration.ofMillis(300)))
-                    .scenario("a", it -> it.pause(Duration.ofMillis(5)))
-                    .load(
-                        "users",
-                        users(3).pacing(Duration.ofMillis(20)).hold(Duration.ofMillis(300)))
-                    .scenario("b", it -> {})
-                    .build());
+            .plan(
+                parameters ->
+                    Plan.named("tiny")
+                        .load("arrivals", arrivalRate(perSecond(19)).hold(Duration.ofMillis(300)))
+                        .scenario("a", it -> it.pause(Duration.ofMillis(5)))
+                        .load(
+                            "users",
+                            users(3).pacing(Duration.ofMillis(20)).hold(Duration.ofMillis(300)))
+                        .scenario("b", it -> {})
+                        .build());
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     Threads.assertGoneToo("orca-", folder, before);

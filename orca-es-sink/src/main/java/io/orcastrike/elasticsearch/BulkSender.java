@@ -104,9 +104,10 @@ final class BulkSender {
     for (Document document : documents) {
       BinaryData body = BinaryData.of(document.bytes(), "application/json");
       operations.add(
-          BulkOperation.of(operation ->
-              operation.create(
-                  create -> create.index(document.stream()).id(document.id()).document(body))));
+          BulkOperation.of(
+              operation ->
+                  operation.create(
+                      create -> create.index(document.stream()).id(document.id()).document(body))));
     }
     // Older clients have no method for this parameter.
     return connection

@@ -50,11 +50,12 @@ final class ElasticsearchConnection implements AutoCloseable {
     return new ElasticsearchConnection(
         builder
             .setCompressionEnabled(true)
-            .setRequestConfigCallback(config ->
-                config
-                    .setConnectTimeout(CONNECT_MILLIS)
-                    .setSocketTimeout(ANSWER_MILLIS)
-                    .setConnectionRequestTimeout(ANSWER_MILLIS))
+            .setRequestConfigCallback(
+                config ->
+                    config
+                        .setConnectTimeout(CONNECT_MILLIS)
+                        .setSocketTimeout(ANSWER_MILLIS)
+                        .setConnectionRequestTimeout(ANSWER_MILLIS))
             .setHttpClientConfigCallback(
                 http -> small(http, tls).addInterceptorLast(maskWarnings(server)))
             .build());

@@ -36,8 +36,9 @@ final class ShutdownGuard implements AutoCloseable {
 
   private void terminate() {
     var unused =
-        abort.thenAccept(action ->
-            action.accept(Verdict.TERMINATED, "the JVM that runs the tests was shut down"));
+        abort.thenAccept(
+            action ->
+                action.accept(Verdict.TERMINATED, "the JVM that runs the tests was shut down"));
     try {
       closed.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -108,15 +108,16 @@ class ArchitectureTest {
   static void importClasses() throws IOException {
     // The rules need only the names of library classes, and reading them is slow.
     all =
-        ArchConfiguration.withThreadLocalScope(configuration -> {
-          configuration.setResolveMissingDependenciesFromClassPath(false);
-          return new ClassFileImporter()
-              .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-              .withImportOption(location -> !location.contains("-tests.jar"))
-              .withImportOption(location -> !location.contains("/shaded/"))
-              .withImportOption(location -> !location.contains("/io/orcastrike/fixtures/"))
-              .importPackages("io.orcastrike");
-        });
+        ArchConfiguration.withThreadLocalScope(
+            configuration -> {
+              configuration.setResolveMissingDependenciesFromClassPath(false);
+              return new ClassFileImporter()
+                  .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                  .withImportOption(location -> !location.contains("-tests.jar"))
+                  .withImportOption(location -> !location.contains("/shaded/"))
+                  .withImportOption(location -> !location.contains("/io/orcastrike/fixtures/"))
+                  .importPackages("io.orcastrike");
+            });
     graph =
         new PackageGraph(
             all, moduleFolders().stream().map(folder -> folder.resolve("src/main/java")).toList());
@@ -158,9 +159,10 @@ class ArchitectureTest {
 
     try (LoadedBundle test = new JarLoader().load(jar.write(folder.resolve("a.jar")).toString())) {
       assertThat(packages)
-          .allSatisfy(name ->
-              assertThatThrownBy(() -> test.classLoader().loadClass(name + ".Own"))
-                  .isInstanceOf(ClassNotFoundException.class));
+          .allSatisfy(
+              name ->
+                  assertThatThrownBy(() -> test.classLoader().loadClass(name + ".Own"))
+                      .isInstanceOf(ClassNotFoundException.class));
     }
   }
 
@@ -346,19 +348,24 @@ class ArchitectureTest {
   @Test
   void stableSignaturesHaveOnlyStableTypes() {
     assertThat(stableTypes())
-        .allSatisfy(type -> {
-          assertThat(
-                  unstable(
-                      Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
-                          .filter(parent -> isVisible(parent.toErasure()))))
-              .as("visible supertypes of %s", type.getName())
-              .isEmpty();
-          assertThat(type.getMembers())
-              .filteredOn(
-                  member -> isVisible(member) && !member.isAnnotatedWith(Experimental.class))
-              .allSatisfy(member ->
-                  assertThat(unstable(signature(member))).as(member.getFullName()).isEmpty());
-        });
+        .allSatisfy(
+            type -> {
+              assertThat(
+                      unstable(
+                          Stream.concat(
+                                  type.getSuperclass().stream(), type.getInterfaces().stream())
+                              .filter(parent -> isVisible(parent.toErasure()))))
+                  .as("visible supertypes of %s", type.getName())
+                  .isEmpty();
+              assertThat(type.getMembers())
+                  .filteredOn(
+                      member -> isVisible(member) && !member.isAnnotatedWith(Experimental.class))
+                  .allSatisfy(
+                      member ->
+                          assertThat(unstable(signature(member)))
+                              .as(member.getFullName())
+                              .isEmpty());
+            });
   }
 
   /** Otherwise the API check reports a nested type when the type around it is removed. */
@@ -372,9 +379,10 @@ class ArchitectureTest {
   @Test
   void onlyCompleteRecordsHaveStableConstructors() {
     assertThat(stableTypes().filter(type -> type.isRecord() && !isIn(type, ORCA + "result")))
-        .filteredOn(type ->
-            type.getConstructors().stream()
-                .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
+        .filteredOn(
+            type ->
+                type.getConstructors().stream()
+                    .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
         .extracting(JavaClass::getSimpleName)
         .containsOnly("Rate", "Row", "Target");
   }
@@ -411,8 +419,9 @@ class ArchitectureTest {
             all.that(named(builders)).stream()
                 .filter(ArchitectureTest::isExposed)
                 .flatMap(type -> type.getMethods().stream())
-                .filter(method ->
-                    isVisible(method) && !method.getModifiers().contains(JavaModifier.STATIC))
+                .filter(
+                    method ->
+                        isVisible(method) && !method.getModifiers().contains(JavaModifier.STATIC))
                 .filter(method -> method.getRawReturnType().equals(method.getOwner())))
         .isNotEmpty()
         .allMatch(method -> method.isAnnotatedWith(ORCA + "api.internal.CheckReturnValue"));
@@ -448,13 +457,14 @@ class ArchitectureTest {
             .filter(ArchitectureTest::isExposed)
             .flatMap(type -> type.getMembers().stream())
             .filter(ArchitectureTest::isVisible)
-            .flatMap(member ->
-                member.getAllInvolvedRawTypes().stream()
-                    .map(JavaClass::getBaseComponentType)
-                    .filter(type -> !type.isPrimitive())
-                    .filter(type -> !type.getName().matches("javax?\\..*|" + wrapped))
-                    .filter(type -> !type.getName().startsWith(ORCA) || !isExposed(type))
-                    .map(type -> member.getFullName() + " exposes " + type.getName()));
+            .flatMap(
+                member ->
+                    member.getAllInvolvedRawTypes().stream()
+                        .map(JavaClass::getBaseComponentType)
+                        .filter(type -> !type.isPrimitive())
+                        .filter(type -> !type.getName().matches("javax?\\..*|" + wrapped))
+                        .filter(type -> !type.getName().startsWith(ORCA) || !isExposed(type))
+                        .map(type -> member.getFullName() + " exposes " + type.getName()));
     assertThat(leaks).isEmpty();
   }
 

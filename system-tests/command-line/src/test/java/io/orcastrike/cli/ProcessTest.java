@@ -135,23 +135,24 @@ class ProcessTest {
   public static final class Cancelled {
     public static void main(String[] arguments) throws InterruptedException {
       Orca.Builder run =
-          Orca.test(() ->
-              new LoadTest() {
-                @Override
-                public Plan plan(Parameters parameters) {
-                  return Script.plan(
-                      LoadProfile.iterations(1),
-                      it -> {
-                        System.err.println("hanging");
-                        Script.waitForever(it);
-                      });
-                }
+          Orca.test(
+              () ->
+                  new LoadTest() {
+                    @Override
+                    public Plan plan(Parameters parameters) {
+                      return Script.plan(
+                          LoadProfile.iterations(1),
+                          it -> {
+                            System.err.println("hanging");
+                            Script.waitForever(it);
+                          });
+                    }
 
-                @Override
-                public void tearDown(Parameters parameters, Map<String, String> values) {
-                  System.out.println("tearDown");
-                }
-              });
+                    @Override
+                    public void tearDown(Parameters parameters, Map<String, String> values) {
+                      System.out.println("tearDown");
+                    }
+                  });
       LoadTestRunner.run(run.sink(new ResultJson(Path.of("."))));
     }
   }

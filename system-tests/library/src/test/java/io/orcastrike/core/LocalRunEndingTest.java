@@ -117,16 +117,17 @@ class LocalRunEndingTest {
   void endsRunWhenAbortingThresholdFails() throws Exception {
     Script script =
         new Script()
-            .plan(parameters ->
-                Plan.named("tiny")
-                    .load("load", users(4).pacing(Duration.ofMillis(8)).hold(LONG))
-                    .scenario(
-                        "scenario",
-                        it -> {
-                          throw new IllegalStateException("down");
-                        })
-                    .threshold(errorRate().below(0.5).abort())
-                    .build());
+            .plan(
+                parameters ->
+                    Plan.named("tiny")
+                        .load("load", users(4).pacing(Duration.ofMillis(8)).hold(LONG))
+                        .scenario(
+                            "scenario",
+                            it -> {
+                              throw new IllegalStateException("down");
+                            })
+                        .threshold(errorRate().below(0.5).abort())
+                        .build());
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons().getFirst().toString())

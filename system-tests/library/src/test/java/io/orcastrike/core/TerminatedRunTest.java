@@ -66,10 +66,11 @@ class TerminatedRunTest {
   void waitsForNothingThatPrecedesTheLoad() throws Exception {
     Script script = new Script();
     Probe probe =
-        probe(() -> {
-          hang();
-          return () -> {};
-        });
+        probe(
+            () -> {
+              hang();
+              return () -> {};
+            });
 
     RunReport report = terminate(script.run().probe(probe).sink(sinkHangingAt("check")));
 

@@ -107,8 +107,12 @@ class ResultJsonTest {
     ObjectNode later = document().put("verdict", "SPLENDID").put("mood", "good");
     later
         .get("thresholds")
-        .forEach(each ->
-            ((ObjectNode) each).put("state", "WAIVED").put("kind", "APDEX").put("unit", "WATTS"));
+        .forEach(
+            each ->
+                ((ObjectNode) each)
+                    .put("state", "WAIVED")
+                    .put("kind", "APDEX")
+                    .put("unit", "WATTS"));
     ((ObjectNode) later.at("/drones/0")).put("state", "RETIRED");
     ((ObjectNode) later.at("/warnings/0")).put("kind", "WEATHER");
 

@@ -178,13 +178,14 @@ public final class SecretMask implements UnaryOperator<String> {
     byte[] bytes = secret.getBytes(UTF_8);
     Stream<String> within =
         IntStream.range(0, 3)
-            .mapToObj(before -> {
-              byte[] all = new byte[before + bytes.length];
-              System.arraycopy(bytes, 0, all, before, bytes.length);
-              return Base64.getEncoder()
-                  .encodeToString(all)
-                  .substring((8 * before + 5) / 6, 8 * all.length / 6);
-            });
+            .mapToObj(
+                before -> {
+                  byte[] all = new byte[before + bytes.length];
+                  System.arraycopy(bytes, 0, all, before, bytes.length);
+                  return Base64.getEncoder()
+                      .encodeToString(all)
+                      .substring((8 * before + 5) / 6, 8 * all.length / 6);
+                });
     return Stream.concat(Stream.of(Base64.getEncoder().encodeToString(bytes)), within)
         .filter(form -> form.length() >= MIN_LENGTH)
         .flatMap(form -> Stream.of(form, form.replace('+', '-').replace('/', '_')));

@@ -28,14 +28,15 @@ public final class TestCodeRunner {
    */
   public static <T> FutureTask<T> start(String name, ClassLoader tests, Callable<T> call) {
     FutureTask<T> task =
-        new FutureTask<>(() -> {
-          try {
-            return call.call();
-          } finally {
-            // The thread outlives its result, and would keep the test's loader from closing.
-            Thread.currentThread().setContextClassLoader(null);
-          }
-        });
+        new FutureTask<>(
+            () -> {
+              try {
+                return call.call();
+              } finally {
+                // The thread outlives its result, and would keep the test's loader from closing.
+                Thread.currentThread().setContextClassLoader(null);
+              }
+            });
     Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(task);
     thread.setContextClassLoader(tests);
     thread.start();

@@ -310,12 +310,13 @@ public final class DroneLoad {
     part.run
         .inFlight()
         .removed()
-        .forEach((user, since) -> {
-          IterationRun iteration = user.running();
-          if (iteration != null && now - since >= grace.undisturbed()) {
-            endIfOverdue(iteration, grace, now, now - since);
-          }
-        });
+        .forEach(
+            (user, since) -> {
+              IterationRun iteration = user.running();
+              if (iteration != null && now - since >= grace.undisturbed()) {
+                endIfOverdue(iteration, grace, now, now - since);
+              }
+            });
   }
 
   private void endIfOverdue(IterationRun iteration, Grace grace, long now, long sinceLoad) {

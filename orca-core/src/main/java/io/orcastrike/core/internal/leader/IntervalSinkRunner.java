@@ -31,10 +31,11 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     this.sink = sink;
     this.folder = folder;
     this.check =
-        new FutureTask<>(() -> {
-          sink.check();
-          return Optional.empty();
-        });
+        new FutureTask<>(
+            () -> {
+              sink.check();
+              return Optional.empty();
+            });
     this.calls = new SinkRunner(sink, this);
   }
 

@@ -246,10 +246,11 @@ final class MessageLimits {
     generator.shortages().values().forEach(times -> count("shortages", times));
     generator
         .pauses()
-        .forEach((workload, pauses) -> {
-          names.requireWorkload(workload);
-          sum("sum of pauses", pauses.count(), pauses.lateMillis(), pauses.failedMillis());
-        });
+        .forEach(
+            (workload, pauses) -> {
+              names.requireWorkload(workload);
+              sum("sum of pauses", pauses.count(), pauses.lateMillis(), pauses.failedMillis());
+            });
     DroneHealth health = generator.health();
     share("cpuShare", health.cpuShare());
     health.cpuLimit().ifPresent(limit -> share("cpuLimit", limit));

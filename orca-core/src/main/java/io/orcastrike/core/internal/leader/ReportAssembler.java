@@ -291,14 +291,15 @@ final class ReportAssembler {
         stopped.computeIfAbsent(last.failure(), why -> new ArrayList<>()).add(load.names().get(i));
       }
     }
-    stopped.forEach((why, names) ->
-        failures.add(
-            "%s stopped generating load: %s"
-                .formatted(
-                    names.size() == 1
-                        ? "drone " + names.getFirst()
-                        : Formats.plural(names.size(), "drone"),
-                    why)));
+    stopped.forEach(
+        (why, names) ->
+            failures.add(
+                "%s stopped generating load: %s"
+                    .formatted(
+                        names.size() == 1
+                            ? "drone " + names.getFirst()
+                            : Formats.plural(names.size(), "drone"),
+                        why)));
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
   }
 
@@ -330,8 +331,10 @@ final class ReportAssembler {
         IntStream.range(0, load.lost().size())
             .filter(i -> settings.losses().canContinue(i + 1, load.team().size()))
             .mapToObj(load.lost()::get)
-            .map(loss ->
-                Notice.of(Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
+            .map(
+                loss ->
+                    Notice.of(
+                        Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
             .toList());
   }
 

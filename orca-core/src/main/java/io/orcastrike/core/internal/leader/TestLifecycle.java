@@ -119,12 +119,13 @@ public final class TestLifecycle {
     if (given == null) {
       throw new IllegalArgumentException("setUp returned null");
     }
-    given.forEach((name, value) -> {
-      if (name == null || value == null) {
-        throw new IllegalArgumentException("setUp returned null for \"%s\"".formatted(name));
-      }
-      copy.put(name, value);
-    });
+    given.forEach(
+        (name, value) -> {
+          if (name == null || value == null) {
+            throw new IllegalArgumentException("setUp returned null for \"%s\"".formatted(name));
+          }
+          copy.put(name, value);
+        });
     return copy;
   }
 

@@ -64,8 +64,10 @@ public record Grace(long period, long perRequest, long deadline, long firstAnswe
         patient(planned.orElse(profile instanceof ArrivalRate ? JOURNEY : USUAL), perRequest);
     long deadline =
         Stream.concat(maxDuration.stream(), profile.bounds().maxDuration().stream())
-            .mapToLong(max ->
-                TimeUnit.NANOSECONDS.convert(max.minus(profile.duration()).plusNanos(perRequest)))
+            .mapToLong(
+                max ->
+                    TimeUnit.NANOSECONDS.convert(
+                        max.minus(profile.duration()).plusNanos(perRequest)))
             .reduce(unbounded.deadline, Math::min);
     return new Grace(Math.min(unbounded.period, deadline), perRequest, deadline);
   }

@@ -55,8 +55,10 @@ final class ApiCheck {
           Stream.of(type.getMethods(), type.getDeclaredMethods(), Object.class.getMethods())
               .flatMap(Stream::of)
               .filter(each -> each.getName().equals(member.name()))
-              .map(each ->
-                  methodType(each.getReturnType(), each.getParameterTypes()).descriptorString());
+              .map(
+                  each ->
+                      methodType(each.getReturnType(), each.getParameterTypes())
+                          .descriptorString());
     } else {
       descriptors =
           Stream.of(type.getFields())

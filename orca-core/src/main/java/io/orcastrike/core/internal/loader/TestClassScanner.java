@@ -67,11 +67,12 @@ final class TestClassScanner {
     List<String> names = new ArrayList<>(compiled.keySet());
     if (compiled.isEmpty()) {
       main()
-          .forEachName(name -> {
-            if (name.endsWith(".class") && !name.startsWith("META-INF/")) {
-              names.add(name.substring(0, name.length() - ".class".length()).replace('/', '.'));
-            }
-          });
+          .forEachName(
+              name -> {
+                if (name.endsWith(".class") && !name.startsWith("META-INF/")) {
+                  names.add(name.substring(0, name.length() - ".class".length()).replace('/', '.'));
+                }
+              });
     }
     names.removeIf(name -> HostLibrary.isShared(name) || name.endsWith("-info"));
     names.sort(null);
@@ -149,8 +150,9 @@ final class TestClassScanner {
         if (content != null && !HostLibrary.isOfOrca(name)) {
           new ConstantPool(content.classBytes())
               .members().stream()
-                  .filter(each ->
-                      HostLibrary.isOfOrca(each.owner()) && HostLibrary.isShared(each.owner()))
+                  .filter(
+                      each ->
+                          HostLibrary.isOfOrca(each.owner()) && HostLibrary.isShared(each.owner()))
                   .forEach(used::add);
         }
       } catch (IOException | SecurityException e) {

@@ -124,8 +124,9 @@ public final class DatabaseHistory {
     Map<String, Usage> sums = new HashMap<>();
     periods.stream()
         .filter(period -> (period.from + period.to) / 2 < until)
-        .forEach(period ->
-            period.statements.forEach((text, usage) -> sums.merge(text, usage, Usage::plus)));
+        .forEach(
+            period ->
+                period.statements.forEach((text, usage) -> sums.merge(text, usage, Usage::plus)));
     return sums;
   }
 
@@ -140,11 +141,12 @@ public final class DatabaseHistory {
     double millis = 1_000 * selected.stream().mapToDouble(each -> each.to - each.from).sum();
     Map<String, Double> sessions = new HashMap<>();
     for (Period period : selected) {
-      period.statements.forEach((text, usage) -> {
-        if (millis > 0 && usage.millis() < 1_000.0 * usage.calls()) {
-          sessions.merge(text, usage.millis() / millis, Double::sum);
-        }
-      });
+      period.statements.forEach(
+          (text, usage) -> {
+            if (millis > 0 && usage.millis() < 1_000.0 * usage.calls()) {
+              sessions.merge(text, usage.millis() / millis, Double::sum);
+            }
+          });
     }
     return sessions;
   }

@@ -87,8 +87,10 @@ public final class DumpHistory {
   private ThreadDump copy(ThreadDump dump, UnaryOperator<SampledThread> change) {
     List<Pool> pools =
         dump.pools().stream()
-            .map(pool ->
-                new Pool(mask.apply(pool.name()), pool.fullSize(), copy(pool.workers(), change)))
+            .map(
+                pool ->
+                    new Pool(
+                        mask.apply(pool.name()), pool.fullSize(), copy(pool.workers(), change)))
             .toList();
     return new ThreadDump(
         copy(dump.threads(), change),

@@ -38,12 +38,13 @@ public final class MethodWeights {
    */
   public List<Method> largest() {
     return methods.entrySet().stream()
-        .map(each ->
-            new Method(
-                each.getKey().method(),
-                each.getKey().label(),
-                each.getValue().sum() / total,
-                Math.sqrt(each.getValue().squares()) / total))
+        .map(
+            each ->
+                new Method(
+                    each.getKey().method(),
+                    each.getKey().label(),
+                    each.getValue().sum() / total,
+                    Math.sqrt(each.getValue().squares()) / total))
         .sorted(Comparator.comparingDouble(Method::share).reversed().thenComparing(Method::name))
         .limit(MAX_REPORTED)
         .toList();

@@ -153,16 +153,17 @@ final class Candidates {
   long countRollCall() {
     boolean transportWorks = all.values().stream().anyMatch(each -> each.wasPresentAt(rollCalls));
     rollCalls++;
-    all.forEach((process, each) -> {
-      // A test that crashes its JVM must not go on to crash every drone.
-      if (transportWorks
-          && isSilent(each)
-          && places.containsKey(process)
-          && isPreparing(each.status())) {
-        failedPreparations++;
-        vanished.add(each.status().name());
-      }
-    });
+    all.forEach(
+        (process, each) -> {
+          // A test that crashes its JVM must not go on to crash every drone.
+          if (transportWorks
+              && isSilent(each)
+              && places.containsKey(process)
+              && isPreparing(each.status())) {
+            failedPreparations++;
+            vanished.add(each.status().name());
+          }
+        });
     all.values().removeIf(this::isSilent);
     uninvited.retainAll(all.keySet());
     places.keySet().retainAll(all.keySet());
@@ -191,12 +192,13 @@ final class Candidates {
    */
   private Stream<List<Message.Status>> usableAtRecentRollCalls() {
     return LongStream.rangeClosed(0, Math.min(rollCalls, maxMissed))
-        .mapToObj(age ->
-            all.values().stream()
-                .filter(each -> each.wasPresentAt(rollCalls - age))
-                .map(Candidate::status)
-                .filter(this::couldJoin)
-                .toList());
+        .mapToObj(
+            age ->
+                all.values().stream()
+                    .filter(each -> each.wasPresentAt(rollCalls - age))
+                    .map(Candidate::status)
+                    .filter(this::couldJoin)
+                    .toList());
   }
 
   /**

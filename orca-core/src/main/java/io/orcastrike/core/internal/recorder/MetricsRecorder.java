@@ -325,36 +325,39 @@ public final class MetricsRecorder {
 
   private List<CheckResult> cutChecks() {
     List<CheckResult> result = new ArrayList<>();
-    checks.forEach((key, cell) -> {
-      long passed = cell.passed.sumThenReset();
-      long failed = cell.failed.sumThenReset();
-      if (passed + failed > 0) {
-        result.add(new CheckResult(key.scenario, key.name, passed, failed));
-      }
-    });
+    checks.forEach(
+        (key, cell) -> {
+          long passed = cell.passed.sumThenReset();
+          long failed = cell.failed.sumThenReset();
+          if (passed + failed > 0) {
+            result.add(new CheckResult(key.scenario, key.name, passed, failed));
+          }
+        });
     return result;
   }
 
   private List<MetricsSnapshot.Counter> cutCounters() {
     List<MetricsSnapshot.Counter> result = new ArrayList<>();
-    counters.forEach((name, adder) -> {
-      long amount = adder.sumThenReset();
-      if (amount != 0) {
-        result.add(new MetricsSnapshot.Counter(name, amount));
-      }
-    });
+    counters.forEach(
+        (name, adder) -> {
+          long amount = adder.sumThenReset();
+          if (amount != 0) {
+            result.add(new MetricsSnapshot.Counter(name, amount));
+          }
+        });
     return result;
   }
 
   private List<MetricsSnapshot.CustomDistribution> cutValues(int second) {
     List<MetricsSnapshot.CustomDistribution> result = new ArrayList<>();
-    values.forEach((name, cell) -> {
-      Distribution distribution = cell.cut(second).times();
-      if (!distribution.isEmpty()) {
-        result.add(
-            new MetricsSnapshot.CustomDistribution(name, shares.contains(name), distribution));
-      }
-    });
+    values.forEach(
+        (name, cell) -> {
+          Distribution distribution = cell.cut(second).times();
+          if (!distribution.isEmpty()) {
+            result.add(
+                new MetricsSnapshot.CustomDistribution(name, shares.contains(name), distribution));
+          }
+        });
     return result;
   }
 

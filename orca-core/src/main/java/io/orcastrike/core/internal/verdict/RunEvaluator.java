@@ -133,16 +133,18 @@ public final class RunEvaluator {
     for (Schedule workload : run.plan().schedules()) {
       VerdictRules.tooLate(workload, end).ifPresent(outOfTime::add);
       VerdictRules.outOfTime(workload, end)
-          .ifPresent(reason -> {
-            Totals totals = end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
-            if (invalid.isEmpty()
-                && !validity.explainsShortfall(
-                    workload, (double) totals.notReached() / totals.planned())) {
-              outOfTime.add(reason);
-            } else {
-              invalid.add(reason + ", because " + ValidityCheck.TOO_BUSY);
-            }
-          });
+          .ifPresent(
+              reason -> {
+                Totals totals =
+                    end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
+                if (invalid.isEmpty()
+                    && !validity.explainsShortfall(
+                        workload, (double) totals.notReached() / totals.planned())) {
+                  outOfTime.add(reason);
+                } else {
+                  invalid.add(reason + ", because " + ValidityCheck.TOO_BUSY);
+                }
+              });
     }
     List<String> limited = validity.dropsAtDefaultLimit();
     boolean targetFailed = mostFailed(run) || hasWrongAnswers(run, results);
@@ -213,8 +215,9 @@ public final class RunEvaluator {
         && run.plan().plan().thresholds().stream()
             .filter(each -> DefaultThresholds.ON_TIME.contains(each.metric().kind()))
             .filter(each -> failed.contains(each.toString()))
-            .anyMatch(each ->
-                each.metric().selector().covers(warned.selector().scenario().orElseThrow()));
+            .anyMatch(
+                each ->
+                    each.metric().selector().covers(warned.selector().scenario().orElseThrow()));
   }
 
   /**

@@ -75,17 +75,18 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   List<String> dropsAtDefaultLimit() {
     return run.plan().schedules().stream()
         .filter(each -> each.hasDefaultLimit() && run.totals(each).dropped().limit() > 0)
-        .map(each ->
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d arrivals of workload \"%s\" were dropped at Orca's default limit of"
-                    + " %,d in flight on a drone (%,d with those that pause); set"
-                    + " maxInFlight(...), or add drones",
-                run.totals(each).dropped().limit(),
-                run.totals(each).planned(),
-                each.workload().name(),
-                Schedule.DEFAULT_LIMIT,
-                Schedule.DEFAULT_LIMIT_WITH_PAUSES))
+        .map(
+            each ->
+                String.format(
+                    Locale.ROOT,
+                    "%,d of %,d arrivals of workload \"%s\" were dropped at Orca's default limit of"
+                        + " %,d in flight on a drone (%,d with those that pause); set"
+                        + " maxInFlight(...), or add drones",
+                    run.totals(each).dropped().limit(),
+                    run.totals(each).planned(),
+                    each.workload().name(),
+                    Schedule.DEFAULT_LIMIT,
+                    Schedule.DEFAULT_LIMIT_WITH_PAUSES))
         .toList();
   }
 
@@ -103,12 +104,13 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return health.stream()
         .filter(each -> each.cpuLimit().isPresent())
         .max(Comparator.comparingDouble(DroneHealth::cpuShare))
-        .map(busiest ->
-            "%s used up to %s of its container's CPU limit of %s"
-                .formatted(
-                    health.size() == 1 ? "Orca" : run.names().get(health.indexOf(busiest)),
-                    Formats.percent(busiest.cpuShare()),
-                    Formats.exact(busiest.cpuLimit().orElseThrow())));
+        .map(
+            busiest ->
+                "%s used up to %s of its container's CPU limit of %s"
+                    .formatted(
+                        health.size() == 1 ? "Orca" : run.names().get(health.indexOf(busiest)),
+                        Formats.percent(busiest.cpuShare()),
+                        Formats.exact(busiest.cpuLimit().orElseThrow())));
   }
 
   /** Reports the drone that was frozen longest, and tells whether that was too long. */
@@ -178,12 +180,13 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       drone
           .last()
           .shortages()
-          .forEach((shortage, times) -> {
-            if (isTooMuch(times, planned)
-                && (shortage != Shortage.NAME || unresolved(drones) > 0)) {
-              reasons.add(shortage.describe(name, times));
-            }
-          });
+          .forEach(
+              (shortage, times) -> {
+                if (isTooMuch(times, planned)
+                    && (shortage != Shortage.NAME || unresolved(drones) > 0)) {
+                  reasons.add(shortage.describe(name, times));
+                }
+              });
     }
   }
 

@@ -293,8 +293,9 @@ class LeaderJournalTest {
         events.stream()
             .filter(event -> event.what() == What.WRITTEN)
             .filter(event -> event.message() instanceof Message.Batch)
-            .map(event ->
-                (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
+            .map(
+                event ->
+                    (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
             .toList();
     assertThat(all).doesNotHaveDuplicates();
   }

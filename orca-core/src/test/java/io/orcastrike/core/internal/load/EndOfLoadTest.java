@@ -43,8 +43,9 @@ class EndOfLoadTest {
         .extracting(series -> series.key().kind())
         .containsExactlyInAnyOrder(SeriesKey.Kind.ITERATION, SeriesKey.Kind.REQUEST);
     assertThat(snapshot.series())
-        .allSatisfy(series ->
-            assertThat(series.times().max().orElseThrow()).isBetween(1_500_000L, 1_502_000L));
+        .allSatisfy(
+            series ->
+                assertThat(series.times().max().orElseThrow()).isBetween(1_500_000L, 1_502_000L));
     assertThat(snapshot.errors()).extracting(error -> error.key().step()).containsExactly("pay");
     assertThat(bench.load.stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
   }

@@ -92,10 +92,11 @@ public final class KibanaInstaller {
    * @param password called for each import
    */
   public KibanaInstaller as(String user, Supplier<String> password) {
-    return authorized(() -> {
-      byte[] both = (user + ":" + password.get()).getBytes(StandardCharsets.UTF_8);
-      return "Basic " + Base64.getEncoder().encodeToString(both);
-    });
+    return authorized(
+        () -> {
+          byte[] both = (user + ":" + password.get()).getBytes(StandardCharsets.UTF_8);
+          return "Basic " + Base64.getEncoder().encodeToString(both);
+        });
   }
 
   /**

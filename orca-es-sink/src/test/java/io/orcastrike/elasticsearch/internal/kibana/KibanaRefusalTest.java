@@ -122,10 +122,11 @@ class KibanaRefusalTest {
   void doesNotSendCredentialsToRedirectTarget() throws Exception {
     try (FakeKibana other = FakeKibana.importing();
         FakeKibana kibana =
-            FakeKibana.answering(exchange -> {
-              exchange.getResponseHeaders().add("Location", other.address() + "/login?a=b");
-              FakeKibana.send(exchange, 302, "");
-            })) {
+            FakeKibana.answering(
+                exchange -> {
+                  exchange.getResponseHeaders().add("Location", other.address() + "/login?a=b");
+                  FakeKibana.send(exchange, 302, "");
+                })) {
       KibanaInstaller install = KibanaInstaller.at(kibana.address()).as("me", () -> "secret");
 
       assertThatIOException()

@@ -70,24 +70,26 @@ public final class ExitGuard implements AutoCloseable {
     Thread.getAllStackTraces().values().stream()
         .filter(ExitGuard::callsExit)
         .findFirst()
-        .ifPresent(frames -> {
-          Optional<StackTraceElement> place = TestErrorExplainer.place(frames);
-          CliException problem =
-              CliException.of(
-                  EXIT,
-                  place.map(TestErrorExplainer::text).orElse("a thread of the test"),
-                  "code written as a standalone program",
-                  "throw an exception instead");
-          screen.line("orca: " + problem.getMessage());
-          screen.leaving();
-          Runtime.getRuntime().halt(Verdict.NOT_COMPLETED.exitCode());
-        });
+        .ifPresent(
+            frames -> {
+              Optional<StackTraceElement> place = TestErrorExplainer.place(frames);
+              CliException problem =
+                  CliException.of(
+                      EXIT,
+                      place.map(TestErrorExplainer::text).orElse("a thread of the test"),
+                      "code written as a standalone program",
+                      "throw an exception instead");
+              screen.line("orca: " + problem.getMessage());
+              screen.leaving();
+              Runtime.getRuntime().halt(Verdict.NOT_COMPLETED.exitCode());
+            });
   }
 
   private static boolean callsExit(StackTraceElement[] frames) {
     return Arrays.stream(frames)
-        .anyMatch(frame ->
-            frame.getClassName().equals("java.lang.Runtime")
-                && frame.getMethodName().equals("exit"));
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals("java.lang.Runtime")
+                    && frame.getMethodName().equals("exit"));
   }
 }

@@ -21,9 +21,10 @@ final class Signals implements AutoCloseable {
 
   /** Passes the name and the meaning of each signal to a listener, on a thread of its own. */
   void listen(BiConsumer<String, Verdict> listener) {
-    MEANING.forEach((name, verdict) ->
-        handle(name, handler(() -> listener.accept(name, verdict)))
-            .ifPresent(old -> before.put(name, old)));
+    MEANING.forEach(
+        (name, verdict) ->
+            handle(name, handler(() -> listener.accept(name, verdict)))
+                .ifPresent(old -> before.put(name, old)));
   }
 
   @Override

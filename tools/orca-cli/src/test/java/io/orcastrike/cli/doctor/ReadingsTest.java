@@ -41,11 +41,12 @@ class ReadingsTest {
   private static void found(Check check, Level level, String figure) throws Exception {
     assertThat(check.run())
         .singleElement()
-        .satisfies(diagnosis -> {
-          assertThat(diagnosis.level()).as("%s", diagnosis).isEqualTo(level);
-          assertThat(diagnosis.figure()).contains(figure);
-          assertThat(diagnosis.remedy().isEmpty()).isEqualTo(level == Level.OK);
-        });
+        .satisfies(
+            diagnosis -> {
+              assertThat(diagnosis.level()).as("%s", diagnosis).isEqualTo(level);
+              assertThat(diagnosis.figure()).contains(figure);
+              assertThat(diagnosis.remedy().isEmpty()).isEqualTo(level == Level.OK);
+            });
   }
 
   @Test

@@ -94,11 +94,12 @@ class GitHubAnnotationsTest {
         .isNotEmpty()
         .allMatch(line -> line.startsWith("::error title=") || line.startsWith("::warning title="))
         .allMatch(line -> line.lines().count() == 1)
-        .allSatisfy(line ->
-            assertThat(line.substring(2, line.indexOf("::", 2)))
-                .as("no property beside the title")
-                .doesNotContain(",")
-                .contains("%2C"));
+        .allSatisfy(
+            line ->
+                assertThat(line.substring(2, line.indexOf("::", 2)))
+                    .as("no property beside the title")
+                    .doesNotContain(",")
+                    .contains("%2C"));
   }
 
   @Test
