@@ -105,7 +105,7 @@ class OrcaVersionTest {
         "Rate | public static void gone() {} | Rate.gone() | Rate.gone",
         "Rate | public static void perSecond(double n) {} | Rate.perSecond(1) | Rate.perSecond",
         "Rate | public static int gone; | Rate.gone++ | Rate.gone",
-        "Rate | public Rate(char c) {} | new Rate((char) 1) | Rate.<init>",
+        "Rate | public Rate(char c) {} | new Rate((char) 1) | Rate, which",
         "Gone | public static void call() {} | Gone.call() | Gone.call"
       })
   void asksToRebuildJarForIncompatibleApi(String type, String member, String use, String named)
