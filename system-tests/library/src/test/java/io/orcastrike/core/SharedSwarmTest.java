@@ -101,6 +101,7 @@ class SharedSwarmTest {
 
     @Override
     public Map<String, String> setUp(Parameters parameters) {
+      hangIn("setUp");
       hangIn("setUp and tearDown");
       return Map.of();
     }
@@ -163,6 +164,17 @@ class SharedSwarmTest {
     stuck.release();
     run.await();
     assertThat(run.state()).isEqualTo(RunState.ENDED);
+  }
+
+  @Test
+  void runThatIsStoppedInSetUpSaysSo() throws Exception {
+    Run run = lead().parameter("hang", "setUp").start();
+    hanging.await();
+
+    run.close();
+
+    assertThat(run.await().warnings().getFirst().text())
+        .isEqualTo("setUp failed: it had not returned when the run was stopped");
   }
 
   @Test

@@ -79,8 +79,7 @@ public final class TestCodeRunner {
             task.state() == Future.State.FAILED
                 ? Optional.of(task.exceptionNow())
                 : Optional.empty();
-        case STOPPED ->
-            Optional.of(new InterruptedException("had not returned when the run was stopped"));
+        case STOPPED -> Optional.of(new StoppedException());
         case TIMED_OUT ->
             Optional.of(new TimeoutException("did not return within " + Formats.duration(within)));
       };
@@ -95,6 +94,9 @@ public final class TestCodeRunner {
    * @param mask removes secrets, before truncation could split one
    */
   public static String text(Throwable thrown, UnaryOperator<String> mask) {
+    if (thrown instanceof StoppedException) {
+      return StoppedException.MESSAGE;
+    }
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     Throwable reason = reason(thrown);
@@ -119,6 +121,16 @@ public final class TestCodeRunner {
       return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
     } catch (RuntimeException | Error e) {
       return " (getMessage() threw " + e.getClass().getSimpleName() + ")";
+    }
+  }
+
+  /** Stands for a call that was abandoned. The test did not throw it, so its type is not shown. */
+  private static final class StoppedException extends InterruptedException {
+    private static final long serialVersionUID = 1L;
+    private static final String MESSAGE = "it had not returned when the run was stopped";
+
+    StoppedException() {
+      super(MESSAGE);
     }
   }
 

@@ -166,6 +166,9 @@ public final class Leader {
     } catch (TestLifecycle.SetUpException e) {
       control.reportEndings();
       reports.fail(Verdict.NOT_PREPARED, e.getMessage());
+      if (reports.isEnding()) { // the ending is then the reason
+        reports.warn(Notice.Kind.TEST, e.getMessage());
+      }
     } catch (IOException | RuntimeException e) {
       reports.fail(e);
       verify(() -> true);
@@ -254,7 +257,8 @@ public final class Leader {
     if (machine.state() == LeaderStateMachine.State.RUNNING) {
       load.ifPresent(this::watch);
     }
-    waitingReason = machine.waitingReason();
+    waitingReason =
+        outbox.failure().map(ReportAssembler::cannotReachDrones).or(machine::waitingReason);
     state =
         switch (machine.state()) {
           case ANNOUNCING, STARTING -> RunState.WAITING_FOR_DRONES;

@@ -122,8 +122,11 @@ final class ReportAssembler {
 
   /** Records that no load started because the transport does not work. */
   void unreachable(IOException cause) {
-    String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    fail(Verdict.NO_QUORUM, "cannot reach the drones: " + test.mask().apply(reason));
+    fail(Verdict.NO_QUORUM, test.mask().apply(cannotReachDrones(cause)));
+  }
+
+  static String cannotReachDrones(IOException cause) {
+    return "cannot reach the drones: " + (cause.getMessage() == null ? cause : cause.getMessage());
   }
 
   /** Records why the run ends early. The first reason wins. */

@@ -585,7 +585,7 @@ public final class LeaderStateMachine {
     long away = ownHeartbeats.away(now);
     long limit = timing.unacknowledged().toNanos();
     if (away >= timing.maxOutage().toNanos()) {
-      giveUpTeam("the transport has been down for %s s".formatted(seconds(away)), now);
+      giveUpTeam(outage(away), now);
     } else if (order == Order.ABORT && now.nanos() - abortedAt >= limit) {
       giveUpTeam("it did not stop within %s s of the abort".formatted(seconds(limit)), now);
     }
@@ -594,10 +594,16 @@ public final class LeaderStateMachine {
   /** Stops waiting for a team that was ordered to end. Unfinished drones are lost. */
   public List<Effect> giveUp(String why, ClockReading read) {
     if (state == State.RUNNING) {
-      giveUpTeam(why, steady(read));
+      long away = ownHeartbeats.away(steady(read));
+      boolean transportIsDown = away > 3 * timing.heartbeat().toNanos();
+      giveUpTeam(transportIsDown ? outage(away) : why, steady(read));
     }
     releaseBy = read.nanos();
     return effects.taken();
+  }
+
+  private static String outage(long nanos) {
+    return "the transport has been down for %s s".formatted(seconds(nanos));
   }
 
   private void giveUpTeam(String why, ClockReading now) {

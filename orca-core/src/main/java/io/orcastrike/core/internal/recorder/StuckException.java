@@ -14,6 +14,6 @@ public final class StuckException extends Exception {
 
   /** Returns the error of a request that was overdue when the run was aborted. */
   public static StuckException ofAbortedRun() {
-    return new StuckException("still no response when the run was aborted");
+    return new StuckException("the request had not finished when the run was aborted");
   }
 }

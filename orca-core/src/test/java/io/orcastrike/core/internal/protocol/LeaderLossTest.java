@@ -13,6 +13,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaderLossTest extends LeaderFixture {
+  @Test
+  void namesTheTransportIfItIsDownWhenATerminatedRunGivesUp() {
+    running("a");
+    transportWorks = false;
+    pass(4);
+
+    leader.giveUp("it was too slow", times.now());
+
+    assertThat(leader.failure().orElseThrow()).endsWith("the transport has been down for 4 s");
+  }
+
   private static final long SECOND = 1_000_000_000L;
 
   @Test
