@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable.
  */
 final class DefaultHeaders {
-  private static final List<String> OF_THE_WIRE =
+  static final List<String> OF_THE_WIRE =
       List.of("Connection", "Content-Length", "Host", "Transfer-Encoding");
 
   private final List<HeaderField> fields;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -47,13 +48,12 @@ public final class Http implements AutoCloseable {
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
 
-  private volatile boolean closed;
-
   private final BoundedCache<Route.Key, Route> routes;
 
   /** The access tokens that all users share. */
-  private final BoundedCache<OAuth.TokenKey, AccessToken> tokens =
-      new BoundedCache<>(OAuth.TokenKey::newToken);
+  private final BoundedCache<Object, TokenState> tokens = newTokens();
+
+  private LongSupplier tokenClock = System::nanoTime;
 
   /** Whether any user ever had cookies, headers or a cache: until then, no state is looked for. */
   private volatile boolean hasUserState;
@@ -149,7 +149,7 @@ public final class Http implements AutoCloseable {
         url.startsWith("/")
             ? new RequestAddress(settings.origin(), route("POST", url).target()).url()
             : url;
-    return new OAuth(this, endpoint, client, secret, System::nanoTime);
+    return new OAuth(this, endpoint, client, secret);
   }
 
   /** Like {@link #oauth(String, String, String)}, with a {@link Secret}. */
@@ -158,10 +158,35 @@ public final class Http implements AutoCloseable {
     return oauth(url, client, secret.reveal());
   }
 
+  /**
+   * Returns a token that all users of this client share, and that the test's own code obtains.
+   *
+   * <pre>{@code
+   * AccessToken token = http.token("service", (user, refreshToken) ->
+   *     Grant.of(user.step("log in").form("assertion", newAssertion()).post("/token")));
+   * }</pre>
+   *
+   * @param name tells the client's tokens apart; the first 1,000 are kept
+   */
+  @Experimental
+  public AccessToken token(String name, Login login) {
+    return new AccessToken(this, tokens.of(name), login);
+  }
+
+  /**
+   * Returns such a token for the iteration's user, who keeps it across iterations. Call this in
+   * each iteration that needs the token. The login may then use that iteration, for example for a
+   * feeder's row.
+   */
+  @Experimental
+  public AccessToken token(Iteration iteration, String name, Login login) {
+    return new AccessToken(this, tokensOf(iteration).of(name), login);
+  }
+
   /** Closes all connections. Waiting or reading threads get an exception. */
   @Override
   public void close() {
-    closed = true;
+
     wire.close();
     settings.wire().tls().engines().close();
   }
@@ -199,12 +224,21 @@ public final class Http implements AutoCloseable {
     return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
-  AccessToken token(OAuth.TokenKey key) {
-    return tokens.of(key);
+  BoundedCache<Object, TokenState> tokens() {
+    return tokens;
   }
 
-  boolean isClosed() {
-    return closed;
+  BoundedCache<Object, TokenState> tokensOf(Iteration iteration) {
+    return iteration.userState(tokens, this::newTokens); // a key that only this client has
+  }
+
+  private BoundedCache<Object, TokenState> newTokens() {
+    return new BoundedCache<>(key -> new TokenState(tokenClock));
+  }
+
+  /** Replaces the time by which tokens expire. For tests, before the first token. */
+  void tokenClock(LongSupplier nanos) {
+    tokenClock = nanos;
   }
 
   Connections connections() {

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.http.HttpSettings.Owner;
@@ -47,6 +48,7 @@ public final class HttpBuilder {
   private final List<Pattern> excludedResources = new ArrayList<>();
   private final List<HttpCheck> checks = new ArrayList<>();
   private final List<HttpCheck> requirements = new ArrayList<>();
+  private final List<RequestHook> hooks = new ArrayList<>();
   private final String url;
   private boolean continues;
   private boolean resources;
@@ -123,6 +125,17 @@ public final class HttpBuilder {
     return this;
   }
 
+  /**
+   * Runs a hook before each request to the client's target, for example to sign it. The hook runs
+   * again for each retry and redirect, until a redirect leaves the target. Its time counts in the
+   * call. Several hooks run in the order in which they were added.
+   */
+  @Experimental
+  public HttpBuilder beforeRequest(RequestHook hook) {
+    hooks.add(hook);
+    return this;
+  }
+
   /** Sets how long to wait for a free connection when all are in use; 30 s by default. */
   public HttpBuilder waitTimeout(Duration timeout) {
     wait = timeout;
@@ -194,9 +207,10 @@ public final class HttpBuilder {
    * Response#failed} is true. The iteration does not fail, but the groups around the call do.
    *
    * <p>A call still throws if it opens an event stream or a WebSocket, is {@linkplain
-   * Http#unmeasured unmeasured}, or is part of a ledger's write. So does one that is interrupted,
-   * that has a mistake, whose compressed body turns out to be corrupt after its step has ended, or
-   * that may have failed because of the drone, as for a lack of ports or an unknown host.
+   * Http#unmeasured unmeasured}, is part of a ledger's write or of a {@link Login}, or gets no
+   * token. So does one that is interrupted, that has a mistake, whose compressed body turns out to
+   * be corrupt after its step has ended, or that may have failed because of the drone, as for a
+   * lack of ports or an unknown host.
    */
   public HttpBuilder continueOnFailure() {
     continues = true;
@@ -516,6 +530,7 @@ public final class HttpBuilder {
         .redirects(redirects)
         .allowed(List.copyOf(allowed))
         .continues(continues)
+        .hooks(List.copyOf(hooks))
         .checks(List.copyOf(checks))
         .requirements(List.copyOf(requirements))
         .resources(resources)

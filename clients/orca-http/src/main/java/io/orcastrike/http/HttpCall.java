@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public final class HttpCall {
   private int redirects;
   private boolean redirectsBody;
   private @Nullable AccessToken token;
-  private OAuth.@Nullable Grant grant;
+  private @Nullable Grant grant;
 
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
@@ -149,9 +150,9 @@ public final class HttpCall {
   }
 
   /**
-   * Like {@link #bearer(String)}, with a self-renewing token. The call's step includes any wait for
-   * it, and fails if there is none. After a 401 that the call does not accept, it is sent once more
-   * with a new token, as {@link AccessToken} describes.
+   * Like {@link #bearer(String)}, with a self-renewing token. The call's time does not include a
+   * login. After a 401 that the call does not accept, it is sent once more with a new token, as
+   * {@link AccessToken} describes.
    */
   @Experimental
   public HttpCall bearer(AccessToken token) {
@@ -161,22 +162,32 @@ public final class HttpCall {
 
   /** Reports that the target rejected the call's token, and tells whether another is available. */
   boolean rejectToken() {
-    return token != null && grant != null && token.reject(grant);
+    return token != null && grant != null && token.state().reject(grant);
   }
 
-  /** Sets the header for the current token, if the call has one, and waits for it if necessary. */
-  void authorize(long callBegin) throws IOException, InterruptedException {
+  /** Sets the header for the current token, if the call has one, and logs in if necessary. */
+  void authorize() throws IOException, InterruptedException {
     if (token != null) {
-      grant = token.current(user.iteration(), timeouts, callBegin);
+      grant = token.current(user.iteration(), timeouts.longest());
       headers = new ArrayList<>(headers);
       headers.removeIf(field -> field.is("Authorization"));
       bearer(grant.token());
     }
   }
 
+  /** Returns what takes tokens out of the texts that describe this call's response. */
+  UnaryOperator<String> mask() {
+    Grant sent = grant;
+    if (sent == null) {
+      return user.isLogin() ? Transcript::withoutTokens : UnaryOperator.identity();
+    }
+    return text ->
+        (user.isLogin() ? Transcript.withoutTokens(text) : text).replace(sent.token(), "***");
+  }
+
   /** Reports that a new token is not known to help. */
   void keepToken() {
-    Objects.requireNonNull(token).ignoreRejections();
+    Objects.requireNonNull(token).state().ignoreRejections();
   }
 
   /** Sends a string that is already JSON. */
@@ -252,7 +263,7 @@ public final class HttpCall {
 
   /**
    * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
-   * that {@link HttpBuilder#restrictTo} forbids to follow.
+   * that may not be followed.
    *
    * <p>Other statuses below 400 still pass. To demand a status, {@link #require} it.
    *
@@ -349,7 +360,7 @@ public final class HttpCall {
 
   /**
    * Allows a redirect to resend the body to another origin, as some file stores require, but never
-   * from HTTPS to HTTP. By default, such a redirect is returned as the response.
+   * from HTTPS to HTTP. By default, such a redirect fails the call.
    */
   public HttpCall redirectBody() {
     redirectsBody = true;
@@ -501,6 +512,7 @@ public final class HttpCall {
   /** Tells whether the call is measured and keeps its body, as the client's checks expect. */
   private boolean takesClientSettings() {
     return !discards
+        && !user.isLogin()
         && reader == null
         && eventCall == null
         && !(user.iteration() instanceof NoIteration);
@@ -565,6 +577,12 @@ public final class HttpCall {
     return accepted.contains(status);
   }
 
+  /** Tells whether the call accepts, requires or checks for the status of a redirect. */
+  boolean expectsRedirect(int status) {
+    return expects(status)
+        || checks.stream().anyMatch(each -> BuiltInCheck.statuses(each).contains(status));
+  }
+
   List<HttpCheck> checks() {
     return checks;
   }
@@ -585,7 +603,10 @@ public final class HttpCall {
    * Tells whether a response can stand in for a failure, which it cannot for a stream or socket.
    */
   boolean continuesOnFailure() {
-    return user.http().settings().continues() && eventCall == null && !(reader instanceof Upgrade);
+    return user.http().settings().continues()
+        && !user.isLogin()
+        && eventCall == null
+        && !(reader instanceof Upgrade);
   }
 
   boolean loadsResources(Response page) {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param redirects the maximum number to follow
  * @param allowed the only origins that may be called; empty: any
  * @param continues whether a call that fails returns a response instead of throwing
+ * @param hooks what runs before each request to the target
  * @param checks the checks of every call
  * @param requirements the requirements of every call
  * @param resources whether every HTML page loads its resources
@@ -38,6 +39,7 @@ record HttpSettings(
     int redirects,
     List<Origin> allowed,
     boolean continues,
+    List<RequestHook> hooks,
     List<HttpCheck> checks,
     List<HttpCheck> requirements,
     boolean resources,

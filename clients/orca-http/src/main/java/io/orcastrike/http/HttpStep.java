@@ -30,6 +30,8 @@ final class HttpStep {
   }
 
   Response run() throws IOException, InterruptedException {
+    call.built().sent();
+    call.authorize();
     try {
       try {
         if (call.eventCall() != null && call.eventCall().hasAttemptsLeft()) {
@@ -68,7 +70,8 @@ final class HttpStep {
   private Response failed(Exception failure) {
     JsonCodec codec = call.user().http().settings().json();
     return response == null
-        ? new Response(route.call(), route.hop(target, false), 0, null, null, codec, failure)
+        ? new Response(
+            route.call(), route.hop(target, false), 0, null, null, codec, call.mask(), failure)
         : response.with(failure);
   }
 
@@ -146,7 +149,7 @@ final class HttpStep {
     }
     for (HttpCheck each : call.requirements()) {
       if (!count(each, received)) {
-        String found = each.found(received);
+        String found = received.masked(each.found(received));
         throw new HttpRequirementException(
             found.isEmpty() ? each.name() : each.name() + ", " + found, received);
       }
@@ -155,6 +158,7 @@ final class HttpStep {
       long begin = System.nanoTime();
       PageResources resources = new PageResources(call.user(), received);
       IOException failure = resources.load();
+      exchange.parts().waited(resources.longestWait());
       exchange.parts().resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
       iteration.check("resources loaded", failure == null);
     }
@@ -170,8 +174,17 @@ final class HttpStep {
       call.keepToken();
       return first;
     }
+    long loginBegin = System.nanoTime();
+    Runnable resume = iteration.forClient().suspendRequest();
+    try {
+      call.authorize();
+    } catch (IOException e) {
+      return first; // the login's own request has its error
+    } finally {
+      resume.run();
+    }
     iteration.count("http retries after 401", 1);
-    Response second = exchange.runAgain();
+    Response second = exchange.runAgain(System.nanoTime() - loginBegin);
     if (isUnauthorized(second)) {
       call.keepToken();
     }
@@ -216,7 +229,9 @@ final class HttpStep {
 
   private boolean count(HttpCheck check, Response received) {
     boolean passed = check.passes(received);
-    iteration.forClient().check(nameOf(check), passed, () -> passed ? "" : check.found(received));
+    iteration
+        .forClient()
+        .check(nameOf(check), passed, () -> passed ? "" : received.masked(check.found(received)));
     return passed;
   }
 

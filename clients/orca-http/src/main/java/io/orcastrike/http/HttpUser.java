@@ -25,11 +25,26 @@ import org.jspecify.annotations.Nullable;
 public final class HttpUser {
   private final Http http;
   private final Iteration iteration;
+  private final boolean isLogin;
   private @Nullable UserState state;
 
   HttpUser(Http http, Iteration iteration) {
+    this(http, iteration, false);
+  }
+
+  private HttpUser(Http http, Iteration iteration, boolean isLogin) {
     this.http = http;
     this.iteration = iteration;
+    this.isLogin = isLogin;
+  }
+
+  /** Returns the session for the calls of a {@link Login}. */
+  static HttpUser ofLogin(Http http, Iteration iteration) {
+    return new HttpUser(http, iteration, true);
+  }
+
+  boolean isLogin() {
+    return isLogin;
   }
 
   /** Starts a call with the given step name. */

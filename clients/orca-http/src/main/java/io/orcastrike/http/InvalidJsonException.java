@@ -15,7 +15,8 @@ public final class InvalidJsonException extends RuntimeException implements Resp
   InvalidJsonException(String reason, JsonText source) {
     super(
         source instanceof Response response
-            ? "%s (%s); body: %s".formatted(reason, response, start(source.text()))
+            ? "%s (%s); body: %s"
+                .formatted(response.masked(reason), response, start(response.masked(source.text())))
             : "%s; message: %s".formatted(reason, start(source.text())));
     this.source = source;
   }

@@ -51,9 +51,8 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
-  public <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action)
-      throws Exception {
-    return action.call();
+  public Runnable suspendRequest() {
+    return () -> {};
   }
 
   @Override

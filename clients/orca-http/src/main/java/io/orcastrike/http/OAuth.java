@@ -5,33 +5,17 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.CheckReturnValue;
-import io.orcastrike.http.internal.encoding.BoundedCache;
-import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.encoding.RequestHead;
-import io.orcastrike.http.internal.json.Json;
-import io.orcastrike.http.internal.json.JsonException;
-import io.orcastrike.http.internal.wire.PhaseTimings;
-import io.orcastrike.http.internal.wire.Timeouts;
-import io.orcastrike.http.internal.wire.WireRequest;
-import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
-import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Obtains access tokens for one client from an OAuth 2 token endpoint (RFC 6749).
@@ -48,27 +32,16 @@ import org.jspecify.annotations.Nullable;
  */
 @Experimental
 public final class OAuth {
-  private static final int MAX_BYTES = 1_000_000;
-
-  private static final int MAX_SHOWN = 16 * 1024;
-  private static final Duration DEFAULT_LIFE = Duration.ofMinutes(1);
-  private static final Duration MAX_LIFE = Duration.ofDays(365);
-  private static final Pattern TOKENS = Pattern.compile("(?i)(token(?:\"\\s*:\\s*\"|=))[^\"&]+");
-
   private final Http http;
   private final RequestAddress endpoint;
   private final String client;
   private final String secret;
-  private final LongSupplier nanos;
+
   private final Map<String, String> fields;
   private final List<HeaderField> headers;
   private final boolean secretInBody;
 
-  /**
-   * @param nanos the time, as {@link System#nanoTime}
-   */
-  OAuth(Http http, String url, String client, String secret, LongSupplier nanos) {
-    this.nanos = nanos;
+  OAuth(Http http, String url, String client, String secret) {
     this.http = http;
     this.endpoint = RequestAddress.of(url);
     this.client = client;
@@ -80,7 +53,7 @@ public final class OAuth {
 
   private OAuth(
       OAuth base, Map<String, String> fields, List<HeaderField> headers, boolean secretInBody) {
-    this.nanos = base.nanos;
+
     this.http = base.http;
     this.endpoint = base.endpoint;
     this.client = base.client;
@@ -134,7 +107,8 @@ public final class OAuth {
    * different tokens are kept.
    */
   public AccessToken token() {
-    return http.token(new TokenKey(this, Map.of("grant_type", "client_credentials")));
+    TokenRequest request = request(Map.of("grant_type", "client_credentials"));
+    return new AccessToken(http, http.tokens().of(request), request);
   }
 
   /**
@@ -142,11 +116,9 @@ public final class OAuth {
    * iterations, one for each endpoint, name, password and settings, up to 1,000.
    */
   public AccessToken token(Iteration iteration, String name, String password) {
-    Map<String, String> form =
-        Map.of("grant_type", "password", "username", name, "password", password);
-    BoundedCache<TokenKey, AccessToken> tokens =
-        iteration.userState(TokenKey.class, () -> new BoundedCache<>(TokenKey::newToken));
-    return tokens.of(new TokenKey(this, form));
+    TokenRequest request =
+        request(Map.of("grant_type", "password", "username", name, "password", password));
+    return new AccessToken(http, http.tokensOf(iteration).of(request), request);
   }
 
   /** Like {@link #token(Iteration, String, String)}, with a secret password. */
@@ -154,87 +126,10 @@ public final class OAuth {
     return token(iteration, name, password.reveal());
   }
 
-  /** Everything that identifies a token. */
-  static final class TokenKey {
-    private final OAuth login;
-    private final Map<String, String> form;
-    private final List<Object> identity;
-
-    private TokenKey(OAuth login, Map<String, String> form) {
-      this.login = login;
-      this.form = form;
-      this.identity =
-          List.of(
-              login.http,
-              login.endpoint,
-              login.client,
-              login.secret,
-              login.fields,
-              login.headers,
-              login.secretInBody,
-              form);
-    }
-
-    AccessToken newToken() {
-      return new AccessToken(login, form, login.nanos);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof TokenKey key && identity.equals(key.identity);
-    }
-
-    @Override
-    public int hashCode() {
-      return identity.hashCode();
-    }
-  }
-
-  /** What the endpoint has granted. */
-  record Grant(String token, Duration life, @Nullable String refresh) {}
-
-  /**
-   * Asks for a token.
-   *
-   * @param parts receives the response's status and the sizes of the bodies
-   * @throws IOException if none is granted; includes the endpoint's response
-   */
-  Grant requestToken(Map<String, String> form, StepTimings parts)
-      throws IOException, InterruptedException {
-    PhaseTimings timings = new PhaseTimings();
-    WireResponse reply = null;
-    byte[] json;
-    try (WireResponse received =
-        http.connections().exchange(endpoint.origin(), request(form), timings)) {
-      reply = received;
-      json = new DecodedBody(received, "POST " + shown()).keep(MAX_BYTES).bytes();
-    } catch (IOException e) {
-      if (http.isClosed()) {
-        throw new CancellationException("the HTTP client is closed");
-      }
-      throw new IOException("token endpoint %s failed: %s".formatted(shown(), e.getMessage()), e);
-    } finally {
-      parts.add(timings, reply);
-    }
-    String token = reply.status() / 100 == 2 ? accessToken(json) : null;
-    if (token == null || token.isEmpty()) {
-      String text =
-          PageSummary.of(
-              new String(json, StandardCharsets.UTF_8), reply.head().first("Content-Type"));
-      String start = text.substring(0, Math.min(text.length(), MAX_SHOWN));
-      throw new IOException(
-          "token endpoint %s returned no token: http %s, %s"
-              .formatted(shown(), reply.status(), TOKENS.matcher(start).replaceAll("$1***")));
-    }
-    return new Grant(token, life(Json.at(json, "/expires_in")), Json.at(json, "/refresh_token"));
-  }
-
-  private WireRequest request(Map<String, String> grant) {
+  private TokenRequest request(Map<String, String> grant) {
     Map<String, String> form = new TreeMap<>(fields);
-    form.putAll(grant);
     List<HeaderField> sent = new ArrayList<>();
     sent.add(new HeaderField("Accept", "application/json"));
-    sent.add(new HeaderField("Content-Type", FormEncoding.TYPE));
     if (secret.isEmpty()) {
       form.put("client_id", client);
     } else if (secretInBody) {
@@ -245,47 +140,38 @@ public final class OAuth {
     }
     sent.removeIf(field -> DefaultHeaders.isAmong(headers, field.name()));
     sent.addAll(headers);
-    RequestHead head = new RequestHead("POST", endpoint.target());
-    boolean isOwn = endpoint.origin().equals(http.settings().origin());
-    http.settings().headers().addTo(head, endpoint.origin(), isOwn, sent);
-    sent.forEach(head::field);
-    CallBody.Bytes body = new CallBody.Bytes(FormEncoding.of(form));
-    head.framing(OptionalLong.of(body.content().length));
-    return head.request(body);
+    return new TokenRequest(endpoint, sent, form, grant);
   }
 
-  private static @Nullable String accessToken(byte[] json) {
-    try {
-      return Json.at(json, "/access_token");
-    } catch (JsonException e) {
-      return null; // the caller shows the response
+  /** The request for a token, which also identifies that token. */
+  private record TokenRequest(
+      RequestAddress endpoint,
+      List<HeaderField> headers,
+      Map<String, String> fields,
+      Map<String, String> grant)
+      implements Login {
+    @Override
+    public Grant logIn(HttpUser user, Optional<String> refreshToken)
+        throws IOException, InterruptedException {
+      if (refreshToken.isPresent()) {
+        Response renewed =
+            call(user, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken.get()))
+                .acceptStatus(400, 401, 403) // it may have expired, so fall back to the credentials
+                .post(endpoint.uri().toString());
+        if (renewed.status() < 400) {
+          return Grant.of(renewed);
+        }
+      }
+      return Grant.of(call(user, grant).post(endpoint.uri().toString()));
     }
-  }
 
-  /** Reads {@code expires_in}, which some endpoints write as a decimal or a string. */
-  private Duration life(@Nullable String expiresIn) throws IOException {
-    if (expiresIn == null) {
-      return DEFAULT_LIFE;
+    private HttpCall call(HttpUser user, Map<String, String> more) {
+      Map<String, String> form = new TreeMap<>(fields);
+      form.putAll(more);
+      HttpCall call = user.step("POST " + Addresses.shown(endpoint.uri().toString()));
+      headers.forEach(field -> call.header(field.name(), field.value()));
+      return call.redirects(0).form(form);
     }
-    try {
-      double seconds = new BigDecimal(expiresIn.strip()).doubleValue();
-      return Duration.ofMillis(
-          (long) (Math.clamp(seconds, 1, (double) MAX_LIFE.toSeconds()) * 1_000));
-    } catch (NumberFormatException e) {
-      throw new IOException(
-          "token endpoint %s returned an expires_in that is not a number: %s"
-              .formatted(shown(), HeaderField.quoted(expiresIn)),
-          e);
-    }
-  }
-
-  Timeouts timeouts() {
-    return http.settings().wire().timeouts();
-  }
-
-  /** Returns the endpoint's URL without its query, which may hold a secret. */
-  String shown() {
-    return Addresses.shown(endpoint.uri().toString());
   }
 
   /** Encodes client id and secret before joining them (RFC 6749, 2.3.1). */

@@ -49,6 +49,7 @@ final class PageResources {
   private final HtmlDocument page;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicLong receivedBytes = new AtomicLong();
+  private final AtomicLong longestWait = new AtomicLong(-1);
 
   PageResources(HttpUser user, Response page) {
     this.user = user;
@@ -94,6 +95,11 @@ final class PageResources {
   /** Returns the size of the bodies that were loaded. */
   long receivedBytes() {
     return receivedBytes.get();
+  }
+
+  /** Returns the longest time that a resource waited for a free connection; -1 if none did. */
+  long longestWait() {
+    return longestWait.get();
   }
 
   private static String describe(List<String> failures) {
@@ -180,12 +186,14 @@ final class PageResources {
     Route route =
         user.http().route("GET", new RequestAddress(address.origin(), "/{resource}").url());
     requests.incrementAndGet();
+    call.built().sent();
     RedirectingExchange exchange = new RedirectingExchange(call, route, address.target());
     Response response;
     try {
       response = exchange.run();
     } finally {
       receivedBytes.addAndGet(exchange.parts().receivedBytes());
+      longestWait.accumulateAndGet(exchange.parts().waited(), Math::max);
     }
     StoredResponse received =
         new StoredResponse(response.status(), response::headers, stored, cookies, Instant.now());

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,11 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final ClientIteration iteration;
   private final HttpSettings settings;
-  private final DefaultHeaders defaults;
+
   private final StepTimings parts = new StepTimings();
-  private final long begin = System.nanoTime();
+
+  /** From when the timeout of the call counts. */
+  private long begin;
 
   /** The trace header to add; null if the call is not traced or the test sets its own. */
   private @Nullable String trace;
@@ -46,7 +49,6 @@ final class RedirectingExchange {
     this.user = call.user();
     this.iteration = user.iteration().forClient();
     this.settings = user.http().settings();
-    this.defaults = user.defaultHeaders();
   }
 
   /** Returns the phase timings so far. */
@@ -55,25 +57,30 @@ final class RedirectingExchange {
   }
 
   Response run() throws IOException, InterruptedException {
-    call.built().sent();
+    begin = System.nanoTime();
     return run(0);
   }
 
-  /** Sends the call a second time with a new token, which counts as a resend. */
-  Response runAgain() throws IOException, InterruptedException {
+  /**
+   * Sends the call a second time with a new token, which counts as a resend. The time of the login
+   * does not count.
+   */
+  Response runAgain(long loginNanos) throws IOException, InterruptedException {
+    begin += loginNanos;
     return run(1);
   }
 
   private Response run(int earlierRuns) throws IOException, InterruptedException {
-    call.authorize(begin);
+
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
+    requireAllowed(hop);
     for (int followed = 0; ; followed++) {
-      requireAllowed(hop);
       List<String> notes = new ArrayList<>();
       WireRequest asked = request(hop, followed == 0, notes);
       WireRequest request =
-          call.reader() instanceof Upgrade to ? asked.upgrading(to.fields(asked)) : asked;
+          hooked(
+              call.reader() instanceof Upgrade to ? asked.upgrading(to.fields(asked)) : asked, hop);
       PhaseTimings timings = new PhaseTimings(begin, call.timeouts());
       Origin origin = hop.origin();
       boolean isSafe = hop.isSafe();
@@ -86,7 +93,7 @@ final class RedirectingExchange {
         if (reply.head().first("Set-Cookie") != null) {
           user.keep(hop.address(), reply.head().all("Set-Cookie"), notes::add);
         }
-        RedirectStep next = next(hop, reply);
+        RedirectStep next = next(hop, reply, followed);
         Response response =
             new Response(
                 route.call(),
@@ -95,20 +102,33 @@ final class RedirectingExchange {
                 reply.head(),
                 next == null ? body(reply) : null,
                 settings.json(),
+                call.mask(),
                 null);
         iteration.exchange(
             () ->
-                Transcript.of(request, origin, timings)
-                    + response.transcript()
-                    + Transcript.notes(notes));
+                user.isLogin()
+                    ? ofLogin(response)
+                    : response.masked(
+                        Transcript.of(request, origin, timings)
+                            + response.transcript()
+                            + Transcript.notes(notes)));
         if (next == null) {
           return response;
         }
-        follow(next, followed);
+        Optional<String> obstacle = obstacle(hop, next, followed);
+        if (obstacle.isPresent()) {
+          throw new IOException(
+              "redirect to %s not followed: %s (%s)"
+                  .formatted(
+                      new RequestAddress(next.origin(), next.address().plainPath()).url(),
+                      obstacle.get(),
+                      route.call()));
+        }
         ContentDecoder.skip(reply.body());
         hop = next;
       } catch (IOException e) {
-        iteration.exchange(() -> Transcript.of(request, origin, timings) + e);
+        iteration.exchange(
+            () -> user.isLogin() ? ofLogin(e) : Transcript.of(request, origin, timings) + e);
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings, received);
@@ -122,6 +142,33 @@ final class RedirectingExchange {
     }
   }
 
+  private static String ofLogin(Object outcome) {
+    return outcome + " (the headers and bodies of a login are not shown)\n";
+  }
+
+  private boolean getsCredentials(RedirectStep hop) {
+    return route.isOwn() && !hop.isCrossOrigin();
+  }
+
+  /** Returns the request with the headers that the client's hooks set. A retry asks them again. */
+  private WireRequest hooked(WireRequest request, RedirectStep hop)
+      throws IOException, InterruptedException {
+    if (settings.hooks().isEmpty() || !getsCredentials(hop)) {
+      return request;
+    }
+    OutgoingRequest outgoing = new OutgoingRequest(request, hop.address(), settings.maxBody());
+    for (RequestHook hook : settings.hooks()) {
+      try {
+        hook.beforeRequest(outgoing);
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        throw e;
+      } catch (Exception e) {
+        throw new IllegalStateException("beforeRequest failed: " + e, e);
+      }
+    }
+    return request.withFields(outgoing.fields(), () -> hooked(request, hop));
+  }
+
   private static boolean mayContain(WireRequest request, String id) {
     return request.headContains(id)
         || (request.body() instanceof CallBody body
@@ -131,66 +178,61 @@ final class RedirectingExchange {
   private void requireAllowed(RedirectStep hop) throws IOException {
     if (!settings.allows(hop.origin())) {
       throw new IOException(
-          "%s to %s://%s refused: add it to restrictTo(...) if it may get load (%s)"
-              .formatted(
-                  hop.isRedirected() ? "redirect" : "call",
-                  hop.origin().scheme(),
-                  hop.origin().authority(),
-                  route.call()));
+          "call to %s://%s refused: add it to restrictTo(...) if it may get load (%s)"
+              .formatted(hop.origin().scheme(), hop.origin().authority(), route.call()));
     }
   }
 
   private void beginTrace() {
     if (settings.traced()
         && !DefaultHeaders.isAmong(call.headers(), "traceparent")
-        && !defaults.has("traceparent")) {
+        && !user.defaultHeaders().has("traceparent")) {
       trace = iteration.traceparent().orElse(null);
     }
   }
 
-  /**
-   * Returns the redirect to follow, or null. A body goes to another origin only if the call allows
-   * it, and never from HTTPS to HTTP.
-   */
-  private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply) throws IOException {
+  /** Returns where a redirect leads; null if the reply is the response to the call. */
+  private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply, int followed)
+      throws IOException {
     String location = call.redirects() == 0 ? null : reply.head().first("Location");
     if (location != null && call.reader() instanceof Upgrade upgrade) {
       location = upgrade.httpAddress(location);
     }
     RedirectStep next = hop.next(reply.status(), location);
-    if (next != null && !settings.allows(next.origin()) && call.expects(reply.status())) {
-      return null;
-    }
-    if (next == null || !next.hasBody() || !next.isCrossOrigin()) {
-      return next;
-    }
-    boolean isDowngrade = hop.origin().secure() && !next.origin().secure();
-    if (call.redirectsBody() && !isDowngrade) {
-      return next;
-    }
-    user.iteration().count("http redirects not followed", 1);
-    return null;
+    boolean isResponse =
+        next == null
+            || (call.expectsRedirect(reply.status()) && obstacle(hop, next, followed).isPresent());
+    return isResponse ? null : next;
   }
 
-  private void follow(RedirectStep next, int followed) throws IOException {
+  /** Says why a redirect may not be followed, and what would allow it. */
+  private Optional<String> obstacle(RedirectStep hop, RedirectStep next, int followed) {
+    if (!settings.allows(next.origin())) {
+      return Optional.of("add that server to restrictTo(...) if it may get load");
+    }
     if (followed == call.redirects()) {
-      throw new IOException(
-          "too many redirects (limit %s), the last to %s%s (%s)"
-              .formatted(
-                  followed,
-                  next.origin().authority(),
-                  RequestAddress.withoutQuery(next.address().target()),
-                  route.call()));
+      return Optional.of("too many redirects; the limit is redirects(%s)".formatted(followed));
     }
-    if (next.hasBody() && call.body() != null && !call.body().isRepeatable()) {
-      throw new IOException(
-          "cannot follow redirect: a streamed request body cannot be resent (%s)"
-              .formatted(route.call()));
+    CallBody body = next.hasBody() ? call.body() : null;
+    if (body == null) {
+      return Optional.empty();
     }
+    if (!body.isRepeatable()) {
+      return Optional.of("a streamed body cannot be sent again; call that address directly");
+    }
+    if (next.isCrossOrigin() && hop.origin().secure() && !next.origin().secure()) {
+      return Optional.of("the body would be sent without TLS; call that address directly");
+    }
+    return next.isCrossOrigin() && !call.redirectsBody()
+        ? Optional.of(
+            "the body would go to another origin; call that address directly, or add"
+                + " redirectBody()")
+        : Optional.empty();
   }
 
   private WireRequest request(RedirectStep hop, boolean isFirst, List<String> notes) {
-    boolean isOwn = route.isOwn() && !hop.isCrossOrigin();
+    boolean isOwn = getsCredentials(hop);
+    DefaultHeaders defaults = user.defaultHeaders();
     List<HeaderField> fields = fields(hop);
     String cookies = user.cookies(hop.address(), notes::add);
     if (DefaultHeaders.isAmong(fields, "Cookie")
@@ -226,7 +268,9 @@ final class RedirectingExchange {
     List<String> own =
         fields.stream().filter(field -> field.is("Cookie")).map(HeaderField::value).toList();
     String written =
-        own.isEmpty() ? Objects.requireNonNull(defaults.first("Cookie")) : String.join("; ", own);
+        own.isEmpty()
+            ? Objects.requireNonNull(user.defaultHeaders().first("Cookie"))
+            : String.join("; ", own);
     List<HeaderField> merged = new ArrayList<>(fields);
     merged.removeIf(field -> field.is("Cookie"));
     merged.add(new HeaderField("Cookie", CookieJar.merge(ofUser, written)));

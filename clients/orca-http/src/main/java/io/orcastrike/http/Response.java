@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,7 @@ public final class Response extends JsonText implements ResponseDetails {
   private final int status;
   private final @Nullable ResponseHead head;
   private final @Nullable KeptBody body;
+  private final UnaryOperator<String> mask;
   private final @Nullable Exception failure;
 
   /**
@@ -54,6 +56,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * @param call method and path as the author wrote them
    * @param head null: no response arrived
    * @param body null: it was not kept
+   * @param mask takes tokens out of a text
    * @param failure null: the call has not failed, or throws
    */
   Response(
@@ -63,8 +66,10 @@ public final class Response extends JsonText implements ResponseDetails {
       @Nullable ResponseHead head,
       @Nullable KeptBody body,
       JsonCodec codec,
+      UnaryOperator<String> mask,
       @Nullable Exception failure) {
     super(codec);
+    this.mask = mask;
     this.call = call;
     this.hop = hop;
     this.status = status;
@@ -75,7 +80,7 @@ public final class Response extends JsonText implements ResponseDetails {
 
   /** Returns this response as the result of a call that has failed. */
   Response with(Exception thrown) {
-    return new Response(call, hop, status, head, body, codec, thrown);
+    return new Response(call, hop, status, head, body, codec, mask, thrown);
   }
 
   /**
@@ -262,14 +267,20 @@ public final class Response extends JsonText implements ResponseDetails {
     if (head == null) {
       return toString();
     }
-    String text = PageSummary.of(text(Transcript.MAX_CHARACTERS), head().first("Content-Type"));
+    String text =
+        masked(PageSummary.of(text(Transcript.MAX_CHARACTERS), head().first("Content-Type")));
     // Longer than what a result keeps, so that a secret at the cut-off can still be masked.
     return head().statusLine() + "\n" + text.substring(0, Math.min(text.length(), MAX_SHOWN));
   }
 
+  /** Returns a text about this response without the tokens that it may quote. */
+  String masked(String text) {
+    return mask.apply(text);
+  }
+
   /** Returns the status and the final address. */
   String summary() {
-    return status + " " + hop.address().url();
+    return masked(status + " " + hop.address().url());
   }
 
   /** Returns the request that this response answers. */

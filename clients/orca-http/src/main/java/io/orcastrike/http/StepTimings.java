@@ -64,6 +64,16 @@ final class StepTimings {
     resourcesFailure = failure;
   }
 
+  /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
+  long waited() {
+    return wait;
+  }
+
+  /** Adds such a time. */
+  void waited(long nanos) {
+    wait = sum(wait, nanos);
+  }
+
   /** Ends the step when its last byte was read, which may have been on another thread. */
   void endStep(Iteration it) {
     long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();

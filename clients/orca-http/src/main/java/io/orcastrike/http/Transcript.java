@@ -32,7 +32,16 @@ final class Transcript {
       Pattern.compile(
           "(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?|Sec-WebSocket-Protocol:).*$");
 
+  /** Matches the values of fields such as {@code id_token}, in JSON or a form, and any JWT. */
+  private static final Pattern TOKENS =
+      Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=))[^\"&]+|eyJ[\\w.-]+");
+
   private Transcript() {}
+
+  /** Masks the tokens in a response to a login. */
+  static String withoutTokens(String text) {
+    return TOKENS.matcher(text).replaceAll("$1***");
+  }
 
   /** Returns a request as the protocol of its exchange has it. */
   static String of(WireRequest request, Origin origin, PhaseTimings timings) {

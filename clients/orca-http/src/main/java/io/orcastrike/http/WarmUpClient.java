@@ -44,6 +44,7 @@ final class WarmUpClient implements HttpWarmUp.Client {
                 .limit(Math.min(settings.limit(), MAX_CONNECTIONS))
                 .wire(wire)
                 .continues(false)
+                .hooks(List.of())
                 .checks(List.of())
                 .requirements(List.of())
                 .resources(false)

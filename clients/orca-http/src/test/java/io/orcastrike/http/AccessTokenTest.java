@@ -3,23 +3,24 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.http.internal.wire.Timeouts;
+import io.orcastrike.api.UsageException;
+import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,8 +40,9 @@ class AccessTokenTest {
   AccessTokenTest() throws IOException {
     target = new Target();
     http = Protocol.to(target.url()).sharedConnections(5).withoutPhases().open();
+    http.tokenClock(nanos::get);
     user = http.user(it);
-    login = new OAuth(http, target.url() + "/token", "load test", "se:cret", nanos::get);
+    login = http.oauth(target.url() + "/token", "load test", "se:cret");
     target.on(
         "/token",
         exchange ->
@@ -58,7 +60,7 @@ class AccessTokenTest {
     target.close();
   }
 
-  /** Returns the credentials of the last call; a token may be asked for meanwhile. */
+  /** Returns the credentials of the last call. */
   private String sent() {
     return target.asked().stream()
         .filter(asked -> !asked.path().equals("/token"))
@@ -102,10 +104,7 @@ class AccessTokenTest {
 
     nanos.addAndGet(Duration.ofSeconds(50).toNanos());
     user.request().bearer(token).get("/a");
-    assertThat(sent()).as("meanwhile").isEqualTo("Bearer t1");
-    while (!"Bearer t2".equals(sent())) {
-      user.request().bearer(token).get("/a");
-    }
+    assertThat(sent()).isEqualTo("Bearer t2");
     assertThat(target.asked())
         .filteredOn(asked -> asked.path().equals("/token"))
         .extracting(Target.Asked::body)
@@ -124,24 +123,87 @@ class AccessTokenTest {
   }
 
   @Test
-  void expiresWhileUserPauses() throws Exception {
-    BlockingQueue<Thread> askers = new LinkedBlockingQueue<>();
-    LongSupplier clock =
-        () -> {
-          if (Thread.currentThread().isVirtual()) {
-            askers.add(Thread.currentThread());
-          }
-          return nanos.get();
-        };
-    AccessToken token = new OAuth(http, target.url() + "/token", "load", "", clock).token();
-    for (int pause : new int[] {250, 301}) { // the second call has t2 fetched, which expires unused
-      user.request().bearer(token).get("/a");
-      askers.take().join();
-      nanos.addAndGet(Duration.ofSeconds(pause).toNanos());
-    }
-    user.request().bearer(token).get("/a");
+  void othersUseTheOldTokenDuringARenewalAndTakeOverIfItIsInterrupted() throws Exception {
+    Semaphore renewing = new Semaphore(0);
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) -> {
+              if (granted.incrementAndGet() == 2) {
+                renewing.release();
+                new Semaphore(0).acquire();
+              }
+              return Grant.of("t" + granted, Duration.ofSeconds(10));
+            });
+    token.value(it);
+    nanos.addAndGet(Duration.ofSeconds(9).toNanos());
+    Thread renewer = Thread.ofVirtual().start(new FutureTask<>(() -> token.value(it)));
+    renewing.acquire();
 
-    assertThat(sent()).isEqualTo("Bearer t3");
+    assertThat(token.value(it)).isEqualTo("t1");
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    assertThatThrownBy(() -> user.request().timeout(Duration.ofMillis(1)).bearer(token).get("/a"))
+        .hasMessage("login failed: waiting for the shared token timed out after 1 ms");
+    assertThat(it.steps()).isEmpty();
+
+    renewer.interrupt();
+    assertThat(token.value(it)).isEqualTo("t3");
+  }
+
+  @Test
+  void keepsTheOldTokenAndForgetsTheRefreshTokenAfterAFailedRenewal() throws Exception {
+    target.on("/down", exchange -> Target.answer(exchange, 503, ""));
+    List<String> offered = new ArrayList<>();
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) -> {
+              offered.add(refreshToken.orElse("none"));
+              return Grant.of(me.post(refreshToken.isPresent() ? "/down" : "/token"));
+            });
+    token.value(it);
+    nanos.addAndGet(Duration.ofSeconds(250).toNanos());
+
+    assertThat(List.of(token.value(it), token.value(it))).containsOnly("t1");
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+
+    assertThat(token.value(it)).isEqualTo("t2");
+    assertThat(offered).containsExactly("none", "r", "none");
+    assertThat(it.failedSteps()).containsExactly("POST /down");
+  }
+
+  @Test
+  void logsInOverTheUsersOwnConnection() throws Exception {
+    try (Http own = Protocol.to(target.url()).connectionsPerUser(1).open()) {
+      own.user(it).request().bearer(own.oauth("/token", "a", "").token(it, "ann", "x")).get("/a");
+    }
+
+    assertThat(target.asked())
+        .hasSize(2)
+        .map(Target.Asked::from)
+        .containsOnly(target.last().from());
+  }
+
+  @Test
+  void masksATokenThatTheTargetQuotes() {
+    target.on("/quote", exchange -> Target.answer(exchange, 403, "t1 has no access"));
+
+    assertThatThrownBy(() -> user.request().bearer(login.token()).get("/quote"))
+        .isInstanceOfSatisfying(
+            HttpStatusException.class,
+            e -> assertThat(e.responseText()).endsWith("*** has no access"));
+  }
+
+  @Test
+  void rejectsLoginThatUsesItsOwnToken() {
+    Login inner = (me, refreshToken) -> Grant.of(me.post("/token"));
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) ->
+                Grant.of(me.request().bearer(http.token("own", inner)).post("/token")));
+
+    assertThatThrownBy(() -> token.value(it)).isInstanceOf(UsageException.class);
   }
 
   @Test
@@ -158,10 +220,10 @@ class AccessTokenTest {
   void keysTokensByEverythingThatIdentifiesThem() {
     String url = target.url() + "/token";
 
-    assertThat(http.oauth(url, "a", "x").scope("s").token())
-        .isSameAs(http.oauth(url, "a", "x").scope("s").token());
-    assertThat(login.scope("s").token(it, "ann", "x"))
-        .isSameAs(login.scope("s").token(it, "ann", "x"));
+    assertThat(http.oauth(url, "a", "x").scope("s").token().state())
+        .isSameAs(http.oauth(url, "a", "x").scope("s").token().state());
+    assertThat(login.scope("s").token(it, "ann", "x").state())
+        .isSameAs(login.scope("s").token(it, "ann", "x").state());
     assertThat(
             List.of(
                 http.oauth(url, "a", "x").token(),
@@ -177,6 +239,7 @@ class AccessTokenTest {
                 login.token(it, "ann", "y"),
                 login.token(it, "ben", "x"),
                 login.scope("s").token(it, "ann", "x")))
+        .map(AccessToken::state)
         .doesNotHaveDuplicates();
   }
 
@@ -204,7 +267,7 @@ class AccessTokenTest {
               .sharedConnections(1)
               .open()) {
         AccessToken token = gated.oauth(target.url() + "/token", "a", "x").token();
-        token.current(it, Timeouts.standard(), System.nanoTime());
+        token.value(it);
       }
     }
 
@@ -224,7 +287,7 @@ class AccessTokenTest {
         exchange ->
             Target.answer(
                 exchange, 200, "{\"access_token\": \"t\", \"expires_in\": %s}".formatted(life)));
-    AccessToken token = new OAuth(http, target.url() + "/odd", "load", "", nanos::get).token();
+    AccessToken token = http.oauth(target.url() + "/odd", "load", "").token();
     user.request().bearer(token).get("/a");
     nanos.addAndGet(Duration.ofSeconds(200).toNanos());
     user.request().bearer(token).get("/a");
@@ -292,32 +355,34 @@ class AccessTokenTest {
       assertThatThrownBy(
               () ->
                   user.request().bearer(http.oauth(target.url() + path, "a", "").token()).get("/a"))
-          .hasMessageContaining("returned no token: http 200")
+          .hasMessageContaining("http 200 from POST " + RequestAddress.withoutQuery(path))
           .hasMessageNotContaining("eyJ");
     }
-    assertThat(it.failedSteps()).contains("POST " + target.url() + "/form");
+    assertThat(it.steps()).contains("POST " + target.url() + "/form").doesNotContain("GET /a");
   }
 
   @Test
   void reportsTokenEndpointFailure() {
     target.on(
         "/refused", exchange -> Target.answer(exchange, 401, "{\"error\": \"invalid_client\"}"));
-    AccessToken token = new OAuth(http, target.url() + "/refused", "load", "", nanos::get).token();
+    AccessToken token = http.oauth(target.url() + "/refused", "load", "").token();
 
     assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining(
-            "/refused returned no token: http 401, {\"error\": \"invalid_client\"}");
+        .hasMessage("login failed: http 401 from POST /refused")
+        .cause()
+        .isInstanceOfSatisfying(
+            HttpStatusException.class,
+            e -> assertThat(e.responseText()).contains("invalid_client"));
     assertThat(target.last().body()).contains("client_id=load");
     assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .hasMessageContaining("http 401");
     assertThat(target.asked()).as("of two who need it at the same time").hasSize(1);
-    assertThat(it.failedSteps())
-        .containsExactly("POST " + target.url() + "/refused", "GET /a", "GET /a");
+    assertThat(it.failedSteps()).containsExactly("POST " + target.url() + "/refused");
   }
 
   @Test
-  void fallsBackToCredentialsWithinOneSuccessfulRequest() throws Exception {
+  void fallsBackToCredentialsWithoutAFailure() throws Exception {
     AccessToken token = login.token();
     user.request().bearer(token).get("/a");
     AtomicInteger calls = new AtomicInteger();
@@ -331,7 +396,7 @@ class AccessTokenTest {
 
     assertThat(calls).hasValue(2);
     assertThat(sent()).isEqualTo("Bearer new");
-    assertThat(it.steps()).filteredOn(step -> step.endsWith("/token")).hasSize(2);
+    assertThat(it.steps()).filteredOn(step -> step.endsWith("/token")).hasSize(3);
     assertThat(it.failedSteps()).isEmpty();
   }
 
@@ -346,24 +411,19 @@ class AccessTokenTest {
   }
 
   @Test
-  void failsCallWhileEndpointHangs() throws Exception {
+  void blamesTheEndpointIfItHangs() throws Exception {
     Duration timeout = Duration.ofMillis(200);
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Http impatient =
             Protocol.to(target.url()).callTimeout(timeout).sharedConnections(1).open()) {
       String url = "http://127.0.0.1:%s/token".formatted(silent.getLocalPort());
-      AccessToken token = http.oauth(url + "?key=hidden", "load", "").token();
+      AccessToken token = impatient.oauth(url + "?key=hidden", "load", "").token();
 
       assertThatThrownBy(() -> impatient.user(it).step("api").bearer(token).get("/a"))
-          .hasMessage("wait for token endpoint %s timed out after 200 ms", url);
+          .hasMessageStartingWith("login failed: call timed out after 200 ms");
       assertThat(target.asked()).isEmpty();
 
-      http.close();
-      assertThatThrownBy(() -> token.current(it, Timeouts.standard(), System.nanoTime()))
-          .hasMessage("the HTTP client is closed");
-      assertThat(it.failedSteps())
-          .as("without the request that closing ended")
-          .containsExactly("api");
+      assertThat(it.failedSteps()).containsExactly("POST " + url);
     }
   }
 }

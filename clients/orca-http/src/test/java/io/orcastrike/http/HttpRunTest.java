@@ -103,6 +103,25 @@ class HttpRunTest {
   }
 
   @Test
+  void countsTheLoginsBeforeAndAfterA401AsRequestsOfTheirOwn() throws Exception {
+    serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
+    serve("/never", 401, "");
+    Login login = (user, refreshToken) -> Grant.of(user.post("/token"));
+
+    RunReport report =
+        run(
+            iterations(1),
+            it ->
+                it.step(
+                    "all",
+                    () ->
+                        http.user(it).step("call").bearer(http.token("own", login)).get("/never")));
+
+    assertThat(report.measured().count()).isEqualTo(3);
+    assertThat(report.measured().failed()).isOne();
+  }
+
+  @Test
   void listsOnlyTraceIdsThatTheServerSawAndSendsNoneWithOtherIterations() throws Exception {
     serve("/ok", 200, "");
     serve("/broken", 500, "");

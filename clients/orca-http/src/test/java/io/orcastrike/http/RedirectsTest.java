@@ -127,7 +127,8 @@ class RedirectsTest {
       assertThat(visitor.request().acceptStatus(302).get("/away").status()).isEqualTo(302);
       visitor.request().withResources().get("/page");
       assertThatThrownBy(() -> visitor.get("/away"))
-          .hasMessageStartingWith("redirect to %s refused", other.url());
+          .hasMessageStartingWith("redirect to %s/", other.url())
+          .hasMessageContaining("restrictTo");
       assertThatThrownBy(() -> visitor.get(other.url() + "/")).hasMessageContaining("restrictTo");
       assertThat(other.asked()).isEmpty();
     }
@@ -207,7 +208,10 @@ class RedirectsTest {
 
     assertThatThrownBy(() -> user.request().body(out -> out.write(1), "a/b").post("/a"))
         .isInstanceOf(IOException.class)
-        .hasMessage("cannot follow redirect: a streamed request body cannot be resent (POST /a)");
+        .hasMessage(
+            "redirect to %s/b not followed: a streamed body cannot be sent again; call that address"
+                + " directly (POST /a)",
+            target.url());
   }
 
   @Test
@@ -217,8 +221,9 @@ class RedirectsTest {
     assertThatThrownBy(() -> user.get("/loop?key=s3cret"))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "too many redirects (limit 5), the last to %s/loop (GET /loop)"
-                .formatted(target.url().substring("http://".length())));
+            "redirect to %s/loop not followed: too many redirects; the limit is redirects(5) (GET"
+                + " /loop)",
+            target.url());
     assertThat(target.asked()).hasSize(6);
     assertThat(it.steps()).contains("GET /loop?key=s3cret > first byte");
   }
@@ -269,11 +274,15 @@ class RedirectsTest {
     try (Target other = new Target()) {
       redirect("/store", 307, other.url() + "/node");
 
-      Response kept = user.request().form("a", 1).put("/store");
+      assertThatThrownBy(() -> user.request().form("a", 1).put("/store"))
+          .hasMessageStartingWith("redirect to %s/node not followed", other.url())
+          .hasMessageContaining("redirectBody()");
+      assertThat(user.request().form("a", 1).redirects(0).put("/store").status()).isEqualTo(307);
+      Response kept = user.request().form("a", 1).check(HttpCheck.status(307)).put("/store");
 
       assertThat(kept.status()).isEqualTo(307);
       assertThat(other.asked()).isEmpty();
-      assertThat(it.counters()).containsEntry("http redirects not followed", 1L);
+      assertThat(it.failedSteps()).containsExactly("PUT /store");
       assertThat(user.request().form("a", 1).redirectBody().put("/store").status()).isEqualTo(200);
       assertThat(other.last().body()).isEqualTo("a=1");
       assertThat(other.last().header("Content-Type"))

@@ -28,14 +28,13 @@ public interface ClientIteration {
   <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception;
 
   /**
-   * Runs a request that other iterations may wait for too, such as that for an access token. It may
-   * run on any thread, is inside no step, and is recorded even if this iteration has ended.
+   * Stops the clock of the calling thread's current request, for work that is no part of it, such
+   * as a login. Steps may run meanwhile, and the time still counts in the groups around the
+   * request. Outside of a request, it does nothing.
    *
-   * @throws Exception what the action threw, after counting the request as failed. A {@link
-   *     java.util.concurrent.CancellationException} means that the client has given the request up,
-   *     as at the end of a run, and nothing is recorded
+   * @return resumes the request; the same thread must run it once, before the request ends
    */
-  <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action) throws Exception;
+  Runnable suspendRequest();
 
   /**
    * Tells whether a client may return from a failed request instead of throwing. It may not if the

@@ -59,8 +59,9 @@ final class Http2Pool implements Connections.Pool {
   }
 
   @Override
-  public WireResponse exchange(WireRequest request, PhaseTimings timings)
+  public WireResponse exchange(WireRequest asked, PhaseTimings timings)
       throws IOException, InterruptedException {
+    WireRequest request = asked;
     timings.http2(true);
     RequestBody body = request.body();
     int refusals = 0;
@@ -86,6 +87,7 @@ final class Http2Pool implements Connections.Pool {
           throw e;
         }
         body = body == null ? null : exchange.bodyToResend(e);
+        request = request.again();
         if (resend == Resend.MISSED) {
           timings.retryMissed();
         } else {

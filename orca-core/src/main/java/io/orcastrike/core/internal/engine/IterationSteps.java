@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -223,29 +222,8 @@ final class IterationSteps implements ClientIteration {
   }
 
   @Override
-  public <T extends @Nullable Object> T sharedRequest(String name, Callable<T> action)
-      throws Exception {
-    checkName("step", name);
-    StepRecorder.Mark mark = trail.beginShared(name, workload.clock().nanos());
-    try {
-      T result = action.call();
-      recordShared(name, mark, null);
-      return result;
-    } catch (CancellationException e) {
-      throw e;
-    } catch (Throwable e) {
-      recordShared(name, mark, e);
-      throw e;
-    } finally {
-      trail.endShared(mark);
-    }
-  }
-
-  private void recordShared(String name, StepRecorder.Mark mark, @Nullable Throwable failure) {
-    Call call = endedAgo(0, workload.clock().nanos() - mark.begin(), failure);
-    recordRequest(mark, call);
-    recordError(mark.step(), failure);
-    listener.requestRecorded(name, call.took(), failure);
+  public Runnable suspendRequest() {
+    return trail.suspend(workload.clock()::nanos);
   }
 
   @Override

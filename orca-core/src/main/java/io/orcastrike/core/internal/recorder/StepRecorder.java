@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -77,7 +78,6 @@ public final class StepRecorder {
     private boolean isCall;
     private boolean isPhase;
     private boolean isPoll;
-    private boolean isShared;
     private volatile boolean isGroup;
 
     /** When it last made progress, counted from its beginning. */
@@ -312,19 +312,23 @@ public final class StepRecorder {
     return previous != null;
   }
 
-  /** Begins a request that is inside no step, and that the iteration does not wait for. */
-  public Mark beginShared(String name, long nanos) {
-    Mark mark = new Mark(scenario.step(null, name, previous), open(), nanos);
-    mark.isCall = true;
-    mark.isShared = true;
-    mark.progress = Mark.IDLE;
-    open(mark);
-    return mark;
-  }
-
-  /** Ends a request from {@link #beginShared}. */
-  public void endShared(Mark mark) {
+  /**
+   * Sets the thread's open request aside, and returns what opens it again without the time in
+   * between.
+   */
+  public Runnable suspend(LongSupplier nanos) {
+    Mark mark = open();
+    if (mark == null || !mark.isCall) {
+      return () -> {};
+    }
+    long begin = nanos.getAsLong();
     open(mark.around);
+    return () -> {
+      long end = nanos.getAsLong();
+      mark.paused += end - begin;
+      mark.progressed(end);
+      open(mark);
+    };
   }
 
   /** Notes that a step ends, the one that the thread began last. */
@@ -511,7 +515,6 @@ public final class StepRecorder {
           running.add(mark);
         }
       }
-      running.removeIf(mark -> mark.isShared);
       List<SlowIteration.Step> longest =
           Stream.concat(
                   running.stream()

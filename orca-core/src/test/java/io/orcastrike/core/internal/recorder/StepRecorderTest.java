@@ -3,11 +3,13 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,21 @@ class StepRecorderTest {
             new SlowStepData(
                 "outer > first byte", true, IterationOutcome.SUCCEEDED, 10_000, 1_000));
     assertThat(recorded().more()).isZero();
+  }
+
+  @Test
+  void leavesTheTimeOfASuspensionOutOfTheRequestButNotOfItsGroup() {
+    StepRecorder.Mark group = begin("group", 0);
+    StepRecorder.Mark request = trail.begin("call", SeriesKey.Kind.REQUEST, 0);
+    AtomicLong now = new AtomicLong(MILLI);
+
+    Runnable resume = trail.suspend(now::get);
+    end(begin("login", MILLI), IterationOutcome.SUCCEEDED, 8 * MILLI);
+    now.set(8 * MILLI);
+    resume.run();
+
+    assertThat(request.call(null, 10 * MILLI).took()).isEqualTo(3 * MILLI);
+    assertThat(group.call(null, 10 * MILLI).took()).isEqualTo(10 * MILLI);
   }
 
   @Test

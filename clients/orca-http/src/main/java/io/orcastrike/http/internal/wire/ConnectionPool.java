@@ -98,17 +98,27 @@ final class ConnectionPool implements Connections.Pool {
   @Override
   public WireResponse exchange(WireRequest asked, PhaseTimings timings)
       throws IOException, InterruptedException {
-    WireRequest request = proxy == null || origin.secure() ? asked : proxy.forwarded(asked, origin);
+    WireRequest request = routed(asked);
     HttpConnection connection = take(request, timings);
     if (!connection.isFresh()) {
       try {
         return new WireExchange(connection, request, timings).run();
       } catch (UnansweredException e) {
+        try {
+          request = routed(asked.again());
+        } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+          discard(connection);
+          throw failure;
+        }
         timings.retry(false);
         connection = reopen(connection, timings);
       }
     }
     return new WireExchange(connection, request, timings).run();
+  }
+
+  private WireRequest routed(WireRequest request) {
+    return proxy == null || origin.secure() ? request : proxy.forwarded(request, origin);
   }
 
   /** Returns an idle or new connection, waiting if necessary. */

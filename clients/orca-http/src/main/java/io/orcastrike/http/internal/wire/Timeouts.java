@@ -80,11 +80,6 @@ public record Timeouts(
     return one.compareTo(other) < 0 ? other : one;
   }
 
-  /** Returns how long a call that began at a {@link System#nanoTime} may wait from now on. */
-  public long nanosLeft(long callBegin) {
-    return longest().toNanos() - (call == null ? 0 : System.nanoTime() - callBegin);
-  }
-
   /** Limits an operation to the time that is left of its call. */
   public void limit(Expirable operation, PhaseTimings timings) {
     if (call != null) {

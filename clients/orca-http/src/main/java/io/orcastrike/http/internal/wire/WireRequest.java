@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ public final class WireRequest {
   private final List<String> fields;
   private final @Nullable RequestBody body;
   private final boolean isUpgrade;
+  private final @Nullable Retry retry;
 
   /** Encoded on first use, and kept for requests that are sent again and again. */
   private volatile byte @Nullable [] head;
@@ -34,7 +36,7 @@ public final class WireRequest {
    */
   public WireRequest(
       String method, String target, List<String> fields, @Nullable RequestBody body) {
-    this(method, target, fields, body, false);
+    this(method, target, fields, body, false, null);
   }
 
   private WireRequest(
@@ -42,7 +44,9 @@ public final class WireRequest {
       String target,
       List<String> fields,
       @Nullable RequestBody body,
-      boolean isUpgrade) {
+      boolean isUpgrade,
+      @Nullable Retry retry) {
+    this.retry = retry;
     this.isUpgrade = isUpgrade;
     this.method = method;
     this.target = target;
@@ -61,7 +65,22 @@ public final class WireRequest {
     }
     all.addAll(List.of("Connection", "Upgrade"));
     all.addAll(upgradeFields);
-    return new WireRequest(method, target, all, body, true);
+    return new WireRequest(method, target, all, body, true, null);
+  }
+
+  /** Makes a request anew for another attempt, as one with a signature must be. */
+  public interface Retry {
+    WireRequest request() throws IOException, InterruptedException;
+  }
+
+  /** Returns this request with other headers, which hold for one attempt. */
+  public WireRequest withFields(List<String> others, Retry next) {
+    return new WireRequest(method, target, others, body, isUpgrade, next);
+  }
+
+  /** Returns the request for another attempt. */
+  public WireRequest again() throws IOException, InterruptedException {
+    return retry == null ? this : retry.request();
   }
 
   /** Returns the values of a header, whatever the case of its name. */
@@ -92,7 +111,8 @@ public final class WireRequest {
     return target;
   }
 
-  List<String> fields() {
+  /** Returns the header names, each followed by its value. */
+  public List<String> fields() {
     return fields;
   }
 

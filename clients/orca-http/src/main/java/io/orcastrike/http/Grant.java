@@ -1,0 +1,89 @@
+package io.orcastrike.http;
+
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.CheckReturnValue;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a {@link Login} has obtained: an access token, its lifetime, and perhaps a refresh token.
+ *
+ * <p>Immutable.
+ */
+@Experimental
+public final class Grant {
+  private static final Duration MAX_LIFETIME = Duration.ofDays(365);
+  private static final String DEFAULT_SECONDS = "60";
+
+  private final String token;
+  private final Duration lifetime;
+  private final Optional<String> refreshToken;
+
+  private Grant(String token, Duration lifetime, Optional<String> refreshToken) {
+    this.token = token;
+    this.lifetime = lifetime.compareTo(MAX_LIFETIME) < 0 ? lifetime : MAX_LIFETIME;
+    this.refreshToken = refreshToken;
+  }
+
+  /**
+   * Returns a grant without a refresh token.
+   *
+   * @param lifetime for how long the token is valid once the login has returned
+   * @throws IllegalArgumentException if the token is blank, or the lifetime is not positive
+   */
+  public static Grant of(String token, Duration lifetime) {
+    if (token.isBlank()) {
+      throw new IllegalArgumentException("token must not be blank");
+    }
+    if (!lifetime.isPositive()) {
+      throw new IllegalArgumentException("lifetime must be positive, was " + lifetime);
+    }
+    return new Grant(token, lifetime, Optional.empty());
+  }
+
+  /**
+   * Reads the response of an OAuth 2 token endpoint (RFC 6749, 5.1). Without {@code expires_in},
+   * the token lasts a minute.
+   *
+   * @throws IOException if it has no {@code access_token}, or {@code expires_in} is not a number
+   */
+  public static Grant of(Response response) throws IOException {
+    try {
+      Optional<String> token = response.json("/access_token").filter(text -> !text.isBlank());
+      // Some endpoints write it as a decimal or a string.
+      double seconds = Double.parseDouble(response.json("/expires_in").orElse(DEFAULT_SECONDS));
+      return new Grant(
+          token.orElseThrow(() -> invalid("has no access_token", response)),
+          Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
+          response.json("/refresh_token"));
+    } catch (InvalidJsonException e) {
+      throw invalid("is not JSON", response); // without the cause, which may quote a token
+    } catch (NumberFormatException e) {
+      throw invalid("has an expires_in that is not a number", response);
+    }
+  }
+
+  private static IOException invalid(String problem, Response response) {
+    return new IOException(
+        "the response %s (%s): %s".formatted(problem, response, response.responseText()));
+  }
+
+  /** Returns a copy with a refresh token, which the next login receives. */
+  @CheckReturnValue
+  public Grant refreshToken(String value) {
+    return new Grant(token, lifetime, Optional.of(value));
+  }
+
+  String token() {
+    return token;
+  }
+
+  Duration lifetime() {
+    return lifetime;
+  }
+
+  Optional<String> refreshToken() {
+    return refreshToken;
+  }
+}

@@ -1,0 +1,18 @@
+package io.orcastrike.http;
+
+import io.orcastrike.api.Experimental;
+
+/**
+ * Code that runs {@linkplain HttpBuilder#beforeRequest before each request}, on many threads at
+ * once.
+ */
+@Experimental
+@FunctionalInterface
+public interface RequestHook {
+  /**
+   * Looks at a request and sets its headers, on the thread of the call.
+   *
+   * @throws Exception to fail the call without sending this request
+   */
+  void beforeRequest(OutgoingRequest request) throws Exception;
+}

@@ -1,0 +1,106 @@
+package io.orcastrike.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.testkit.FakeIteration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class RequestHookTest {
+  private final Target target = new Target();
+  private final List<String> seen = new ArrayList<>();
+  private final Http http =
+      Protocol.to(target.url())
+          .sharedConnections(1)
+          .header("X-Number", "none")
+          .beforeRequest(this::sign)
+          .open();
+  private final FakeIteration it = new FakeIteration();
+  private final HttpUser user = http.user(it);
+  private int failsAt;
+
+  RequestHookTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    http.close();
+    it.close();
+    target.close();
+  }
+
+  private void sign(OutgoingRequest request) throws IOException {
+    String body = request.body().map(bytes -> new String(bytes, UTF_8)).orElse("streamed");
+    seen.add(
+        "%s %s %s %s"
+            .formatted(
+                request.method(), request.pathAndQuery(), request.headers().get("cookie"), body));
+    if (seen.size() == failsAt) {
+      throw new IOException("no key");
+    }
+    request.header("x-number", "" + seen.size());
+  }
+
+  @Test
+  void seesEachRequestUntilARedirectLeavesTheTarget() throws Exception {
+    try (Target other = new Target()) {
+      target.on(
+          "/a",
+          exchange -> Target.answer(exchange, 303, "", "Location", "/b", "Set-Cookie", "s=1"));
+      target.on("/b", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
+
+      user.request().query("q", "a b").json("[1]").post("/a");
+      user.get(other.url());
+
+      assertThat(seen).containsExactly("POST /a?q=a%20b null [1]", "GET /b [s=1] ");
+      assertThat(target.asked()).map(asked -> asked.header("X-Number")).containsExactly("1", "2");
+      assertThat(other.asked()).map(asked -> asked.header("X-Number")).containsExactly(null, null);
+    }
+  }
+
+  @Test
+  void leavesAStreamedBodyToTheServer() throws Exception {
+    user.request().body(out -> out.write('x'), "text/plain").post("/");
+
+    assertThat(seen).containsExactly("POST / null streamed");
+    assertThat(target.last().body()).isEqualTo("x");
+  }
+
+  @Test
+  void runsAgainForARetry() throws Exception {
+    dropSecondRequest();
+
+    user.get("/");
+
+    assertThat(target.asked())
+        .map(asked -> asked.header("X-Number"))
+        .containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void failsTheCallAndFreesTheConnectionIfItThrows() throws Exception {
+    dropSecondRequest();
+    failsAt = 3;
+
+    assertThatThrownBy(() -> user.get("/")).hasMessage("no key");
+
+    assertThat(user.get("/").status()).isEqualTo(200);
+  }
+
+  private void dropSecondRequest() throws Exception {
+    target.on(
+        "/",
+        exchange -> {
+          if (target.asked().size() != 2) {
+            Target.answer(exchange, 200, "done");
+          }
+        });
+    user.get("/");
+  }
+}
