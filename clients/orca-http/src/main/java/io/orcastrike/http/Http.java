@@ -9,6 +9,8 @@ import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.sse.OpenStreams;
+import io.orcastrike.http.internal.tls.TlsOptions;
+import io.orcastrike.http.internal.tls.UserKeys;
 import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
@@ -20,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client of one drone. Open it in {@code prepare}; the drone closes it.
@@ -43,6 +46,7 @@ public final class Http implements AutoCloseable {
   private final ObjLongConsumer<String> counters;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
+  private final @Nullable UserKeys userKeys;
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -81,6 +85,7 @@ public final class Http implements AutoCloseable {
     this.counters = counters;
     this.wire = new WireClient(settings.wire(), permission, http2);
     this.shared = wire.connections(settings.limit());
+    this.userKeys = settings.wire().tls().engines().options().users();
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
   }
 
@@ -96,6 +101,9 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
+    if (userKeys != null) { // now, so that the test's choice neither delays nor fails a request
+      iteration.userState(this, () -> newUser(iteration));
+    }
     return new HttpUser(this, iteration);
   }
 
@@ -223,9 +231,13 @@ public final class Http implements AutoCloseable {
     return settings.owner() == Owner.USER || hasUserState;
   }
 
-  UserState newUser() {
+  UserState newUser(Iteration iteration) {
+    String alias =
+        userKeys == null || iteration instanceof NoIteration
+            ? TlsOptions.CLIENT_ALIAS
+            : userKeys.aliasOf(iteration);
     return new UserState(
-        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null,
+        settings.owner() == Owner.USER ? wire.userConnections(settings.limit(), alias) : null,
         settings.headers());
   }
 }

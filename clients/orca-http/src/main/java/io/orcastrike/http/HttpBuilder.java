@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.http.HttpSettings.Owner;
@@ -13,6 +14,7 @@ import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.tls.KeyFiles;
 import io.orcastrike.http.internal.tls.TlsEngines;
 import io.orcastrike.http.internal.tls.TlsOptions;
+import io.orcastrike.http.internal.tls.UserKeys;
 import io.orcastrike.http.internal.wire.HttpProxy;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.Timeouts;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -395,9 +398,12 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Trusts the certificates in a PEM file instead of the JDK's. Repeated calls add to them. */
-  public HttpBuilder trust(Path pem) {
-    tried(() -> security = security.trusting(KeyFiles.certificates(pem)));
+  /**
+   * Trusts the certificates in a PEM, DER or PKCS #7 file instead of the JDK's. Repeated calls add
+   * to them.
+   */
+  public HttpBuilder trust(Path file) {
+    tried(() -> security = security.trusting(KeyFiles.certificates(file)));
     return this;
   }
 
@@ -408,19 +414,62 @@ public final class HttpBuilder {
   }
 
   /**
-   * Presents a certificate to any server that asks for one from its issuer.
+   * Presents a certificate to any server that asks for one, whatever issuers the server names.
    *
    * @param certificate a PEM file with the certificate, followed by any intermediate ones
    * @param key a PEM file, possibly the same, with an unencrypted PKCS #8, PKCS #1 or SEC 1 key
    */
   public HttpBuilder clientCertificate(Path certificate, Path key) {
-    tried(() -> security = security.withKeys(KeyFiles.keys(certificate, key)));
+    tried(() -> security = security.withKey(KeyFiles.key(certificate, key, null)));
     return this;
   }
 
-  /** Presents a certificate from a PKCS #12 or JKS store, whose keys have the store's password. */
+  /** Like {@link #clientCertificate(Path, Path)}, with the password of an encrypted PKCS #8 key. */
+  public HttpBuilder clientCertificate(Path certificate, Path key, String password) {
+    tried(() -> security = security.withKey(KeyFiles.key(certificate, key, password)));
+    return this;
+  }
+
+  /**
+   * Presents the certificate of a PKCS #12 or JKS store whose only key has the store's password.
+   */
   public HttpBuilder clientCertificate(Path store, String password) {
-    tried(() -> security = security.withKeys(KeyFiles.keys(store, password)));
+    tried(() -> security = security.withKey(KeyFiles.key(store, password, null)));
+    return this;
+  }
+
+  /** Like {@link #clientCertificate(Path, String)}, for one of several keys in a store. */
+  public HttpBuilder clientCertificate(Path store, String password, String alias) {
+    tried(() -> security = security.withKey(KeyFiles.key(store, password, alias)));
+    return this;
+  }
+
+  /**
+   * Lets each user present its own certificate from a PKCS #12 or JKS store, whose keys have the
+   * store's password. Needs {@link #connectionsPerUser}, and excludes {@link #sharedTlsSessions}.
+   *
+   * <p>{@linkplain Http#unmeasured Unmeasured} calls and requests for shared tokens belong to no
+   * user. They present the {@link #clientCertificate(Path, Path) clientCertificate}, if one is set.
+   *
+   * @param alias returns the alias of a user's key, such as {@code it -> "device" + it.user()}. It
+   *     is called once for each user, by {@link Http#user}, which throws a {@link
+   *     io.orcastrike.api.UsageException} if the store has no such key
+   */
+  public HttpBuilder clientCertificates(
+      Path store, String password, Function<Iteration, String> alias) {
+    tried(
+        () ->
+            security =
+                security.withUsers(new UserKeys(store, KeyFiles.keys(store, password), alias)));
+    return this;
+  }
+
+  /** Offers only one version of TLS, {@code TLSv1.2} or {@code TLSv1.3}, instead of both. */
+  public HttpBuilder tlsVersion(String version) {
+    if (!List.of("TLSv1.2", "TLSv1.3").contains(version)) {
+      errors.add("tlsVersion must be TLSv1.2 or TLSv1.3, was " + version);
+    }
+    security = security.withVersion(version);
     return this;
   }
 
@@ -488,6 +537,11 @@ public final class HttpBuilder {
       errors.add("withoutKeepAlive() contradicts the header Connection: keep-alive");
     }
     errors.addAll(security.conflicts());
+    if (security.users() != null && (owner == Owner.DRONE || sharesSessions)) {
+      errors.add(
+          "clientCertificates(...) needs connectionsPerUser(...) without sharedTlsSessions(), or"
+              + " users would act under each other's certificates");
+    }
     if (proxy != null && !addresses.overrides().keySet().stream().allMatch(proxy::leavesLookup)) {
       errors.add(
           "resolve(...) has no effect with proxy(...), which looks up hosts itself; remove one of"

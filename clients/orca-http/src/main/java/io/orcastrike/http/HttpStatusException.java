@@ -13,9 +13,18 @@ public final class HttpStatusException extends IOException implements ResponseDe
 
   private final transient Response response;
 
-  HttpStatusException(Response response) {
-    super(response.toString());
+  HttpStatusException(Response response, HttpSettings client) {
+    super(response + advice(response, client));
     this.response = response;
+  }
+
+  private static String advice(Response response, HttpSettings client) {
+    return response.status() == 403
+            && client.origin().secure()
+            && client.wire().tls().engines().mayMissCertificateRequest()
+        ? "; the server has not asked for the client certificate; if it asks only for some paths,"
+            + " call tlsVersion(\"TLSv1.2\")"
+        : "";
   }
 
   /** Returns the status. */

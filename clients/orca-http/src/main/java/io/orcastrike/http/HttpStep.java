@@ -136,7 +136,7 @@ final class HttpStep {
     response = received;
     iteration.forClient().note(received::summary);
     if (!call.accepts(received.status())) {
-      throw new HttpStatusException(received);
+      throw new HttpStatusException(received, call.user().http().settings());
     }
     if (call.eventCall() != null) {
       call.eventCall().require(received);

@@ -205,7 +205,7 @@ public final class HttpUser {
 
   private @Nullable UserState state() {
     if (state == null && http.keepsUsers()) {
-      state = iteration.userState(http, http::newUser);
+      state = iteration.userState(http, () -> http.newUser(iteration));
     }
     return state;
   }

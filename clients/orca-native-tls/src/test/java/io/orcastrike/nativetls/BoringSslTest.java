@@ -165,7 +165,8 @@ class BoringSslTest {
   }
 
   private TlsContext.Engine engine() throws Exception {
-    return trusting.engine(new Peer("localhost", 1, true), List.of("http/1.1"));
+    return trusting.engine(
+        new Peer("localhost", 1, true, TlsOptions.CLIENT_ALIAS), List.of("http/1.1"));
   }
 
   static final class FirstCall {

@@ -11,6 +11,7 @@ import io.orcastrike.testkit.FakeDrone;
 import java.io.IOException;
 import java.util.List;
 import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,66 @@ class CertificatesTest extends BothProviders {
       assertThat(get(client(server).clientCertificate(file("client.p12"), "secret")))
           .isEqualTo("CN=client");
       assertThatThrownBy(() -> get(client(server))).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void decryptsKey() throws Exception {
+    try (TlsServer server = server(CertificatesTest::tellClient)) {
+      assertThat(
+              get(
+                  client(server)
+                      .clientCertificate(
+                          file("client.pem"), file("client-encrypted.key"), "secret")))
+          .isEqualTo("CN=client");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"root.cer", "root-trusted.pem", "roots.p7b", "roots-der.p7b"})
+  void trustsOtherFormats(String name) throws Exception {
+    try (TlsServer server = server(Line::greet)) {
+      assertThat(get(client("localhost", server.port()).trust(file(name)))).isEqualTo("hello");
+    }
+  }
+
+  @Test
+  void offersOnlyTheChosenVersion() throws Exception {
+    String other = protocol.equals("TLSv1.2") ? "TLSv1.3" : "TLSv1.2";
+    try (TlsServer server = server(Line::greet)) {
+      assertThat(get(client(server).tlsVersion(protocol))).isEqualTo("hello");
+      assertThatThrownBy(() -> get(client(server).tlsVersion(other)))
+          .hasMessageContainingAll("protocol_version", "tlsVersion(...)");
+    }
+  }
+
+  @Test
+  void doesNotEnableDisabledVersion() throws Exception {
+    SSLContext old = SSLContext.getInstance("TLSv1.2");
+    old.init(null, null, null);
+    try (TlsServer server = server(Line::greet)) {
+      assertThatThrownBy(
+              () -> get(client("localhost", server.port()).tls(old).tlsVersion("TLSv1.3")))
+          .hasMessageContaining("TLSv1.3 is disabled");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void suggestsOlderVersionIfForbiddenWithoutBeingAsked(boolean asks) throws Exception {
+    TlsServer.Script forbid =
+        line -> {
+          line.tls().setWantClientAuth(asks);
+          line.head();
+          line.send("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+        };
+    try (TlsServer server = server(forbid)) {
+      HttpBuilder client = client(server).tlsVersion(protocol);
+
+      assertThatThrownBy(() -> get(client)).hasMessage("http 403 from GET /");
+      assertThatThrownBy(() -> get(client.clientCertificate(file("client.p12"), "secret")))
+          .hasMessageEndingWith(
+              asks || protocol.equals("TLSv1.2") ? "GET /" : "call tlsVersion(\"TLSv1.2\")");
     }
   }
 

@@ -29,7 +29,8 @@ class DisabledAlgorithmsTest {
     SSLParameters jdk = SSLContext.getDefault().getDefaultSSLParameters();
 
     TlsSettings settings = TlsSettings.of(TlsOptions.STANDARD);
-    TlsContext.Engine made = settings.engine(new Peer("localhost", 1, true), List.of("h2"));
+    TlsContext.Engine made =
+        settings.engine(new Peer("localhost", 1, true, TlsOptions.CLIENT_ALIAS), List.of("h2"));
     SSLParameters offered = made.ssl().getSSLParameters();
     made.free().run();
     settings.engines().close();

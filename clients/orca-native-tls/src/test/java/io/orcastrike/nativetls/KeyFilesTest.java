@@ -20,7 +20,7 @@ class KeyFilesTest {
   @ParameterizedTest
   @CsvSource({
     "missing.pem, client.pem, missing.pem: not found",
-    "client.p12, client.pem, client.p12: no -----BEGIN CERTIFICATE----- found",
+    "client.p12, client.pem, client.p12: no certificate found",
     "client.pem, client.p12, client.p12: no -----BEGIN PRIVATE KEY----- found",
     "client.pem, client-encrypted.key, client-encrypted.key: the key is encrypted",
     "client.pem, server.pem, server.pem: the key does not belong to the first certificate",
@@ -40,6 +40,22 @@ class KeyFilesTest {
   })
   void rejectsBadKeyStores(String store, String password, String message) {
     assertRejected(client.clientCertificate(file(store), password), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "client-encrypted.key, wrong, wrong password",
+    "client-des3.key, secret, unsupported encryption",
+    "client-sec1-encrypted.key, secret, unsupported encryption"
+  })
+  void rejectsKeysThatItCannotDecrypt(String key, String password, String message) {
+    assertRejected(
+        client.clientCertificate(file("client.pem"), file(key), password), key + ": " + message);
+  }
+
+  @Test
+  void rejectsUnknownVersion() {
+    assertRejected(client.tlsVersion("1.2"), "tlsVersion must be TLSv1.2 or TLSv1.3, was 1.2");
   }
 
   @Test

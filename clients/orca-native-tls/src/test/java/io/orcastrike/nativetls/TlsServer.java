@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -69,7 +70,9 @@ final class TlsServer implements AutoCloseable {
     trust.init(KeyStore.getInstance(file("root.jks").toFile(), "secret".toCharArray()));
     Path pem = file(certificate + ".pem");
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(KeyFiles.keys(pem, pem), trust.getTrustManagers(), null);
+    PrivateKey key = KeyFiles.key(pem, pem, null).getPrivateKey();
+    context.init(
+        KeyFiles.managers(key, KeyFiles.certificates(pem)), trust.getTrustManagers(), null);
     return context;
   }
 

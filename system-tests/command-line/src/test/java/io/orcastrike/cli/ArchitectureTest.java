@@ -235,6 +235,7 @@ class ArchitectureTest {
     usesOnly(
         Module.HTTP.classes(),
         "api http",
+        "javax.crypto",
         "javax.net",
         "javax.security.auth.x500",
         "org.brotli.dec",

@@ -35,8 +35,9 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
    *
    * @param port as {@link TlsSessions} chose it
    * @param isNamed whether the host is a name, which is sent by SNI, rather than an address
+   * @param alias of the key to present to the server
    */
-  public record Peer(String host, int port, boolean isNamed) {}
+  public record Peer(String host, int port, boolean isNamed, String alias) {}
 
   /**
    * Returns a client engine whose handshake has not begun.
@@ -53,7 +54,7 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
     if (verifyHosts) {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
     }
-    return engines.create(host, peer.port(), parameters);
+    return engines.create(host, peer.port(), parameters, peer.alias());
   }
 
   /** Returns the protocols that a client offers by ALPN, the preferred one first. */
@@ -63,7 +64,9 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
 
   /** Loads the provider and its context, so that the first handshake does not wait for them. */
   public void prepare(boolean http2) throws IOException {
-    engine(new Peer("localhost", 443, true), protocols(http2)).free().run();
+    engine(new Peer("localhost", 443, true, TlsOptions.CLIENT_ALIAS), protocols(http2))
+        .free()
+        .run();
   }
 
   /** Like the JDK's own clients, sends no name that the JDK rejects, such as {@code my_service}. */

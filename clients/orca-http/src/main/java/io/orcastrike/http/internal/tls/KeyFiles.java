@@ -5,15 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStore.PrivateKeyEntry;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads certificates and keys from PEM files and key stores. Each method throws an {@link
@@ -29,9 +33,9 @@ public final class KeyFiles {
     T run() throws IOException, GeneralSecurityException;
   }
 
-  /** Returns the certificates of a PEM file, at least one. */
-  public static List<Certificate> certificates(Path pem) {
-    return read("certificate file", pem, () -> Pem.read(pem).certificates());
+  /** Returns the certificates of a PEM, DER or PKCS #7 file, at least one. */
+  public static List<Certificate> certificates(Path file) {
+    return read("certificate file", file, () -> Pem.read(file).certificates());
   }
 
   /** Returns the certificates of a key store, at least one. */
@@ -39,37 +43,86 @@ public final class KeyFiles {
     return read("trust store", store, () -> certificatesOf(open(store, password)));
   }
 
-  /** Returns the managers for a certificate, followed by its chain, and its private key. */
-  public static KeyManager[] keys(Path certificates, Path key) {
-    List<Certificate> chain = certificates(certificates);
-    PrivateKey parsed = read("key file", key, () -> Pem.read(key).keyOf(chain.getFirst()));
-    return read("certificate file", certificates, () -> managers(parsed, chain));
+  /**
+   * Returns a private key with its chain of certificates. Only an encrypted key needs a password.
+   */
+  public static PrivateKeyEntry key(Path certificates, Path key, @Nullable String password) {
+    Certificate[] chain = certificates(certificates).toArray(Certificate[]::new);
+    return new PrivateKeyEntry(
+        read("key file", key, () -> Pem.read(key).keyOf(chain[0], password)), chain);
   }
 
-  /** Returns the managers for the keys of a store, which have the store's password. */
-  public static KeyManager[] keys(Path store, String password) {
-    return read("key store", store, () -> managers(open(store, password), password.toCharArray()));
+  /** Returns the key of a store that has an alias, or without an alias its only key. */
+  public static PrivateKeyEntry key(Path store, String password, @Nullable String alias) {
+    return read(
+        "key store",
+        store,
+        () -> {
+          KeyStore opened = open(store, password);
+          return keyOf(opened, password, alias == null ? onlyAlias(opened) : alias);
+        });
   }
 
-  /** Returns the managers for a key and its chain of certificates. */
+  /** Returns all keys of a store by their aliases. Decrypting one is too slow for a handshake. */
+  public static Map<String, PrivateKeyEntry> keys(Path store, String password) {
+    return read(
+        "key store",
+        store,
+        () -> {
+          KeyStore opened = open(store, password);
+          Map<String, PrivateKeyEntry> keys = new HashMap<>();
+          for (String alias : keyAliases(opened)) {
+            keys.put(alias, keyOf(opened, password, alias));
+          }
+          return keys;
+        });
+  }
+
+  /** Returns a server's managers for a key and its chain of certificates. */
   public static KeyManager[] managers(PrivateKey key, List<Certificate> chain)
       throws GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setKeyEntry("key", key, IN_MEMORY, chain.toArray(Certificate[]::new));
-    return managers(store, IN_MEMORY);
+    KeyManagerFactory factory =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, IN_MEMORY);
+    return factory.getKeyManagers();
   }
 
-  private static KeyManager[] managers(KeyStore store, char[] password)
+  private static PrivateKeyEntry keyOf(KeyStore store, String password, String alias)
       throws GeneralSecurityException {
+    Certificate[] chain = store.getCertificateChain(alias);
+    if (chain == null) {
+      throw new KeyStoreException(noKey(alias));
+    }
+    return new PrivateKeyEntry((PrivateKey) store.getKey(alias, password.toCharArray()), chain);
+  }
+
+  static String noKey(String alias) {
+    return "no private key has the alias \"%s\"; keytool -list shows the aliases".formatted(alias);
+  }
+
+  private static String onlyAlias(KeyStore store) throws KeyStoreException {
+    List<String> aliases = keyAliases(store);
+    if (aliases.size() > 1) {
+      throw new KeyStoreException(
+          "several private keys found; choose one with clientCertificate(store, password, alias),"
+              + " or one for each user with clientCertificates(...)");
+    }
+    return aliases.getFirst();
+  }
+
+  private static List<String> keyAliases(KeyStore store) throws KeyStoreException {
+    List<String> found = new ArrayList<>();
     for (String alias : Collections.list(store.aliases())) {
-      if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
-        KeyManagerFactory factory =
-            KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, password);
-        return factory.getKeyManagers();
+      if (store.getCertificateChain(alias) != null) {
+        found.add(alias);
       }
     }
-    throw new KeyStoreException("no private key found");
+    if (found.isEmpty()) {
+      throw new KeyStoreException("no private key found that has a certificate");
+    }
+    return found;
   }
 
   static KeyStore emptyStore() throws GeneralSecurityException {
@@ -87,7 +140,10 @@ public final class KeyFiles {
     try {
       return KeyStore.getInstance(file.toFile(), password.toCharArray());
     } catch (KeyStoreException e) {
-      throw new KeyStoreException("not in PKCS #12 or JKS format; PEM files take no password", e);
+      throw new KeyStoreException(
+          "not in PKCS #12 or JKS format; for a PEM file, use trust(file) or"
+              + " clientCertificate(certificate, key)",
+          e);
     }
   }
 

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyException;
 import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -23,12 +25,22 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** The blocks of a PEM file (RFC 7468). Text between them is ignored. */
 final class Pem {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)(-----END \\1-----|\\z)", Pattern.DOTALL);
 
+  private static final String NO_CERTIFICATE =
+      "no certificate found; use a PEM, DER or PKCS #7 file, or a key store with its password";
+  private static final String UNKNOWN_ENCRYPTION =
+      "unsupported encryption; convert the key with openssl pkcs8 -topk8 -v2 aes256";
+
+  private final byte[] content;
   private final List<Block> blocks;
 
   private record Block(String label, String text) {
@@ -41,50 +53,65 @@ final class Pem {
     }
   }
 
-  private Pem(List<Block> blocks) {
+  private Pem(byte[] content, List<Block> blocks) {
+    this.content = content;
     this.blocks = blocks;
   }
 
   static Pem read(Path file) throws IOException {
+    byte[] content = Files.readAllBytes(file);
     List<Block> blocks = new ArrayList<>();
-    for (Matcher block = BLOCK.matcher(Files.readString(file, ISO_8859_1)); block.find(); ) {
+    for (Matcher block = BLOCK.matcher(new String(content, ISO_8859_1)); block.find(); ) {
       if (block.group(3).isEmpty()) {
         throw new IOException("missing -----END %s-----".formatted(block.group(1)));
       }
       blocks.add(new Block(block.group(1), block.group(2)));
     }
-    return new Pem(blocks);
+    return new Pem(content, blocks);
   }
 
-  /** Returns the certificates in order, at least one. */
+  /** Returns the certificates in order, at least one. A file without blocks is read as DER. */
   List<Certificate> certificates() throws IOException, CertificateException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<Certificate> found = new ArrayList<>();
     for (Block block : blocks) {
-      if (block.label().equals("CERTIFICATE")) {
+      if (block.label().endsWith("CERTIFICATE")) {
         found.add(factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
+      } else if (block.label().equals("PKCS7")) {
+        found.addAll(factory.generateCertificates(new ByteArrayInputStream(block.bytes())));
+      }
+    }
+    if (blocks.isEmpty()) {
+      try {
+        found.addAll(factory.generateCertificates(new ByteArrayInputStream(content)));
+      } catch (CertificateException e) {
+        throw new CertificateException(NO_CERTIFICATE, e);
       }
     }
     if (found.isEmpty()) {
-      throw new CertificateException(
-          "no -----BEGIN CERTIFICATE----- found; use a PEM file, or a key store with its password");
+      throw new CertificateException(NO_CERTIFICATE);
     }
     return found;
   }
 
   /** Returns the first private key, which must belong to the certificate. */
-  PrivateKey keyOf(Certificate certificate) throws IOException, GeneralSecurityException {
+  PrivateKey keyOf(Certificate certificate, @Nullable String password)
+      throws IOException, GeneralSecurityException {
     Block block =
         blocks.stream()
             .filter(each -> each.label().endsWith("PRIVATE KEY"))
             .findFirst()
             .orElseThrow(() -> new KeyException("no -----BEGIN PRIVATE KEY----- found"));
-    if (block.label().startsWith("ENCRYPTED") || block.text().contains(",ENCRYPTED")) {
-      throw new KeyException(
-          "the key is encrypted; decrypt it with openssl pkey, or use a PKCS #12 key store");
+    if (block.text().contains(",ENCRYPTED")) {
+      throw new KeyException(UNKNOWN_ENCRYPTION);
     }
     PublicKey open = certificate.getPublicKey();
-    byte[] pkcs8 = block.label().equals("PRIVATE KEY") ? block.bytes() : pkcs8(block, open);
+    byte[] pkcs8 =
+        switch (block.label()) {
+          case "PRIVATE KEY" -> block.bytes();
+          case "ENCRYPTED PRIVATE KEY" -> decrypt(block.bytes(), password);
+          default -> pkcs8(block, open);
+        };
     String mismatch = "the key does not belong to the first certificate; that must be the client's";
     try {
       PrivateKey key =
@@ -96,6 +123,24 @@ final class Pem {
       return key;
     } catch (InvalidKeySpecException | SignatureException e) {
       throw new KeyException(mismatch, e);
+    }
+  }
+
+  private static byte[] decrypt(byte[] key, @Nullable String password)
+      throws GeneralSecurityException {
+    if (password == null) {
+      throw new KeyException(
+          "the key is encrypted; use clientCertificate(certificate, key, password)");
+    }
+    try {
+      EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(key);
+      SecretKeyFactory secrets = SecretKeyFactory.getInstance(info.getAlgName());
+      return info.getKeySpec(secrets.generateSecret(new PBEKeySpec(password.toCharArray())))
+          .getEncoded();
+    } catch (IOException | NoSuchAlgorithmException e) {
+      throw new KeyException(UNKNOWN_ENCRYPTION, e);
+    } catch (InvalidKeyException e) {
+      throw new KeyException("wrong password", e);
     }
   }
 

@@ -1,10 +1,12 @@
 package io.orcastrike.http.internal.tls;
 
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class TlsEngines {
   private final TlsOptions options;
   private final Consumer<String> report;
+  private final AssignedKeys keys;
 
   /** Guards the fields below, and every call of the context. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -44,14 +47,24 @@ public final class TlsEngines {
   public TlsEngines(TlsOptions options, Consumer<String> report) {
     this.options = options;
     this.report = report;
+    this.keys = new AssignedKeys(options.keys());
   }
 
   public TlsOptions options() {
     return options;
   }
 
-  /** Returns a new engine; see {@link TlsContext#engine}. */
-  public TlsContext.Engine create(String host, int port, SSLParameters wanted) throws SSLException {
+  /**
+   * Tells whether a server may want the client's certificate after a TLS 1.3 handshake, which no
+   * provider supports: no server has asked for it during a handshake.
+   */
+  public boolean mayMissCertificateRequest() {
+    return options.hasKeys() && !keys.wasAsked() && !"TLSv1.2".equals(options.version());
+  }
+
+  /** Returns a new engine that presents the key with an alias; see {@link TlsContext#engine}. */
+  public TlsContext.Engine create(String host, int port, SSLParameters wanted, String alias)
+      throws SSLException {
     lock.lock();
     try {
       if (closed) {
@@ -60,7 +73,7 @@ public final class TlsEngines {
       if (context == null) {
         context = choose();
       }
-      return context.engine(host, port, wanted);
+      return keys.assign(limitVersion(context.engine(host, port, wanted)), alias);
     } catch (GeneralSecurityException e) {
       throw new SSLException("cannot initialize TLS: " + e.getMessage(), e);
     } finally {
@@ -81,20 +94,34 @@ public final class TlsEngines {
     }
   }
 
+  private TlsContext.Engine limitVersion(TlsContext.Engine engine) throws SSLException {
+    String version = options.version();
+    if (version != null) {
+      if (!List.of(engine.ssl().getEnabledProtocols()).contains(version)) {
+        engine.free().run();
+        throw new SSLException(
+            version + " is disabled in the JVM or the given SSLContext; change tlsVersion(...)");
+      }
+      engine.ssl().setEnabledProtocols(new String[] {version});
+    }
+    return engine;
+  }
+
   private TlsContext choose() throws GeneralSecurityException {
     SSLContext given = options.givenContext();
     if (given != null) {
       return reported(given, Optional.of("given SSLContext"));
     }
     X509ExtendedTrustManager trust = options.trustManager();
+    KeyManager[] managers = options.hasKeys() ? new KeyManager[] {keys} : null;
     TlsProvider provider = options.mayUseNative() ? Installed.PROVIDER : null;
     Optional<String> obstacle = provider == null ? Optional.empty() : provider.obstacle();
     if (provider != null && obstacle.isEmpty()) {
       report.accept(provider.name());
-      return provider.context(options.keys(), trust);
+      return provider.context(managers, trust);
     }
     SSLContext standard = SSLContext.getInstance("TLS");
-    standard.init(options.keys(), new TrustManager[] {trust}, null);
+    standard.init(managers, new TrustManager[] {trust}, null);
     return reported(standard, obstacle);
   }
 

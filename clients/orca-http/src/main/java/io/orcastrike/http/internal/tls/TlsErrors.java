@@ -6,10 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** Rewrites BoringSSL's errors, which bury the reason in memory addresses and file names. */
+/**
+ * Adds advice to TLS errors, and rewrites BoringSSL's, which bury the reason in memory addresses
+ * and file names.
+ */
 public final class TlsErrors {
   private static final Pattern REASON =
       Pattern.compile("OPENSSL_internal:(?:(?:SSLV3|TLSV1)_(ALERT_))?(\\w+)");
+
+  private static final Pattern JDK_ALERT =
+      Pattern.compile("Received fatal alert: (handshake_failure|protocol_version)$");
 
   private TlsErrors() {}
 
@@ -29,21 +35,27 @@ public final class TlsErrors {
     }
     Matcher reason = REASON.matcher(message);
     if (!reason.find()) {
-      return failure;
+      Matcher alert = JDK_ALERT.matcher(message);
+      return alert.find()
+          ? new SSLException(alert.group() + advice(alert.group(1), false))
+          : failure;
     }
     String name = reason.group(2).toLowerCase(Locale.ROOT);
     String text = reason.group(1) == null ? name : "Received fatal alert: " + name; // as the JDK
     // Without the cause, whose message reports would append.
-    return new SSLException(text + advice(name));
+    return new SSLException(text + advice(name, true));
   }
 
-  private static String advice(String reason) {
+  private static String advice(String reason, boolean isNative) {
     return switch (reason) {
       case "handshake_failure" ->
-          "; the server may need a client certificate, a cipher in jdk.tls.disabledAlgorithms, or"
-              + " withoutNativeTls()";
+          "; the server may need a client certificate"
+              + (isNative
+                  ? ", a cipher in jdk.tls.disabledAlgorithms, or withoutNativeTls()"
+                  : " or a cipher in jdk.tls.disabledAlgorithms");
       case "protocol_version", "unsupported_protocol" ->
-          "; the server may need a TLS version in jdk.tls.disabledAlgorithms";
+          "; the server may need a TLS version in jdk.tls.disabledAlgorithms, or one that"
+              + " tlsVersion(...) excludes";
       case "no_renegotiation" ->
           "; BoringSSL allows one renegotiation per connection, so call withoutNativeTls()";
       default -> "";

@@ -2,15 +2,16 @@ package io.orcastrike.http.internal.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,42 +21,57 @@ import org.jspecify.annotations.Nullable;
  *
  * @param context the author's own, or null
  * @param trusted the only certificates to trust; empty for the JDK's
- * @param keys hold the client certificate; null without one
+ * @param key of the client certificate, or null
+ * @param users the keys that users present instead, or null
+ * @param version the only version of TLS to offer, or null
  */
-@SuppressWarnings("ArrayRecordComponent") // as SSLContext takes them; never compared or changed
 public record TlsOptions(
     @Nullable SSLContext context,
     boolean trustsAll,
     List<Certificate> trusted,
-    KeyManager @Nullable [] keys,
+    @Nullable PrivateKeyEntry key,
+    @Nullable UserKeys users,
+    @Nullable String version,
     boolean withoutNative) {
   /** The JDK's trusted certificates, and the native provider if there is one. */
-  public static final TlsOptions STANDARD = new TlsOptions(null, false, List.of(), null, false);
+  public static final TlsOptions STANDARD =
+      new TlsOptions(null, false, List.of(), null, null, null, false);
+
+  /** The alias of {@link #key}. No user's key has it, since it is in upper case. */
+  public static final String CLIENT_ALIAS = "CLIENT";
 
   public TlsOptions withContext(@Nullable SSLContext own) {
-    return new TlsOptions(own, trustsAll, trusted, keys, withoutNative);
+    return new TlsOptions(own, trustsAll, trusted, key, users, version, withoutNative);
   }
 
   public TlsOptions trustingAll() {
-    return new TlsOptions(context, true, trusted, keys, withoutNative);
+    return new TlsOptions(context, true, trusted, key, users, version, withoutNative);
   }
 
   public TlsOptions trusting(List<Certificate> more) {
     List<Certificate> all = Stream.concat(trusted.stream(), more.stream()).toList();
-    return new TlsOptions(context, trustsAll, all, keys, withoutNative);
+    return new TlsOptions(context, trustsAll, all, key, users, version, withoutNative);
   }
 
-  public TlsOptions withKeys(KeyManager[] chosen) {
-    return new TlsOptions(context, trustsAll, trusted, chosen, withoutNative);
+  public TlsOptions withKey(PrivateKeyEntry chosen) {
+    return new TlsOptions(context, trustsAll, trusted, chosen, users, version, withoutNative);
+  }
+
+  public TlsOptions withUsers(UserKeys chosen) {
+    return new TlsOptions(context, trustsAll, trusted, key, chosen, version, withoutNative);
+  }
+
+  public TlsOptions withVersion(String chosen) {
+    return new TlsOptions(context, trustsAll, trusted, key, users, chosen, withoutNative);
   }
 
   public TlsOptions onJdk() {
-    return new TlsOptions(context, trustsAll, trusted, keys, true);
+    return new TlsOptions(context, trustsAll, trusted, key, users, version, true);
   }
 
   /** Returns options that accept the warm-up's server, and keep to the JDK if these do. */
   public TlsOptions forWarmUp() {
-    return new TlsOptions(null, true, List.of(), null, !mayUseNative());
+    return new TlsOptions(null, true, List.of(), null, null, version, !mayUseNative());
   }
 
   /** Returns a message for each pair of options that contradict each other. */
@@ -67,7 +83,7 @@ public record TlsOptions(
     if (context != null && !trusted.isEmpty()) {
       pairs.add("tls(...) and trust(...)");
     }
-    if (context != null && keys != null) {
+    if (context != null && hasKeys()) {
       pairs.add("tls(...) and clientCertificate(...)");
     }
     if (trustsAll && !trusted.isEmpty()) {
@@ -78,11 +94,24 @@ public record TlsOptions(
 
   /** Tells whether the options allow the native provider, which lacks other types of keys. */
   boolean mayUseNative() {
-    return context == null && !withoutNative && (keys == null || hasKey("RSA") || hasKey("EC"));
+    return context == null
+        && !withoutNative
+        && keys().values().stream()
+            .map(each -> each.getPrivateKey().getAlgorithm())
+            .allMatch(List.of("RSA", "EC")::contains);
   }
 
-  private boolean hasKey(String type) {
-    return keys != null && ((X509KeyManager) keys[0]).getClientAliases(type, null) != null;
+  boolean hasKeys() {
+    return key != null || users != null;
+  }
+
+  /** Returns the keys of the client and its users, by their aliases. */
+  Map<String, PrivateKeyEntry> keys() {
+    Map<String, PrivateKeyEntry> all = new HashMap<>(users == null ? Map.of() : users.keys());
+    if (key != null) {
+      all.put(CLIENT_ALIAS, key);
+    }
+    return all;
   }
 
   /**
@@ -90,7 +119,7 @@ public record TlsOptions(
    * context that the application has replaced or given keys.
    */
   @Nullable SSLContext givenContext() throws GeneralSecurityException {
-    if (context != null || trustsAll || !trusted.isEmpty() || keys != null) {
+    if (context != null || trustsAll || !trusted.isEmpty() || hasKeys()) {
       return context;
     }
     SSLContext standard = SSLContext.getDefault();

@@ -31,6 +31,7 @@ final class ConnectionPool implements Connections.Pool {
   private final PollerPool pollers;
   private final AddressChooser addresses;
   private final TlsSessions sessions;
+  private final String keyAlias;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<HttpConnection> idleConnections;
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
@@ -45,6 +46,7 @@ final class ConnectionPool implements Connections.Pool {
   ConnectionPool(
       Origin origin,
       int limit,
+      String keyAlias,
       WireSettings settings,
       TimeoutWatcher watcher,
       PollerPool pollers,
@@ -57,6 +59,7 @@ final class ConnectionPool implements Connections.Pool {
     this.pollers = pollers;
     this.addresses = addresses;
     this.sessions = new TlsSessions(settings.tls().sessions());
+    this.keyAlias = keyAlias;
     this.idleConnections = new ArrayDeque<>(Math.min(limit, ROOM));
   }
 
@@ -84,7 +87,9 @@ final class ConnectionPool implements Connections.Pool {
   /** Returns the TLS engine for a new connection, which offers these protocols by ALPN. */
   TlsContext.Engine tlsEngine(List<String> protocols) throws IOException {
     int port = sessions.peerPort(origin.port());
-    return settings.tls().engine(new Peer(origin.host(), port, origin.isNamed()), protocols);
+    return settings
+        .tls()
+        .engine(new Peer(origin.host(), port, origin.isNamed(), keyAlias), protocols);
   }
 
   int limit() {

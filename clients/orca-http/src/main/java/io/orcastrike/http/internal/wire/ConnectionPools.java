@@ -14,11 +14,11 @@ final class ConnectionPools implements Connections {
   private final OriginPools pools;
   private final OriginPools upgradePools;
 
-  ConnectionPools(WireClient wire, int limit, boolean isShared) {
+  ConnectionPools(WireClient wire, int limit, boolean isShared, String keyAlias) {
     int origins = isShared ? SHARED_ORIGINS : ORIGINS_OF_USER;
     this.wire = wire;
-    this.pools = new OriginPools(origins, origin -> wire.pool(origin, limit, isShared));
-    this.upgradePools = new OriginPools(origins, wire::upgradePool);
+    this.pools = new OriginPools(origins, origin -> wire.pool(origin, limit, isShared, keyAlias));
+    this.upgradePools = new OriginPools(origins, origin -> wire.upgradePool(origin, keyAlias));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.wire;
 import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -75,19 +76,19 @@ public final class WireClient implements AutoCloseable {
    * @param limit the maximum connections per origin, at least 1
    */
   public Connections connections(int limit) {
-    return connections(limit, true);
+    return connections(limit, true, TlsOptions.CLIENT_ALIAS);
   }
 
   /** Returns such a pool for one user, whose HTTP/2 requests share a connection while they fit. */
-  public Connections userConnections(int limit) {
-    return connections(limit, false);
+  public Connections userConnections(int limit, String keyAlias) {
+    return connections(limit, false, keyAlias);
   }
 
-  private Connections connections(int limit, boolean spreads) {
+  private Connections connections(int limit, boolean spreads, String keyAlias) {
     if (limit < 1) {
       throw new IllegalArgumentException("connection limit must be >= 1, was " + limit);
     }
-    Connections connections = new ConnectionPools(this, limit, spreads);
+    Connections connections = new ConnectionPools(this, limit, spreads, keyAlias);
     owners.add(connections);
     if (closed) {
       connections.close();
@@ -126,9 +127,9 @@ public final class WireClient implements AutoCloseable {
     return call.timeouts(settings);
   }
 
-  Connections.Pool pool(Origin origin, int limit, boolean spreads) {
+  Connections.Pool pool(Origin origin, int limit, boolean spreads, String keyAlias) {
     permission.accept(origin);
-    ConnectionPool plain = http1Pool(origin, limit);
+    ConnectionPool plain = http1Pool(origin, limit, keyAlias);
     if (http2 == null) {
       return plain;
     }
@@ -139,12 +140,12 @@ public final class WireClient implements AutoCloseable {
     Connections.Pool multiplexed = http2.engine().pool(new Http2Connector(plain, watcher, spreads));
     return origin.equals(http2.target())
         ? multiplexed
-        : new FallbackPool(origin, multiplexed, http1Pool(origin, limit));
+        : new FallbackPool(origin, multiplexed, http1Pool(origin, limit, keyAlias));
   }
 
-  Connections.Pool upgradePool(Origin origin) {
+  Connections.Pool upgradePool(Origin origin, String keyAlias) {
     permission.accept(origin);
-    return new UpgradePool(http1Pool(origin, 1));
+    return new UpgradePool(http1Pool(origin, 1, keyAlias));
   }
 
   private void fallBack(Origin origin) {
@@ -156,8 +157,8 @@ public final class WireClient implements AutoCloseable {
     }
   }
 
-  private ConnectionPool http1Pool(Origin origin, int limit) {
-    return new ConnectionPool(origin, limit, settings, watcher, pollers, addresses);
+  private ConnectionPool http1Pool(Origin origin, int limit, String keyAlias) {
+    return new ConnectionPool(origin, limit, keyAlias, settings, watcher, pollers, addresses);
   }
 
   void forget(Connections connections) {
