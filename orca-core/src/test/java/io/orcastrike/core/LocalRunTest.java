@@ -203,6 +203,23 @@ class LocalRunTest {
   }
 
   @Test
+  void reportsTheFirstTenDistinctWarningsOfClients() throws Exception {
+    Script script =
+        new Script()
+            .prepare(
+                context -> {
+                  for (int i = 0; i < 40; i++) {
+                    context.forClient().warn("trouble " + i / 2);
+                  }
+                });
+
+    RunReport report = script.run().start().await();
+
+    assertThat(report.drones().getFirst().warnings()).hasSize(10).endsWith("trouble 9");
+    assertThat(report.warnings().toString()).contains("trouble 9");
+  }
+
+  @Test
   void judgesStepByItsMaskedName() throws Exception {
     Script script =
         new Script()
@@ -247,6 +264,7 @@ class LocalRunTest {
                   context.parameters().secret("short").reveal();
                   context.result("session", "as " + secret);
                   context.forClient().reportSetup("login", "as " + secret);
+                  context.forClient().warn("cannot reach " + secret);
                 })
             .load(
                 iterations(3),

@@ -148,6 +148,9 @@ class HttpWarmUpTest {
           public void watchEventLoop(Executor loop) {}
 
           @Override
+          public void warn(String text) {}
+
+          @Override
           public void reportSetup(String name, String value) {}
         };
     FakeDrone fake = new FakeDrone();

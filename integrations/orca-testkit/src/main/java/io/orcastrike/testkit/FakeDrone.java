@@ -40,6 +40,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   private final Map<String, Set<String>> setup = new ConcurrentHashMap<>();
   private final Map<String, Long> counters = new ConcurrentHashMap<>();
   private final Map<String, Queue<Double>> recorded = new ConcurrentHashMap<>();
+  private final Set<String> warnings = new ConcurrentSkipListSet<>();
   private final OpenResources resources = new OpenResources();
   private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
@@ -171,6 +172,11 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
     return List.copyOf(setup.getOrDefault(name, Set.of()));
   }
 
+  /** Returns the distinct warnings of clients, sorted. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
   /**
    * Returns a context that asks for no warm-up iterations, runs none, and watches no event loops.
    */
@@ -199,6 +205,11 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
 
     @Override
     public void watchEventLoop(Executor loop) {}
+
+    @Override
+    public void warn(String text) {
+      warnings.add(text);
+    }
 
     @Override
     public void reportSetup(String name, String value) {

@@ -45,4 +45,10 @@ public interface ClientContext {
    *     results} together would exceed 32 KB
    */
   void reportSetup(String name, String value);
+
+  /**
+   * Adds a warning to the run's result, about trouble that a client has worked around. It does not
+   * affect the verdict. The drone keeps the first ten distinct warnings, and masks their secrets.
+   */
+  void warn(String text);
 }

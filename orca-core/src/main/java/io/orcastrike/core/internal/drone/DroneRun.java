@@ -16,6 +16,7 @@ import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -197,6 +198,11 @@ final class DroneRun {
 
   /** Returns the final report. Call after the last snapshot. */
   Message.FinalReport last() {
+    List<String> warnings = new ArrayList<>(test.clientWarnings());
+    warnings.addAll(
+        cleanup != null && cleanup.isDone()
+            ? cleanup.resultNow()
+            : List.of("cleanup had not finished when the drone was stopped"));
     return FinalReportBuilder.builder()
         .failure(
             load.failure().map(thrown -> TestCodeRunner.text(thrown, test.mask())).orElse(failure))
@@ -206,10 +212,7 @@ final class DroneRun {
         .endless(load.endless())
         .setup(test.setup())
         .results(test.results())
-        .warnings(
-            cleanup != null && cleanup.isDone()
-                ? cleanup.resultNow()
-                : List.of("cleanup had not finished when the drone was stopped"))
+        .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))
         .unsent(recorder.unsent().names(test.mask()))
         .startSkewMicros(startSkewMicros)

@@ -18,6 +18,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
 import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.spi.LoadedBundle;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DroneTestContext implements DroneContext, ClientContext {
   private static final int MAX_RESULT_CHARACTERS = 32 * 1024;
+  private static final int MAX_WARNINGS = 10;
+  private static final int MAX_WARNING_LENGTH = 1_000;
 
   private final String drone;
   private final String droneId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
@@ -56,6 +59,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final DroneWarmUp engine;
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> setup = new TreeMap<>();
+  private final Set<String> clientWarnings = new TreeSet<>();
   private final EventLoops eventLoops = new EventLoops();
   private final BackgroundRecorder background = new BackgroundRecorder();
   private final Cleanup cleanup;
@@ -106,6 +110,13 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     setup.forEach(
         (name, values) -> masked.put(mask.apply(name), values.stream().map(mask).toList()));
     return masked;
+  }
+
+  /** Returns the warnings of the test's clients, with secrets masked. */
+  synchronized List<String> clientWarnings() {
+    return clientWarnings.stream()
+        .map(text -> ForeignText.line(text, mask, MAX_WARNING_LENGTH))
+        .toList();
   }
 
   EventLoops eventLoops() {
@@ -253,6 +264,13 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     if (!setup.getOrDefault(name, Set.of()).contains(value)) {
       reserve(name, name.length() + value.length());
       setup.computeIfAbsent(name, first -> new TreeSet<>()).add(value);
+    }
+  }
+
+  @Override
+  public synchronized void warn(String text) {
+    if (clientWarnings.size() < MAX_WARNINGS) {
+      clientWarnings.add(text);
     }
   }
 
