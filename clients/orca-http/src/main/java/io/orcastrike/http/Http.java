@@ -59,7 +59,7 @@ public final class Http implements AutoCloseable {
   private volatile boolean hasUserState;
 
   Http(HttpSettings settings) {
-    this(settings, origin -> {}, () -> {}, (counter, amount) -> {});
+    this(settings, origin -> {}, () -> {}, (counter, amount) -> {}, warning -> {});
   }
 
   /**
@@ -72,14 +72,15 @@ public final class Http implements AutoCloseable {
       HttpSettings settings,
       Consumer<Origin> permission,
       Runnable onFallback,
-      ObjLongConsumer<String> counters) {
+      ObjLongConsumer<String> counters,
+      Consumer<String> warnings) {
     WireClient.Http2 http2 =
         settings.http2()
             ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
             : null;
     this.settings = settings;
     this.counters = counters;
-    this.wire = new WireClient(settings.wire(), permission, http2);
+    this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
   }

@@ -130,8 +130,8 @@ public final class HttpBuilder {
   }
 
   /**
-   * Sets the connect timeout for all addresses of a host together; 10 s by default. While other
-   * addresses are left, one gets an equal share of the remaining time, and at most 2 s.
+   * Sets the connect timeout for the lookup and all addresses of a host together; 10 s by default.
+   * While other addresses are left, one gets an equal share of the remaining time, and at most 2 s.
    */
   public HttpBuilder connectTimeout(Duration timeout) {
     connect = timeout;
@@ -159,7 +159,7 @@ public final class HttpBuilder {
   /**
    * Sets a timeout for each whole call, from the wait for a connection to the end of the body,
    * including redirects and retries; none by default. The other timeouts still apply. Each resource
-   * of a page is a call of its own. A DNS lookup counts, but cannot be cut short.
+   * of a page is a call of its own.
    *
    * @param timeout 1 ms to 1 day
    */
@@ -455,7 +455,8 @@ public final class HttpBuilder {
                 settings,
                 permission,
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
-                drone::count));
+                drone::count,
+                context::warn));
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");

@@ -24,6 +24,7 @@ final class StepTimings {
       IntStream.range(0, 1_000).mapToObj(Integer::toString).toArray(String[]::new);
 
   private long wait = NONE;
+  private long lookup = NONE;
   private long connect = NONE;
   private long tls = NONE;
   private long send = NONE;
@@ -40,6 +41,7 @@ final class StepTimings {
 
   void add(PhaseTimings timings, @Nullable WireResponse response) {
     wait = sum(wait, timings.waited());
+    lookup = sum(lookup, timings.lookup());
     connect = sum(connect, timings.connect());
     tls = sum(tls, timings.tls());
     send = sum(send, timings.sending());
@@ -91,7 +93,7 @@ final class StepTimings {
   }
 
   RequestDetails details(String url) {
-    long connecting = Math.max(0, sum(connect, tls));
+    long connecting = Math.max(0, sum(lookup, sum(connect, tls)));
     long untilAnswer = firstByte < 0 ? 0 : sum(sum(wait, connecting), sum(send, firstByte));
     return new RequestDetails(url, Duration.ofNanos(connecting), Duration.ofNanos(untilAnswer));
   }
@@ -115,6 +117,7 @@ final class StepTimings {
   /** Records the phases that occurred. */
   void recordTo(Iteration it, String step) {
     record(it, step, Phase.POOL_WAIT, wait);
+    record(it, step, Phase.DNS, lookup);
     record(it, step, Phase.CONNECT, connect);
     record(it, step, Phase.TLS, tls);
     record(it, step, Phase.SEND, send);

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -16,10 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which addresses the server sees. Only on Linux is all of 127.0.0.0/8 local. */
 @EnabledOnOs(OS.LINUX)
@@ -66,6 +70,39 @@ class AddressesTest {
 
     assertThat(visit(client, "/to", 4)).isEqualTo(Map.of("127.0.0.2", 4));
     assertThat(counters).containsEntry("http address failovers", 1L);
+  }
+
+  @Tag("machine") // needs IPv6, and is about real time
+  @ParameterizedTest
+  @CsvSource({"127.0.0.2, 0:0:0:0:0:0:0:1", "::1, 127.0.0.2"})
+  void namesASilentIpVersionAndUsesTheOther(String alive, String dead) throws Exception {
+    serve(alive);
+    silence(dead);
+    try (FakeDrone drone = new FakeDrone()) {
+      Http http = shopAt(alive + "," + dead).open(drone);
+      for (int i = 0; i < 4; i++) {
+        try (FakeIteration it = new FakeIteration()) {
+          assertThat(http.user(it).get("/to").text()).isEqualTo(alive);
+        }
+      }
+
+      assertThat(drone.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("shop.test:" + port + " did not answer at " + dead + ",");
+    }
+  }
+
+  @Tag("machine")
+  @Test
+  void returnsToASlowAddressIfTheOtherIpVersionRefuses() throws Exception {
+    serve("127.0.0.2");
+    silence("127.0.0.9");
+    for (int i = 0; i < 5; i++) { // each client starts at a random address
+      HttpBuilder client = shopAt("127.0.0.9,::1").connectTimeout(Duration.ofMillis(600));
+
+      assertThatThrownBy(() -> visit(client, "/to", 1)).hasMessageContaining("timed out after");
+    }
   }
 
   @Test

@@ -44,7 +44,8 @@ class TlsTest {
       http.user(it).get("/");
 
       assertThat(it.steps())
-          .startsWith("GET /", "GET / > connect", "GET / > TLS", "GET / > first byte")
+          .startsWith(
+              "GET /", "GET / > DNS", "GET / > connect", "GET / > TLS", "GET / > first byte")
           .containsOnlyOnce("GET / > TLS");
     }
   }

@@ -16,6 +16,8 @@ public enum Phase {
    * result says so beside the verdict.
    */
   POOL_WAIT("pool wait"),
+  /** Waiting for the lookup of a host name. */
+  DNS("DNS"),
   /** Opening a connection. */
   CONNECT("connect"),
   /** The TLS handshake. */

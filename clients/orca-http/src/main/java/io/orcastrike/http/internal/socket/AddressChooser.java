@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,18 +47,21 @@ public final class AddressChooser {
    *
    * @throws IOException if the host has no address that can be used
    */
-  public List<Endpoint> endpoints(String host, int port) throws IOException {
+  public List<Endpoint> endpoints(String host, int port, List<InetAddress> addresses)
+      throws IOException {
     List<Endpoint> order = new ArrayList<>();
     List<Endpoint> avoided = new ArrayList<>();
-    for (InetAddress address : usableAddresses(host)) {
+    List<Endpoint> dead = new ArrayList<>();
+    for (InetAddress address : usableAddresses(host, addresses)) {
       InetSocketAddress remote = new InetSocketAddress(address, port);
       Endpoint endpoint = remembered(endpoints, remote, () -> new Endpoint(remote));
-      (endpoint.isAvoided() ? avoided : order).add(endpoint);
+      (endpoint.isDead() ? dead : endpoint.isAvoided() ? avoided : order).add(endpoint);
     }
     long turn = nextTurn(host, port);
     rotate(order, turn);
     rotate(avoided, turn);
     order.addAll(avoided);
+    order.addAll(dead);
     return order;
   }
 
@@ -72,9 +74,10 @@ public final class AddressChooser {
         .getAndIncrement();
   }
 
-  private List<InetAddress> usableAddresses(String host) throws IOException {
+  private List<InetAddress> usableAddresses(String host, List<InetAddress> addresses)
+      throws IOException {
     List<InetAddress> usable =
-        lookUp(host).stream()
+        addresses.stream()
             .filter(each -> settings.local().isEmpty() || !settings.localFor(each).isEmpty())
             .distinct()
             .sorted(FIXED_ORDER)
@@ -85,11 +88,6 @@ public final class AddressChooser {
               .formatted(host));
     }
     return usable;
-  }
-
-  private List<InetAddress> lookUp(String host) throws UnknownHostException {
-    List<InetAddress> overrides = settings.overridesOf(host);
-    return overrides.isEmpty() ? List.of(InetAddress.getAllByName(host)) : overrides;
   }
 
   private static void rotate(List<Endpoint> list, long turn) {
@@ -117,6 +115,8 @@ public final class AddressChooser {
     private final AtomicLong localTurn = new AtomicLong(endpoints.size());
 
     private volatile @Nullable Long failedAt;
+    private volatile boolean answered;
+    private volatile boolean replaced;
 
     private Endpoint(InetSocketAddress remote) {
       this.remote = remote;
@@ -143,11 +143,32 @@ public final class AddressChooser {
     }
 
     public void connected() {
+      answered = true;
       failedAt = null;
     }
 
     public void failed() {
       failedAt = nanoTime.getAsLong();
+    }
+
+    /** Tells whether no attempt has ended yet. */
+    public boolean isUntried() {
+      return !answered && failedAt == null;
+    }
+
+    /** Tells whether this has the other IP version, and its last attempt did not fail. */
+    public boolean isFallbackFor(Endpoint other) {
+      return failedAt == null
+          && remote.getAddress().getClass() != other.remote.getAddress().getClass();
+    }
+
+    /** Records that a fallback answered instead. If this has never answered, it stays last. */
+    public void replaced() {
+      replaced = true;
+    }
+
+    private boolean isDead() {
+      return replaced && !answered;
     }
 
     private boolean isAvoided() {

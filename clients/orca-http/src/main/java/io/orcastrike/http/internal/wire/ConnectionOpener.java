@@ -4,12 +4,15 @@ import io.orcastrike.http.internal.socket.AddressChooser.Endpoint;
 import io.orcastrike.http.internal.socket.TlsSettings;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a connection, trying the host's addresses one after another. */
@@ -17,16 +20,25 @@ final class ConnectionOpener {
   /** The longest wait for an address while others are left. TCP resends a lost SYN after 1 s. */
   private static final long MAX_ATTEMPT = Duration.ofSeconds(2).toNanos();
 
+  /** The wait for an untried address if the other IP version is left; see RFC 8305, section 5. */
+  private static final long FALLBACK_DELAY = Duration.ofMillis(200).toNanos();
+
   private final ConnectionPool pool;
   private final PhaseTimings timings;
   private final boolean http2;
   private final @Nullable HttpProxy proxy;
-  private final long begin = System.nanoTime();
   private final long due;
+
+  /** The proxy or the origin. */
+  private final Origin firstHop;
+
+  /** The endpoints that timed out, and how many nanoseconds each was given at most. */
+  private final Map<Endpoint, Long> silent = new HashMap<>();
 
   /** The addresses tried and why they failed. Sorted, so that equal errors have equal messages. */
   private final Map<String, String> failures = new TreeMap<>();
 
+  private long begin = System.nanoTime();
   private ExchangePhase part = ExchangePhase.CONNECT;
   private boolean reached;
   private boolean tunnels;
@@ -39,6 +51,7 @@ final class ConnectionOpener {
     this.http2 = http2;
     this.timings = timings;
     this.proxy = pool.proxy();
+    this.firstHop = proxy == null ? pool.origin() : proxy.address();
     this.due = begin + pool.settings().timeouts().connect().toNanos();
   }
 
@@ -49,16 +62,20 @@ final class ConnectionOpener {
   }
 
   HttpConnection run() throws IOException {
-    List<Endpoint> endpoints = lookUp();
+    List<Endpoint> endpoints =
+        pool.client().addresses().endpoints(firstHop.host(), firstHop.port(), addresses());
+    boolean hasFallback = endpoints.getFirst().isUntried() && putFallbackSecond(endpoints);
     for (int i = 0; ; i++) {
       Endpoint endpoint = endpoints.get(i);
       int left = endpoints.size() - i;
+      boolean isBrief = hasFallback && i == 0;
+      long patience = isBrief ? FALLBACK_DELAY : MAX_ATTEMPT;
       HttpConnection connection = new HttpConnection(pool);
       boolean opened = false;
       try {
         pool.add(connection);
         connection.beginCall(timings);
-        connect(connection, endpoint, left);
+        connect(connection, endpoint, left, patience);
         establish(connection);
         opened = true;
         return connection;
@@ -70,6 +87,12 @@ final class ConnectionOpener {
           throw connection.failed(part, reached || shortage == null ? e : shortage, detail);
         }
         timings.addressFailed();
+        if (connection.isOverdue()) {
+          silent.put(endpoint, patience);
+          if (isBrief) {
+            endpoints.add(endpoint); // it may only be far away
+          }
+        }
       } finally {
         if (!opened) {
           pool.forget(connection);
@@ -78,14 +101,39 @@ final class ConnectionOpener {
     }
   }
 
-  /** Returns the endpoints of the first hop: the proxy or the origin. */
-  private List<Endpoint> lookUp() throws IOException {
-    Origin next = proxy == null ? pool.origin() : proxy.address();
+  /** Moves up a fallback for the first endpoint, and tells whether there is one. */
+  private static boolean putFallbackSecond(List<Endpoint> endpoints) {
+    for (int i = 1; i < endpoints.size(); i++) {
+      if (endpoints.get(i).isFallbackFor(endpoints.getFirst())) {
+        endpoints.add(1, endpoints.remove(i));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<InetAddress> addresses() throws IOException {
+    String host = firstHop.host();
+    List<InetAddress> overrides = pool.settings().addresses().overridesOf(host);
+    List<InetAddress> known =
+        overrides.isEmpty() ? pool.client().resolver().known(host) : overrides;
+    return known.isEmpty() ? lookUp(host) : known;
+  }
+
+  private List<InetAddress> lookUp(String host) throws IOException {
+    long callLeft = timings.timeouts(pool.settings()).nanosLeft(timings.callBegin());
     try {
-      return pool.addresses().endpoints(next.host(), next.port());
+      return pool.client().resolver().lookUp(host, begin + Math.min(due - begin, callLeft));
     } catch (UnknownHostException e) {
-      String message = "unknown host: " + next.host() + proxyAdvice();
-      throw (UnknownHostException) new UnknownHostException(message).initCause(e);
+      String message = "unknown host: " + host + proxyAdvice();
+      throw (UnknownHostException) new UnknownHostException(message).initCause(e.getCause());
+    } catch (TimeoutException e) {
+      // Not an HttpTimeoutException, which would count as a slow target.
+      throw new UnknownHostException("DNS lookup of " + host + " timed out; check the name server");
+    } finally {
+      long end = System.nanoTime();
+      timings.lookup(end - begin);
+      begin = end;
     }
   }
 
@@ -94,9 +142,10 @@ final class ConnectionOpener {
   }
 
   /** Connects within this address's share of the remaining time. */
-  private void connect(HttpConnection connection, Endpoint endpoint, int left) throws IOException {
+  private void connect(HttpConnection connection, Endpoint endpoint, int left, long patience)
+      throws IOException {
     long now = System.nanoTime();
-    long share = Math.min((connection.limited(due) - now) / left, MAX_ATTEMPT);
+    long share = Math.min((connection.limited(due) - now) / left, patience);
     connection.dueAt(left == 1 ? due : now + share);
     endpoint.connecting();
     connection.connect(endpoint.nextLocal(), endpoint.remote());
@@ -104,6 +153,23 @@ final class ConnectionOpener {
     requireInTime(connection);
     endpoint.connected();
     reached = true;
+    silent.remove(endpoint);
+    silent.forEach(
+        (other, given) -> {
+          if (System.nanoTime() - now < given) { // or else it may be no slower than this one
+            reportSilent(other, endpoint);
+          }
+        });
+  }
+
+  private void reportSilent(Endpoint endpoint, Endpoint used) {
+    if (used.isFallbackFor(endpoint)) {
+      endpoint.replaced();
+    }
+    pool.client()
+        .warn(
+            "%s did not answer at %s, so Orca used another of its addresses; check that server and the route to it"
+                .formatted(firstHop, endpoint.remote().getAddress().getHostAddress()));
   }
 
   private void establish(HttpConnection connection) throws IOException {

@@ -1,6 +1,5 @@
 package io.orcastrike.http.internal.wire;
 
-import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.socket.TlsSessions;
@@ -29,7 +28,7 @@ final class ConnectionPool implements Connections.Pool {
   private final @Nullable HttpProxy proxy;
   private final TimeoutWatcher watcher;
   private final PollerPool pollers;
-  private final AddressChooser addresses;
+  private final WireClient client;
   private final TlsSessions sessions;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<HttpConnection> idleConnections;
@@ -48,14 +47,14 @@ final class ConnectionPool implements Connections.Pool {
       WireSettings settings,
       TimeoutWatcher watcher,
       PollerPool pollers,
-      AddressChooser addresses) {
+      WireClient client) {
     this.origin = origin;
     this.limit = limit;
     this.settings = settings;
     this.proxy = settings.proxyFor(origin);
     this.watcher = watcher;
     this.pollers = pollers;
-    this.addresses = addresses;
+    this.client = client;
     this.sessions = new TlsSessions(settings.tls().sessions());
     this.idleConnections = new ArrayDeque<>(Math.min(limit, ROOM));
   }
@@ -77,8 +76,8 @@ final class ConnectionPool implements Connections.Pool {
     return pollers;
   }
 
-  AddressChooser addresses() {
-    return addresses;
+  WireClient client() {
+    return client;
   }
 
   /** Returns the TLS engine for a new connection, which offers these protocols by ALPN. */

@@ -14,6 +14,7 @@ public final class PhaseTimings {
   private final long callBegin;
   private final @Nullable Timeouts timeouts;
   private long waited = NONE;
+  private long lookup = NONE;
   private long connect = NONE;
   private long tls = NONE;
   private long sending = NONE;
@@ -58,7 +59,12 @@ public final class PhaseTimings {
     return waited;
   }
 
-  /** Returns the time to look up the host and connect; -1 on a reused connection. */
+  /** Returns the time spent waiting for a DNS lookup; -1 if the addresses were known. */
+  public long lookup() {
+    return lookup;
+  }
+
+  /** Returns the time to connect; -1 on a reused connection. */
   public long connect() {
     return connect;
   }
@@ -133,6 +139,10 @@ public final class PhaseTimings {
 
   public void waited(long nanos) {
     waited = Math.max(waited, 0) + nanos;
+  }
+
+  void lookup(long nanos) {
+    lookup = Math.max(lookup, 0) + nanos;
   }
 
   void connect(long nanos) {

@@ -1,9 +1,11 @@
 package io.orcastrike.http.internal.wire;
 
 import io.orcastrike.http.internal.socket.AddressChooser;
+import io.orcastrike.http.internal.socket.HostResolver;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +27,8 @@ public final class WireClient implements AutoCloseable {
   private final Consumer<Origin> permission;
   private final TimeoutWatcher watcher;
   private final AddressChooser addresses;
+  private final HostResolver resolver;
+  private final Consumer<String> warnings;
   private final PollerPool pollers = new PollerPool();
   private final Set<Connections> owners = ConcurrentHashMap.newKeySet();
   private final @Nullable Http2 http2;
@@ -44,24 +48,23 @@ public final class WireClient implements AutoCloseable {
 
   /** Creates a client that may connect to any origin. */
   public WireClient(WireSettings settings) {
-    this(settings, origin -> {});
+    this(settings, origin -> {}, null, warning -> {});
   }
 
   /**
    * Creates a client. Its threads end when it is closed.
    *
    * @param permission throws for a forbidden origin; called before the DNS lookup
-   */
-  public WireClient(WireSettings settings, Consumer<Origin> permission) {
-    this(settings, permission, null);
-  }
-
-  /**
-   * Creates such a client, which may speak HTTP/2.
-   *
    * @param http2 null for HTTP/1.1 only
+   * @param warnings receives network trouble that the client has worked around
    */
-  public WireClient(WireSettings settings, Consumer<Origin> permission, @Nullable Http2 http2) {
+  public WireClient(
+      WireSettings settings,
+      Consumer<Origin> permission,
+      @Nullable Http2 http2,
+      Consumer<String> warnings) {
+    this.warnings = warnings;
+    this.resolver = new HostResolver(InetAddress::getAllByName, warnings);
     this.http2 = http2;
     this.settings = settings;
     this.permission = permission;
@@ -110,6 +113,7 @@ public final class WireClient implements AutoCloseable {
   public void close() {
     closed = true;
     owners.forEach(Connections::close);
+    resolver.close();
     watcher.close();
     pollers.close();
     if (http2 != null) {
@@ -120,6 +124,18 @@ public final class WireClient implements AutoCloseable {
   /** Makes sure that a timeout is noticed in time, even if it is shorter than the client's. */
   public void watchFor(Duration timeout) {
     watcher.watchFor(timeout);
+  }
+
+  AddressChooser addresses() {
+    return addresses;
+  }
+
+  HostResolver resolver() {
+    return resolver;
+  }
+
+  void warn(String text) {
+    warnings.accept(text);
   }
 
   Timeouts timeouts(PhaseTimings call) {
@@ -157,7 +173,7 @@ public final class WireClient implements AutoCloseable {
   }
 
   private ConnectionPool http1Pool(Origin origin, int limit) {
-    return new ConnectionPool(origin, limit, settings, watcher, pollers, addresses);
+    return new ConnectionPool(origin, limit, settings, watcher, pollers, this);
   }
 
   void forget(Connections connections) {

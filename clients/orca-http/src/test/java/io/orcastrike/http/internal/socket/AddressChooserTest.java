@@ -33,7 +33,7 @@ class AddressChooserTest {
 
     broken.failed();
     assertThat(List.of(first(chooser), first(chooser))).doesNotContain(broken);
-    assertThat(chooser.endpoints("shop", 80)).endsWith(broken);
+    assertThat(chooser.endpoints("shop", 80, BOTH_FAMILIES.overridesOf("shop"))).endsWith(broken);
 
     now += Duration.ofSeconds(10).toNanos();
     assertThat(List.of(first(chooser), first(chooser))).contains(broken);
@@ -45,7 +45,22 @@ class AddressChooserTest {
     assertThat(List.of(first(chooser), first(chooser))).contains(broken);
   }
 
+  @Test
+  void keepsAReplacedAddressLastUntilItAnswers() throws IOException {
+    AddressChooser chooser = new AddressChooser(BOTH_FAMILIES, () -> now);
+    Endpoint dead = first(chooser);
+    dead.failed();
+    dead.replaced();
+
+    now += Duration.ofHours(1).toNanos();
+    first(chooser).failed();
+    assertThat(List.of(first(chooser), first(chooser))).doesNotContain(dead);
+
+    dead.connected();
+    assertThat(first(chooser)).isSameAs(dead);
+  }
+
   private static Endpoint first(AddressChooser chooser) throws IOException {
-    return chooser.endpoints("shop", 80).getFirst();
+    return chooser.endpoints("shop", 80, BOTH_FAMILIES.overridesOf("shop")).getFirst();
   }
 }
