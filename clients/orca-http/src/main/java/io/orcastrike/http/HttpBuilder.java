@@ -146,8 +146,8 @@ public final class HttpBuilder {
   }
 
   /**
-   * Sets the connect timeout for all addresses of a host together; 10 s by default. While other
-   * addresses are left, one gets an equal share of the remaining time, and at most 2 s.
+   * Sets the connect timeout for the lookup and all addresses of a host together; 10 s by default.
+   * While other addresses are left, one gets an equal share of the remaining time, and at most 2 s.
    */
   public HttpBuilder connectTimeout(Duration timeout) {
     connect = timeout;
@@ -175,7 +175,7 @@ public final class HttpBuilder {
   /**
    * Sets a timeout for each whole call, from the wait for a connection to the end of the body,
    * including redirects and retries; none by default. The other timeouts still apply. Each resource
-   * of a page is a call of its own. A DNS lookup counts, but cannot be cut short.
+   * of a page is a call of its own.
    *
    * @param timeout 1 ms to 1 day
    */
@@ -462,8 +462,8 @@ public final class HttpBuilder {
    * Lets each user present its own certificate from a PKCS #12 or JKS store, whose keys have the
    * store's password. Needs {@link #connectionsPerUser}, and excludes {@link #sharedTlsSessions}.
    *
-   * <p>{@linkplain Http#unmeasured Unmeasured} calls belong to no
-   * user. They present the {@link #clientCertificate(Path, Path) clientCertificate}, if one is set.
+   * <p>{@linkplain Http#unmeasured Unmeasured} calls belong to no user. They present the {@link
+   * #clientCertificate(Path, Path) clientCertificate}, if one is set.
    *
    * @param alias returns the alias of a user's key, such as {@code it -> "device" + it.user()}. It
    *     is called once for each user, by {@link Http#user}, which throws a {@link
@@ -518,7 +518,8 @@ public final class HttpBuilder {
                 settings,
                 permission,
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
-                drone::count));
+                drone::count,
+                context::warn));
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");

@@ -115,21 +115,27 @@ class Http2StreamsTest {
   }
 
   @Test
-void runsTheHookAgainForARefusedRequest() throws Exception {
-AtomicInteger calls = new AtomicInteger();
-Script script = peer -> {
-peer.reset(peer.request().stream(), REFUSED_STREAM);
-peer.answer(peer.request().stream(), "done");
-};
-try (FrameServer server = new FrameServer(script);
- Http http = server.client().sharedConnections(1).beforeRequest(request -> calls.incrementAndGet()).open()) {
-http.user(it).post("/");
+  void runsTheHookAgainForARefusedRequest() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    Script script =
+        peer -> {
+          peer.reset(peer.request().stream(), REFUSED_STREAM);
+          peer.answer(peer.request().stream(), "done");
+        };
+    try (FrameServer server = new FrameServer(script);
+        Http http =
+            server
+                .client()
+                .sharedConnections(1)
+                .beforeRequest(request -> calls.incrementAndGet())
+                .open()) {
+      http.user(it).post("/");
 
-assertThat(calls).hasValue(2);
-}
-}
+      assertThat(calls).hasValue(2);
+    }
+  }
 
-@Test
+  @Test
   void givesUpAfterFiveRefusals() throws Exception {
     AtomicInteger attempts = new AtomicInteger();
     Script script =
