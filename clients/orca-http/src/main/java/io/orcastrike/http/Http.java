@@ -45,6 +45,7 @@ public final class Http implements AutoCloseable {
   private final HttpSettings settings;
   private final WireClient wire;
   private final ObjLongConsumer<String> counters;
+  private final Consumer<String> warnings;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
   private final @Nullable UserKeys userKeys;
@@ -84,6 +85,7 @@ public final class Http implements AutoCloseable {
             : null;
     this.settings = settings;
     this.counters = counters;
+    this.warnings = warnings;
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
     this.userKeys = settings.wire().tls().engines().options().users();
@@ -195,7 +197,6 @@ public final class Http implements AutoCloseable {
   /** Closes all connections. Waiting or reading threads get an exception. */
   @Override
   public void close() {
-
     wire.close();
     settings.wire().tls().engines().close();
   }
@@ -214,6 +215,10 @@ public final class Http implements AutoCloseable {
 
   void count(Traffic traffic, long amount) {
     counters.accept(traffic.counter(), amount);
+  }
+
+  void warn(String text) {
+    warnings.accept(text);
   }
 
   HttpSettings settings() {

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
   private static final String JSON = "application/json";
 
+  /** A shorter token, as of a stub, would match too much other text. */
+  private static final int MIN_MASKED_TOKEN = 8;
+
   private HttpUser user;
   private final @Nullable String step;
   private final BuiltCall built;
@@ -178,7 +181,7 @@ public final class HttpCall {
   /** Returns what takes tokens out of the texts that describe this call's response. */
   UnaryOperator<String> mask() {
     Grant sent = grant;
-    if (sent == null) {
+    if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
       return user.isLogin() ? Transcript::withoutTokens : UnaryOperator.identity();
     }
     return text ->

@@ -40,6 +40,7 @@ final class HttpStep {
           request();
         }
       } catch (IOException | HttpRequirementException e) {
+        call.user().counted(e);
         if (!continuesAfter(e)) {
           throw e;
         }
@@ -137,7 +138,7 @@ final class HttpStep {
   private void exchange() throws IOException, InterruptedException {
     Response received = send();
     response = received;
-    iteration.forClient().note(received::summary);
+    iteration.forClient().note(call.user().isLogin() ? received::toString : received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received, call.user().http().settings());
     }
@@ -158,7 +159,10 @@ final class HttpStep {
       long begin = System.nanoTime();
       PageResources resources = new PageResources(call.user(), received);
       IOException failure = resources.load();
-      exchange.parts().waited(resources.longestWait());
+      if (call.user().http().settings().owner() == HttpSettings.Owner.DRONE) {
+        // A browser's resources wait for its own connections too, but not for those of other users.
+        exchange.parts().resourcesWaited(resources.longestWait());
+      }
       exchange.parts().resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
       iteration.check("resources loaded", failure == null);
     }
@@ -179,7 +183,7 @@ final class HttpStep {
     try {
       call.authorize();
     } catch (IOException e) {
-      return first; // the login's own request has its error
+      return first; // the login's failure has been counted
     } finally {
       resume.run();
     }

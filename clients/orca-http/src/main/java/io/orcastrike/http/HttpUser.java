@@ -27,6 +27,7 @@ public final class HttpUser {
   private final Iteration iteration;
   private final boolean isLogin;
   private @Nullable UserState state;
+  private volatile @Nullable Exception lastFailure;
 
   HttpUser(Http http, Iteration iteration) {
     this(http, iteration, false);
@@ -41,6 +42,15 @@ public final class HttpUser {
   /** Returns the session for the calls of a {@link Login}. */
   static HttpUser ofLogin(Http http, Iteration iteration) {
     return new HttpUser(http, iteration, true);
+  }
+
+  /** Notes the failure that a request of this session was counted with. */
+  void counted(Exception failure) {
+    lastFailure = failure;
+  }
+
+  boolean hasCounted(Throwable failure) {
+    return failure.equals(lastFailure);
   }
 
   boolean isLogin() {

@@ -36,7 +36,6 @@ public final class OAuth {
   private final RequestAddress endpoint;
   private final String client;
   private final String secret;
-
   private final Map<String, String> fields;
   private final List<HeaderField> headers;
   private final boolean secretInBody;
@@ -53,7 +52,6 @@ public final class OAuth {
 
   private OAuth(
       OAuth base, Map<String, String> fields, List<HeaderField> headers, boolean secretInBody) {
-
     this.http = base.http;
     this.endpoint = base.endpoint;
     this.client = base.client;

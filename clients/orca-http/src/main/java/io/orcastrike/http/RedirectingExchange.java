@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.http.internal.cookie.CookieJar;
@@ -33,7 +34,6 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final ClientIteration iteration;
   private final HttpSettings settings;
-
   private final StepTimings parts = new StepTimings();
 
   /** From when the timeout of the call counts. */
@@ -71,7 +71,6 @@ final class RedirectingExchange {
   }
 
   private Response run(int earlierRuns) throws IOException, InterruptedException {
-
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
     requireAllowed(hop);
@@ -160,10 +159,14 @@ final class RedirectingExchange {
     for (RequestHook hook : settings.hooks()) {
       try {
         hook.beforeRequest(outgoing);
-      } catch (IOException | InterruptedException | RuntimeException e) {
+      } catch (InterruptedException | UsageException e) {
         throw e;
+      } catch (IOException e) {
+        throw new IOException("beforeRequest failed: " + e.getMessage(), e);
       } catch (Exception e) {
-        throw new IllegalStateException("beforeRequest failed: " + e, e);
+        UsageException mistake = new UsageException("beforeRequest failed: " + e);
+        mistake.setStackTrace(e.getStackTrace()); // so that the report names the hook's line
+        throw mistake;
       }
     }
     return request.withFields(outgoing.fields(), () -> hooked(request, hop));
@@ -201,7 +204,9 @@ final class RedirectingExchange {
     RedirectStep next = hop.next(reply.status(), location);
     boolean isResponse =
         next == null
-            || (call.expectsRedirect(reply.status()) && obstacle(hop, next, followed).isPresent());
+            || (call.expectsRedirect(reply.status())
+                && followed < call.redirects() // nobody expects a loop
+                && obstacle(hop, next, followed).isPresent());
     return isResponse ? null : next;
   }
 

@@ -31,6 +31,7 @@ final class StepTimings {
   private long firstByte = NONE;
   private long body = NONE;
   private long resources = NONE;
+  private long resourcesWait = NONE;
   private @Nullable IOException resourcesFailure;
   private @Nullable PhaseTimings last;
   private String status = "";
@@ -71,9 +72,9 @@ final class StepTimings {
     return wait;
   }
 
-  /** Adds such a time. */
-  void waited(long nanos) {
-    wait = sum(wait, nanos);
+  /** Sets such a time for the page's resources. */
+  void resourcesWaited(long nanos) {
+    resourcesWait = nanos;
   }
 
   /** Ends the step when its last byte was read, which may have been on another thread. */
@@ -118,7 +119,7 @@ final class StepTimings {
 
   /** Records only a wait for a connection, and resources that failed. */
   void recordTroubleTo(Iteration it, String step) {
-    record(it, step, Phase.POOL_WAIT, wait);
+    record(it, step, Phase.POOL_WAIT, sum(wait, resourcesWait));
     if (resourcesFailure != null) {
       recordResources(it, step);
     }
@@ -126,7 +127,7 @@ final class StepTimings {
 
   /** Records the phases that occurred. */
   void recordTo(Iteration it, String step) {
-    record(it, step, Phase.POOL_WAIT, wait);
+    record(it, step, Phase.POOL_WAIT, sum(wait, resourcesWait));
     record(it, step, Phase.DNS, lookup);
     record(it, step, Phase.CONNECT, connect);
     record(it, step, Phase.TLS, tls);

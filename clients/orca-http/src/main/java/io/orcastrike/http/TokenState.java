@@ -22,13 +22,18 @@ final class TokenState {
   private static final Duration AFTER_USELESS_RENEWAL = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
+  private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+
+  /** The step under which a login's failure counts if none of its requests has that failure. */
+  private static final String STEP = "access token";
+
   private final LongSupplier nanos;
 
   /** Held during a login. It guards the next two fields, and the monitor guards the others. */
   private final ReentrantLock loggingIn = new ReentrantLock();
 
   private Optional<String> refreshToken = Optional.empty();
-  private @Nullable Exception failure;
+  private @Nullable Throwable failure;
 
   private @Nullable Grant grant;
   private long renewAt;
@@ -60,24 +65,56 @@ final class TokenState {
     if (valid != null && !(isDue() && loggingIn.tryLock())) {
       return valid;
     }
-    if (valid == null && !loggingIn.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
-      throw new HttpTimeoutException(
-          "login failed: waiting for the shared token timed out after "
-              + Formats.duration(maxWait));
+    long begin = System.nanoTime();
+    if (valid == null && !awaitTurn(user, maxWait)) {
+      IOException late =
+          new HttpTimeoutException(
+              "login failed: waiting for the shared token timed out after "
+                  + Formats.duration(maxWait));
+      count(late, user, begin);
+      throw late;
     }
     try {
-      if (isDue()) {
+      boolean tries = isDue();
+      if (tries) {
         logIn(login, user);
       }
-      return result();
+      Throwable cause = failure;
+      if (cause == null) {
+        return latest();
+      }
+      IOException failed =
+          new IOException(
+              "login failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
+      Grant old = valid();
+      if (tries ? !user.hasCounted(cause) : old == null) {
+        count(failed, user, begin);
+      }
+      if (old == null) {
+        throw failed;
+      }
+      return old;
     } finally {
       loggingIn.unlock();
     }
   }
 
-  /**
-   * A failed request has been recorded, so the old token may go on serving. A mistake is thrown.
-   */
+  private boolean awaitTurn(HttpUser user, Duration maxWait) throws InterruptedException {
+    long begin = nanos.getAsLong();
+    boolean isTurn = loggingIn.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
+    if (nanos.getAsLong() - begin > LONG_WAIT.toNanos()) {
+      user.http()
+          .warn(
+              "calls waited more than %s for the login of a shared token; their own times do not include that wait"
+                  .formatted(Formats.duration(LONG_WAIT)));
+    }
+    return isTurn;
+  }
+
+  private static void count(IOException failed, HttpUser user, long begin) {
+    user.iteration().forClient().recordRequest(STEP, begin, System.nanoTime(), failed);
+  }
+
   private void logIn(Login login, HttpUser user) throws InterruptedException {
     Optional<String> offered = refreshToken;
     refreshToken = Optional.empty(); // a server may accept it only once
@@ -85,14 +122,9 @@ final class TokenState {
       Grant granted = Objects.requireNonNull(login.logIn(user, offered), "the login returned null");
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
-    } catch (InterruptedException e) {
-      throw e; // the next iteration that needs the token takes over
-    } catch (HttpRequirementException e) {
-      fail(e);
-    } catch (RuntimeException e) {
-      fail(e);
-      throw e;
-    } catch (Exception e) {
+    } catch (InterruptedException | UsageException e) {
+      throw e; // no fault of the server, so the next iteration that needs the token takes over
+    } catch (Exception | AssertionError e) {
       fail(e);
     }
   }
@@ -106,16 +138,12 @@ final class TokenState {
     renewAt = now + (long) (lifetime * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
 
-  private synchronized void fail(Exception thrown) {
+  private synchronized void fail(Throwable thrown) {
     failure = thrown;
     renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();
   }
 
-  private synchronized Grant result() throws IOException {
-    if (failure != null && valid() == null) {
-      throw new IOException(
-          "login failed: " + Objects.requireNonNullElse(failure.getMessage(), failure), failure);
-    }
+  private synchronized Grant latest() {
     return Objects.requireNonNull(grant);
   }
 

@@ -144,7 +144,7 @@ class AccessTokenTest {
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThatThrownBy(() -> user.request().timeout(Duration.ofMillis(1)).bearer(token).get("/a"))
         .hasMessage("login failed: waiting for the shared token timed out after 1 ms");
-    assertThat(it.steps()).isEmpty();
+    assertThat(it.failedSteps()).containsExactly("access token");
 
     renewer.interrupt();
     assertThat(token.value(it)).isEqualTo("t3");
@@ -173,6 +173,21 @@ class AccessTokenTest {
   }
 
   @Test
+  void countsARenewalThatFailsOutsideOfItsRequests() throws Exception {
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) -> Grant.of(me.post("/token").match("t1"), Duration.ofSeconds(10)));
+    token.value(it);
+    nanos.addAndGet(Duration.ofSeconds(9).toNanos());
+
+    user.request().bearer(token).get("/a");
+
+    assertThat(sent()).isEqualTo("Bearer t1");
+    assertThat(it.failedSteps()).containsExactly("access token");
+  }
+
+  @Test
   void logsInOverTheUsersOwnConnection() throws Exception {
     try (Http own = Protocol.to(target.url()).connectionsPerUser(1).open()) {
       own.user(it).request().bearer(own.oauth("/token", "a", "").token(it, "ann", "x")).get("/a");
@@ -186,9 +201,11 @@ class AccessTokenTest {
 
   @Test
   void masksATokenThatTheTargetQuotes() {
-    target.on("/quote", exchange -> Target.answer(exchange, 403, "t1 has no access"));
+    target.on("/quote", exchange -> Target.answer(exchange, 403, "abcdefgh has no access"));
+    AccessToken token =
+        http.token("own", (me, refreshToken) -> Grant.of("abcdefgh", Duration.ofHours(1)));
 
-    assertThatThrownBy(() -> user.request().bearer(login.token()).get("/quote"))
+    assertThatThrownBy(() -> user.request().bearer(token).get("/quote"))
         .isInstanceOfSatisfying(
             HttpStatusException.class,
             e -> assertThat(e.responseText()).endsWith("*** has no access"));
@@ -358,7 +375,7 @@ class AccessTokenTest {
           .hasMessageContaining("http 200 from POST " + RequestAddress.withoutQuery(path))
           .hasMessageNotContaining("eyJ");
     }
-    assertThat(it.steps()).contains("POST " + target.url() + "/form").doesNotContain("GET /a");
+    assertThat(it.failedSteps()).containsExactly("access token", "access token");
   }
 
   @Test
@@ -378,7 +395,8 @@ class AccessTokenTest {
     assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .hasMessageContaining("http 401");
     assertThat(target.asked()).as("of two who need it at the same time").hasSize(1);
-    assertThat(it.failedSteps()).containsExactly("POST " + target.url() + "/refused");
+    assertThat(it.failedSteps())
+        .containsExactly("POST " + target.url() + "/refused", "access token");
   }
 
   @Test

@@ -88,7 +88,7 @@ class RequestHookTest {
     dropSecondRequest();
     failsAt = 3;
 
-    assertThatThrownBy(() -> user.get("/")).hasMessage("no key");
+    assertThatThrownBy(() -> user.get("/")).hasMessage("beforeRequest failed: no key");
 
     assertThat(user.get("/").status()).isEqualTo(200);
   }

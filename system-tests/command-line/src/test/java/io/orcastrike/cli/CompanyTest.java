@@ -96,7 +96,9 @@ class CompanyTest {
         Files.readString(FILES.resolve("Company.java"))
             .replace("// RECIPES", String.join("", page.blocks("java members")));
     Files.writeString(folder.resolve("Company.java"), String.join("", page.blocks("java")) + test);
-    Files.writeString(folder.resolve("dns.security"), "networkaddress.cache.ttl=1");
+    Files.writeString(
+        folder.resolve("dns.security"),
+        "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1");
   }
 
   private static List<String> words(String line) {
