@@ -73,7 +73,9 @@ final class OrcaProcess {
 
   /** Stops the run and lets it write its result. */
   private void stop(Process process) {
-    boolean hasTerminal = builder.redirectInput().equals(ProcessBuilder.Redirect.INHERIT);
+    boolean hasTerminal =
+        !builder.environment().containsKey("CI")
+            && builder.redirectInput().equals(ProcessBuilder.Redirect.INHERIT);
     try {
       // Ctrl-C reaches both processes, and SIGTERM would cut iterations and tearDown short.
       if (!process.waitFor(hasTerminal ? STOP_SECONDS : SIGNAL_SECONDS, TimeUnit.SECONDS)) {

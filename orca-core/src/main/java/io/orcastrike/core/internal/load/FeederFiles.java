@@ -93,7 +93,7 @@ public final class FeederFiles {
         throw new IllegalArgumentException(
             ("feeder file \"%s\" does not fit in the heap of %s MB; reading a file takes up to"
                  + " three times its size, so raise -Xmx (for the orca command, in ORCA_JAVA_OPTS)"
-                 + " or use a smaller file; the limit is 2 GB")
+                 + " or use a smaller file; a file can have at most 2 GB")
                 .formatted(resource, Formats.count(Runtime.getRuntime().maxMemory() >> 20)),
             e);
       }

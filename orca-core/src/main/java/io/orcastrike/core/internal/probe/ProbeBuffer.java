@@ -378,7 +378,7 @@ final class ProbeBuffer {
 
     /** Masks before it clips, since a part of a secret would not be recognized. */
     private String harmless(String name) {
-      String masked = masked(name);
+      String masked = required.contains(name) ? mask.apply(name) : masked(name);
       if (masked.length() <= MAX_TEXT || required.contains(masked)) {
         return masked;
       }

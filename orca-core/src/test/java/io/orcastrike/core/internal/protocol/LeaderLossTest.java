@@ -13,16 +13,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeaderLossTest extends LeaderFixture {
-  @Test
-  void namesTheTransportIfItIsDownWhenATerminatedRunGivesUp() {
-    running("a");
-    transportWorks = false;
-    pass(4);
-
-    leader.giveUp("it was too slow", times.now());
-
-    assertThat(leader.failure().orElseThrow()).endsWith("the transport has been down for 4 s");
-  }
 
   private static final long SECOND = 1_000_000_000L;
 
@@ -243,5 +233,16 @@ class LeaderLossTest extends LeaderFixture {
         .contains("name of e was lost")
         .doesNotContain("name of f")
         .endsWith("; and 2 more");
+  }
+
+  @Test
+  void namesTheTransportIfItIsDownWhenATerminatedRunGivesUp() {
+    running("a");
+    transportWorks = false;
+    pass(4);
+
+    leader.giveUp("it was too slow", times.now());
+
+    assertThat(leader.failure().orElseThrow()).endsWith("the transport has been down for 4 s");
   }
 }

@@ -104,9 +104,7 @@ public final class MetricsEndpoint {
   /** Returns the credentials, and each {@code name=value} of the query, which may be one. */
   public List<String> secrets() {
     Stream<String> query =
-        Stream.ofNullable(url.getRawQuery())
-            .flatMap(all -> Stream.of(all.split("&")))
-            .filter(each -> each.contains("="));
+        Stream.ofNullable(url.getRawQuery()).flatMap(all -> Stream.of(all.split("&")));
     return Stream.concat(SecretMask.credentialsIn(authorization).stream(), query).toList();
   }
 
