@@ -191,6 +191,7 @@ public record DebugRun(
                   : runOnce(drone, writes, warnings);
         }
       } finally {
+        warnings.addAll(drone.clientWarnings());
         warnings.addAll(drone.cleanUp());
         read = drone.parameters().asked();
         drone.loaded().close();

@@ -23,7 +23,7 @@ public final class HttpStatusException extends IOException implements ResponseDe
             && client.origin().secure()
             && client.wire().tls().engines().mayMissCertificateRequest()
         ? "; the server has not asked for the client certificate; if it asks only for some paths,"
-            + " call tlsVersion(\"TLSv1.2\")"
+            + " use HTTP/1.1 and call tlsVersion(\"TLSv1.2\")"
         : "";
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
@@ -122,7 +123,7 @@ final class TokenState {
       Grant granted = Objects.requireNonNull(login.logIn(user, offered), "the login returned null");
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
-    } catch (InterruptedException | UsageException e) {
+    } catch (InterruptedException | UsageException | NotPermittedException e) {
       throw e; // no fault of the server, so the next iteration that needs the token takes over
     } catch (Exception | AssertionError e) {
       fail(e);

@@ -113,7 +113,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   }
 
   /** Returns the warnings of the test's clients, with secrets masked. */
-  synchronized List<String> clientWarnings() {
+  public synchronized List<String> clientWarnings() {
     return clientWarnings.stream()
         .map(text -> ForeignText.line(text, mask, MAX_WARNING_LENGTH))
         .toList();

@@ -20,6 +20,8 @@ final class ConnectionOpener {
   /** The longest wait for an address while others are left. TCP resends a lost SYN after 1 s. */
   private static final long MAX_ATTEMPT = Duration.ofSeconds(2).toNanos();
 
+  private static final long SLOW_LOOKUP = Duration.ofSeconds(1).toNanos();
+
   /** The wait for an untried address if the other IP version is left; see RFC 8305, section 5. */
   private static final long FALLBACK_DELAY = Duration.ofMillis(200).toNanos();
 
@@ -133,6 +135,12 @@ final class ConnectionOpener {
     } finally {
       long end = System.nanoTime();
       timings.lookup(end - begin);
+      if (end - begin > SLOW_LOOKUP) {
+        pool.client()
+            .warn(
+                "requests waited more than 1 s for the DNS lookup of %s, which counts in their times; check the name server"
+                    .formatted(host));
+      }
       begin = end;
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -57,7 +58,7 @@ class ConnectionsTest {
   void retiredPoolFinishesItsExchangesAndKeepsNoConnection() throws Exception {
     try (wire;
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {
-      Connections.Pool pool = wire.pool(server.origin(), 2, true);
+      Connections.Pool pool = wire.pool(server.origin(), 2, true, TlsOptions.CLIENT_ALIAS);
       try (WireResponse busy = pool.exchange(Sent.get(), new PhaseTimings())) {
         try (WireResponse done = pool.exchange(Sent.get(), new PhaseTimings())) {
           done.discard();
