@@ -4,7 +4,7 @@ import static java.util.Collections.frequency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.fixtures.Checkout;
-import io.orcastrike.report.ResultJson;
+import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
