@@ -3,6 +3,8 @@ import java.nio.file.*;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 
+// IMPORTS
+
 public class Company implements LoadTest {
   private static final String ISSUER = "https://login.test";
 

@@ -10,7 +10,6 @@ import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.sse.OpenStreams;
 import io.orcastrike.http.internal.tls.TlsOptions;
-import io.orcastrike.http.internal.tls.UserKeys;
 import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
@@ -88,7 +87,7 @@ public final class Http implements AutoCloseable {
     this.warnings = warnings;
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
-    this.userKeys = settings.wire().tls().engines().options().users();
+    this.userKeys = settings.userKeys().orElse(null);
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
   }
 

@@ -15,7 +15,6 @@ import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.tls.KeyFiles;
 import io.orcastrike.http.internal.tls.TlsEngines;
 import io.orcastrike.http.internal.tls.TlsOptions;
-import io.orcastrike.http.internal.tls.UserKeys;
 import io.orcastrike.http.internal.wire.HttpProxy;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.Timeouts;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,6 +66,7 @@ public final class HttpBuilder {
   private AddressSettings addresses = AddressSettings.STANDARD;
   private @Nullable HttpProxy proxy;
   private TlsOptions security = TlsOptions.STANDARD;
+  private Optional<UserKeys> userKeys = Optional.empty();
   private boolean sharesSessions;
   private int redirects = 5;
   private long maxBody = 10_000_000;
@@ -471,10 +472,10 @@ public final class HttpBuilder {
    */
   public HttpBuilder clientCertificates(
       Path store, String password, Function<Iteration, String> alias) {
-    tried(
-        () ->
-            security =
-                security.withUsers(new UserKeys(store, KeyFiles.keys(store, password), alias)));
+    userKeys =
+        Optional.ofNullable(
+            tried(() -> new UserKeys(store, KeyFiles.keys(store, password), alias)));
+    userKeys.ifPresent(users -> security = security.withUsers(users.keys()));
     return this;
   }
 
@@ -581,6 +582,7 @@ public final class HttpBuilder {
                 proxy,
                 MAX_HEAD_BYTES,
                 lifetime))
+        .userKeys(userKeys)
         .http2(http2)
         .redirects(redirects)
         .allowed(List.copyOf(allowed))

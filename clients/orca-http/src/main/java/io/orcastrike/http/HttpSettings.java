@@ -4,6 +4,7 @@ import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param path the path of the base URL; at least a slash
  * @param limit the maximum connections per origin, for the drone or for each user
+ * @param userKeys the certificates of the users, if each has its own
  * @param http2 whether the target must speak HTTP/2
  * @param redirects the maximum number to follow
  * @param allowed the only origins that may be called; empty: any
@@ -35,6 +37,7 @@ record HttpSettings(
     int limit,
     DefaultHeaders headers,
     WireSettings wire,
+    Optional<UserKeys> userKeys,
     boolean http2,
     int redirects,
     List<Origin> allowed,

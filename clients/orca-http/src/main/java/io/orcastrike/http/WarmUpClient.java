@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A client with the settings of a test's own, which calls a warm-up server instead of the target.
@@ -43,6 +44,7 @@ final class WarmUpClient implements HttpWarmUp.Client {
                 .http2(http2)
                 .limit(Math.min(settings.limit(), MAX_CONNECTIONS))
                 .wire(wire)
+                .userKeys(Optional.empty())
                 .continues(false)
                 .hooks(List.of())
                 .checks(List.of())

@@ -94,8 +94,9 @@ class CompanyTest {
     HowTo page = HowTo.read("guides/logins.md");
     String test =
         Files.readString(FILES.resolve("Company.java"))
+            .replace("// IMPORTS", String.join("", page.blocks("java")))
             .replace("// RECIPES", String.join("", page.blocks("java members")));
-    Files.writeString(folder.resolve("Company.java"), String.join("", page.blocks("java")) + test);
+    Files.writeString(folder.resolve("Company.java"), test);
     Files.writeString(
         folder.resolve("dns.security"),
         "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1");

@@ -98,7 +98,7 @@ public final class KeyFiles {
     return new PrivateKeyEntry((PrivateKey) store.getKey(alias, password.toCharArray()), chain);
   }
 
-  static String noKey(String alias) {
+  public static String noKey(String alias) {
     return "no private key has the alias \"%s\"; keytool -list shows the aliases".formatted(alias);
   }
 

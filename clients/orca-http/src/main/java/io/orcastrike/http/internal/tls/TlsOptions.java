@@ -30,7 +30,7 @@ public record TlsOptions(
     boolean trustsAll,
     List<Certificate> trusted,
     @Nullable PrivateKeyEntry key,
-    @Nullable UserKeys users,
+    @Nullable Map<String, PrivateKeyEntry> users,
     @Nullable String version,
     boolean withoutNative) {
   /** The JDK's trusted certificates, and the native provider if there is one. */
@@ -57,7 +57,7 @@ public record TlsOptions(
     return new TlsOptions(context, trustsAll, trusted, chosen, users, version, withoutNative);
   }
 
-  public TlsOptions withUsers(UserKeys chosen) {
+  public TlsOptions withUsers(Map<String, PrivateKeyEntry> chosen) {
     return new TlsOptions(context, trustsAll, trusted, key, chosen, version, withoutNative);
   }
 
@@ -107,7 +107,7 @@ public record TlsOptions(
 
   /** Returns the keys of the client and its users, by their aliases. */
   Map<String, PrivateKeyEntry> keys() {
-    Map<String, PrivateKeyEntry> all = new HashMap<>(users == null ? Map.of() : users.keys());
+    Map<String, PrivateKeyEntry> all = new HashMap<>(users == null ? Map.of() : users);
     if (key != null) {
       all.put(CLIENT_ALIAS, key);
     }

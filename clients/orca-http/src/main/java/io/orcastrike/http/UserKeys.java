@@ -1,7 +1,8 @@
-package io.orcastrike.http.internal.tls;
+package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
+import io.orcastrike.http.internal.tls.KeyFiles;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.util.Locale;
@@ -13,10 +14,9 @@ import java.util.function.Function;
  *
  * @param keys by their aliases, which a store has in lower case
  */
-public record UserKeys(
-    Path store, Map<String, PrivateKeyEntry> keys, Function<Iteration, String> choice) {
+record UserKeys(Path store, Map<String, PrivateKeyEntry> keys, Function<Iteration, String> choice) {
   /** Asks the test for the alias of an iteration's user, and returns it as the store has it. */
-  public String aliasOf(Iteration iteration) {
+  String aliasOf(Iteration iteration) {
     String alias = String.valueOf(choice.apply(iteration)).toLowerCase(Locale.ROOT);
     if (!keys.containsKey(alias)) {
       throw new UsageException(
