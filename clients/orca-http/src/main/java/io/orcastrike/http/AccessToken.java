@@ -11,8 +11,8 @@ import java.time.Duration;
  * begins. Others go on with the old token. If that has expired, they wait, for at most their
  * {@linkplain HttpBuilder#callTimeout call timeout}, or else the longest of the client's timeouts.
  *
- * <p>A call that gets no token throws, and is not sent. The failure counts for the request of the
- * login that failed, or else for the step {@code access token}.
+ * <p>A call that gets no token throws, and is not sent. Only the requests of the login itself are
+ * recorded.
  *
  * <p>If the target answers 401, the token is renewed, once for all users who share it, and the call
  * is sent once more. A streamed body or a write that was already redirected is not sent again.
@@ -44,7 +44,7 @@ public final class AccessToken {
   }
 
   Grant current(Iteration iteration, Duration maxWait) throws IOException, InterruptedException {
-    return state.current(login, HttpUser.ofLogin(http, iteration), maxWait);
+    return state.current(login, iteration, maxWait);
   }
 
   TokenState state() {

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
+import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class Grant {
   private final Optional<String> refreshToken;
 
   private Grant(String token, Duration lifetime, Optional<String> refreshToken) {
-    this.token = token;
+    this.token = new HeaderField("Authorization", token).value(); // fails now, not in each call
     this.lifetime = lifetime.compareTo(MAX_LIFETIME) < 0 ? lifetime : MAX_LIFETIME;
     this.refreshToken = refreshToken;
   }
@@ -30,7 +31,8 @@ public final class Grant {
    * Returns a grant without a refresh token.
    *
    * @param lifetime for how long the token is valid once the login has returned
-   * @throws IllegalArgumentException if the token is blank, or the lifetime is not positive
+   * @throws IllegalArgumentException if the token is blank or cannot be sent in a header, or the
+   *     lifetime is not positive
    */
   public static Grant of(String token, Duration lifetime) {
     if (token.isBlank()) {
@@ -58,15 +60,15 @@ public final class Grant {
           Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
           response.json("/refresh_token"));
     } catch (InvalidJsonException e) {
-      throw invalid("is not JSON", response); // without the cause, which may quote a token
+      throw invalid("is not JSON", response);
     } catch (NumberFormatException e) {
       throw invalid("has an expires_in that is not a number", response);
     }
   }
 
+  /** Quotes nothing, since the body may have a token in an unknown place. */
   private static IOException invalid(String problem, Response response) {
-    return new IOException(
-        "the response %s (%s): %s".formatted(problem, response, response.responseText()));
+    return new IOException("the response %s (%s)".formatted(problem, response));
   }
 
   /** Returns a copy with a refresh token, which the next login receives. */

@@ -17,7 +17,10 @@ import io.orcastrike.http.internal.wire.WireClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -47,6 +50,7 @@ public final class Http implements AutoCloseable {
   private final Consumer<String> warnings;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
+  private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
   private final @Nullable UserKeys userKeys;
 
   /** The pool for users that have no connections of their own. */
@@ -237,6 +241,22 @@ public final class Http implements AutoCloseable {
     return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
+  /** Runs a login. All calls of its thread are part of it, whichever session they use. */
+  Grant logIn(Login login, Iteration iteration, Optional<String> refreshToken) throws Exception {
+    boolean isOutermost = loggingIn.add(Thread.currentThread());
+    try {
+      return login.logIn(user(iteration), refreshToken);
+    } finally {
+      if (isOutermost) {
+        loggingIn.remove(Thread.currentThread());
+      }
+    }
+  }
+
+  boolean isLoggingIn() {
+    return !loggingIn.isEmpty() && loggingIn.contains(Thread.currentThread());
+  }
+
   BoundedCache<Object, TokenState> tokens() {
     return tokens;
   }
@@ -246,7 +266,7 @@ public final class Http implements AutoCloseable {
   }
 
   private BoundedCache<Object, TokenState> newTokens() {
-    return new BoundedCache<>(key -> new TokenState(tokenClock));
+    return new BoundedCache<>(key -> new TokenState(this, tokenClock));
   }
 
   /** Replaces the time by which tokens expire. For tests, before the first token. */

@@ -184,8 +184,8 @@ public final class HttpCall {
     if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
       return user.isLogin() ? Transcript::withoutTokens : UnaryOperator.identity();
     }
-    return text ->
-        (user.isLogin() ? Transcript.withoutTokens(text) : text).replace(sent.token(), "***");
+    boolean isLogin = user.isLogin();
+    return text -> (isLogin ? Transcript.withoutTokens(text) : text).replace(sent.token(), "***");
   }
 
   /** Reports that a new token is not known to help. */

@@ -40,7 +40,6 @@ final class HttpStep {
           request();
         }
       } catch (IOException | HttpRequirementException e) {
-        call.user().counted(e);
         if (!continuesAfter(e)) {
           throw e;
         }
@@ -183,7 +182,7 @@ final class HttpStep {
     try {
       call.authorize();
     } catch (IOException e) {
-      return first; // the login's failure has been counted
+      return first; // the failed renewal has a warning of its own
     } finally {
       resume.run();
     }

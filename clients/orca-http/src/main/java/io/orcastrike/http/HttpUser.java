@@ -25,36 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class HttpUser {
   private final Http http;
   private final Iteration iteration;
-  private final boolean isLogin;
   private @Nullable UserState state;
-  private volatile @Nullable Exception lastFailure;
 
   HttpUser(Http http, Iteration iteration) {
-    this(http, iteration, false);
-  }
-
-  private HttpUser(Http http, Iteration iteration, boolean isLogin) {
     this.http = http;
     this.iteration = iteration;
-    this.isLogin = isLogin;
-  }
-
-  /** Returns the session for the calls of a {@link Login}. */
-  static HttpUser ofLogin(Http http, Iteration iteration) {
-    return new HttpUser(http, iteration, true);
-  }
-
-  /** Notes the failure that a request of this session was counted with. */
-  void counted(Exception failure) {
-    lastFailure = failure;
-  }
-
-  boolean hasCounted(Throwable failure) {
-    return failure.equals(lastFailure);
-  }
-
-  boolean isLogin() {
-    return isLogin;
   }
 
   /** Starts a call with the given step name. */
@@ -189,6 +164,11 @@ public final class HttpUser {
           "forgetConnections() cannot close shared connections; use connectionsPerUser(...)");
     }
     connections().retire();
+  }
+
+  /** Tells whether the calling thread is in a {@link Login}. */
+  boolean isLogin() {
+    return http.isLoggingIn();
   }
 
   Http http() {

@@ -34,6 +34,7 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final ClientIteration iteration;
   private final HttpSettings settings;
+  private final boolean isLogin;
   private final StepTimings parts = new StepTimings();
 
   /** From when the timeout of the call counts. */
@@ -49,6 +50,7 @@ final class RedirectingExchange {
     this.user = call.user();
     this.iteration = user.iteration().forClient();
     this.settings = user.http().settings();
+    this.isLogin = user.isLogin();
   }
 
   /** Returns the phase timings so far. */
@@ -105,7 +107,7 @@ final class RedirectingExchange {
                 null);
         iteration.exchange(
             () ->
-                user.isLogin()
+                isLogin
                     ? ofLogin(response)
                     : response.masked(
                         Transcript.of(request, origin, timings)
@@ -127,7 +129,7 @@ final class RedirectingExchange {
         hop = next;
       } catch (IOException e) {
         iteration.exchange(
-            () -> user.isLogin() ? ofLogin(e) : Transcript.of(request, origin, timings) + e);
+            () -> isLogin ? ofLogin(e) : Transcript.of(request, origin, timings) + e);
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings, received);
@@ -201,7 +203,15 @@ final class RedirectingExchange {
     if (location != null && call.reader() instanceof Upgrade upgrade) {
       location = upgrade.httpAddress(location);
     }
-    RedirectStep next = hop.next(reply.status(), location);
+    RedirectStep next;
+    try {
+      next = hop.next(reply.status(), location);
+    } catch (IOException e) {
+      if (call.expectsRedirect(reply.status())) {
+        return null; // such as the callback of a mobile app
+      }
+      throw e;
+    }
     boolean isResponse =
         next == null
             || (call.expectsRedirect(reply.status())

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.Formats;
@@ -25,8 +26,7 @@ final class TokenState {
 
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
-  /** The step under which a login's failure counts if none of its requests has that failure. */
-  private static final String STEP = "access token";
+  private final Http http;
 
   private final LongSupplier nanos;
 
@@ -46,7 +46,8 @@ final class TokenState {
    *
    * @param nanos the time, as {@link System#nanoTime}
    */
-  TokenState(LongSupplier nanos) {
+  TokenState(Http http, LongSupplier nanos) {
+    this.http = http;
     this.nanos = nanos;
     this.renewAt = nanos.getAsLong();
     this.ignoresRejectionsUntil = renewAt;
@@ -57,7 +58,7 @@ final class TokenState {
    *
    * @param maxWait for the login of another thread
    */
-  Grant current(Login login, HttpUser user, Duration maxWait)
+  Grant current(Login login, Iteration iteration, Duration maxWait)
       throws IOException, InterruptedException {
     if (loggingIn.isHeldByCurrentThread()) {
       throw new UsageException("a login cannot use the token that it is to obtain");
@@ -66,61 +67,38 @@ final class TokenState {
     if (valid != null && !(isDue() && loggingIn.tryLock())) {
       return valid;
     }
-    long begin = System.nanoTime();
-    if (valid == null && !awaitTurn(user, maxWait)) {
-      IOException late =
-          new HttpTimeoutException(
-              "login failed: waiting for the shared token timed out after "
-                  + Formats.duration(maxWait));
-      count(late, user, begin);
-      throw late;
+    if (valid == null && !awaitTurn(maxWait)) {
+      throw new HttpTimeoutException(
+          "login failed: waiting for the shared token timed out after "
+              + Formats.duration(maxWait));
     }
     try {
-      boolean tries = isDue();
-      if (tries) {
-        logIn(login, user);
+      if (isDue()) {
+        logIn(login, iteration);
       }
-      Throwable cause = failure;
-      if (cause == null) {
-        return latest();
-      }
-      IOException failed =
-          new IOException(
-              "login failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
-      Grant old = valid();
-      if (tries ? !user.hasCounted(cause) : old == null) {
-        count(failed, user, begin);
-      }
-      if (old == null) {
-        throw failed;
-      }
-      return old;
+      return result();
     } finally {
       loggingIn.unlock();
     }
   }
 
-  private boolean awaitTurn(HttpUser user, Duration maxWait) throws InterruptedException {
+  private boolean awaitTurn(Duration maxWait) throws InterruptedException {
     long begin = nanos.getAsLong();
     boolean isTurn = loggingIn.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
     if (nanos.getAsLong() - begin > LONG_WAIT.toNanos()) {
-      user.http()
-          .warn(
-              "calls waited more than %s for the login of a shared token; their own times do not include that wait"
-                  .formatted(Formats.duration(LONG_WAIT)));
+      http.warn(
+          "calls waited more than %s for the login of a shared token; their own times do not include that wait"
+              .formatted(Formats.duration(LONG_WAIT)));
     }
     return isTurn;
   }
 
-  private static void count(IOException failed, HttpUser user, long begin) {
-    user.iteration().forClient().recordRequest(STEP, begin, System.nanoTime(), failed);
-  }
-
-  private void logIn(Login login, HttpUser user) throws InterruptedException {
+  private void logIn(Login login, Iteration iteration) throws InterruptedException {
     Optional<String> offered = refreshToken;
     refreshToken = Optional.empty(); // a server may accept it only once
     try {
-      Grant granted = Objects.requireNonNull(login.logIn(user, offered), "the login returned null");
+      Grant granted =
+          Objects.requireNonNull(http.logIn(login, iteration, offered), "the login returned null");
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
     } catch (InterruptedException | UsageException | NotPermittedException e) {
@@ -140,12 +118,23 @@ final class TokenState {
   }
 
   private synchronized void fail(Throwable thrown) {
+    if (grant != null
+        && failure == null) { // no call may fail with it, if the next attempt succeeds
+      http.warn("a token could not be renewed: " + reason(thrown));
+    }
     failure = thrown;
     renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();
   }
 
-  private synchronized Grant latest() {
+  private synchronized Grant result() throws IOException {
+    if (failure != null && valid() == null) {
+      throw new IOException("login failed: " + reason(failure), failure);
+    }
     return Objects.requireNonNull(grant);
+  }
+
+  private static String reason(Throwable failure) {
+    return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
   }
 
   private synchronized @Nullable Grant valid() {

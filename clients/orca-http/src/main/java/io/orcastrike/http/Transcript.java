@@ -32,9 +32,9 @@ final class Transcript {
       Pattern.compile(
           "(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?|Sec-WebSocket-Protocol:).*$");
 
-  /** Matches the values of fields such as {@code id_token}, in JSON or a form, and any JWT. */
+  /** Matches the values of fields such as {@code id_token}, in JSON, XML or a form, and any JWT. */
   private static final Pattern TOKENS =
-      Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=))[^\"&]+|eyJ[\\w.-]+");
+      Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=|>))[^\"&<]+|eyJ[\\w.-]+");
 
   private Transcript() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -144,7 +145,7 @@ class AccessTokenTest {
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThatThrownBy(() -> user.request().timeout(Duration.ofMillis(1)).bearer(token).get("/a"))
         .hasMessage("login failed: waiting for the shared token timed out after 1 ms");
-    assertThat(it.failedSteps()).containsExactly("access token");
+    assertThat(it.steps()).isEmpty();
 
     renewer.interrupt();
     assertThat(token.value(it)).isEqualTo("t3");
@@ -173,18 +174,37 @@ class AccessTokenTest {
   }
 
   @Test
-  void countsARenewalThatFailsOutsideOfItsRequests() throws Exception {
+  void warnsOfARenewalThatFailsOutsideOfItsRequests() throws Exception {
+    try (FakeDrone drone = new FakeDrone()) {
+      Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
+      own.tokenClock(nanos::get);
+      AccessToken token =
+          own.token(
+              "own",
+              (me, refreshToken) ->
+                  Grant.of(me.post("/token").match("t1"), Duration.ofSeconds(10)));
+      token.value(it);
+      nanos.addAndGet(Duration.ofSeconds(9).toNanos());
+
+      assertThat(token.value(it)).isEqualTo("t1");
+      assertThat(drone.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("a token could not be renewed: no match");
+    }
+  }
+
+  @Test
+  void masksTokensEvenIfTheLoginUsesTheScenariosSession() {
+    target.on(
+        "/xml", exchange -> Target.answer(exchange, 200, "<SessionToken>hidden</SessionToken>"));
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) -> Grant.of(me.post("/token").match("t1"), Duration.ofSeconds(10)));
-    token.value(it);
-    nanos.addAndGet(Duration.ofSeconds(9).toNanos());
+            (me, refreshToken) ->
+                Grant.of(user.post("/xml").json("/t", String.class), Duration.ofHours(1)));
 
-    user.request().bearer(token).get("/a");
-
-    assertThat(sent()).isEqualTo("Bearer t1");
-    assertThat(it.failedSteps()).containsExactly("access token");
+    assertThatThrownBy(() -> token.value(it)).hasMessageContaining("<SessionToken>***<");
   }
 
   @Test
@@ -375,7 +395,8 @@ class AccessTokenTest {
           .hasMessageContaining("http 200 from POST " + RequestAddress.withoutQuery(path))
           .hasMessageNotContaining("eyJ");
     }
-    assertThat(it.failedSteps()).containsExactly("access token", "access token");
+    assertThat(it.steps())
+        .containsExactly("POST " + target.url() + "/id", "POST " + target.url() + "/form");
   }
 
   @Test
@@ -395,8 +416,7 @@ class AccessTokenTest {
     assertThatThrownBy(() -> user.request().bearer(token).get("/a"))
         .hasMessageContaining("http 401");
     assertThat(target.asked()).as("of two who need it at the same time").hasSize(1);
-    assertThat(it.failedSteps())
-        .containsExactly("POST " + target.url() + "/refused", "access token");
+    assertThat(it.failedSteps()).containsExactly("POST " + target.url() + "/refused");
   }
 
   @Test

@@ -292,6 +292,16 @@ class RedirectsTest {
   }
 
   @Test
+  void returnsAnExpectedRedirectToAnAppButNoLoop() throws Exception {
+    redirect("/app", 302, "myapp://callback?code=7");
+    redirect("/loop", 302, "/loop");
+
+    assertThat(user.request().acceptStatus(302).get("/app").parameter("code")).isEqualTo("7");
+    assertThatThrownBy(() -> user.request().acceptStatus(302).get("/loop"))
+        .hasMessageContaining("too many redirects");
+  }
+
+  @Test
   void closesConnectionWhenBodyIsTooLongToSkip() throws Exception {
     target.on(
         "/a", exchange -> Target.answer(exchange, 302, "x".repeat(1_000_000), "Location", "/"));

@@ -39,7 +39,7 @@ public record Answer(RunReport report) {
 
   private static final int MAX_NOTICES = 5;
   private static final String CHECK_ADDRESS =
-      "Check the address in the test, and that the service is running.";
+      "Check the address in the test, and that its server is running.";
   private static final Set<String> UNREACHABLE =
       Set.of(
           ConnectException.class.getName(),
@@ -271,7 +271,7 @@ public record Answer(RunReport report) {
     }
     return commonest.key().status() == 0
         ? "Repeat a failed iteration with orca check, to see what it sent and received."
-        : "Look for these errors in the service's log.";
+        : "Look for these errors in the log of the server that sent them.";
   }
 
   private boolean neverSucceeded() {

@@ -47,7 +47,8 @@ class AnswerTest {
   private static final String LOAD = "300 users for 10 minutes, after a warm-up of 1 minute";
   private static final String PAY = "\"pay\" failed 15 of 15 times with status 500";
   private static final String SLOW = "responses were too slow";
-  private static final String SEE_THE_LOG = "Look for these errors in the service's log.";
+  private static final String SEE_THE_LOG =
+      "Look for these errors in the log of the server that sent them.";
   private static final String ENDED_EARLY =
       "but it ended early, at 00:20, so the rest of that load was not tested";
 
@@ -146,7 +147,7 @@ class AnswerTest {
         failed("errorRate < 1%").measured(run(scenario("buy", pay(0)))).errors(errors(0));
 
     assertThat(next(refused))
-        .containsExactly("Check the address in the test, and that the service is running.");
+        .containsExactly("Check the address in the test, and that its server is running.");
   }
 
   @Test
