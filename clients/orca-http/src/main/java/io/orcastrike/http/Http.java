@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -50,6 +51,7 @@ public final class Http implements AutoCloseable {
   private final Consumer<String> warnings;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
+  private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
   private final @Nullable UserKeys userKeys;
 
@@ -220,6 +222,13 @@ public final class Http implements AutoCloseable {
     counters.accept(traffic.counter(), amount);
   }
 
+  /** Warns only once, since the reasons vary and would crowd out other warnings. */
+  void warnOfRenewal(String reason) {
+    if (!renewalFailed.getAndSet(true)) {
+      warn("a token could not be renewed: " + reason);
+    }
+  }
+
   void warn(String text) {
     warnings.accept(text);
   }
@@ -241,7 +250,7 @@ public final class Http implements AutoCloseable {
     return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
-  /** Runs a login. All calls of its thread are part of it, whichever session they use. */
+  /** Runs a login. All of its thread's calls on this client are part of it. */
   Grant logIn(Login login, Iteration iteration, Optional<String> refreshToken) throws Exception {
     boolean isOutermost = loggingIn.add(Thread.currentThread());
     try {

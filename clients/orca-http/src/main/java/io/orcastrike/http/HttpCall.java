@@ -40,7 +40,7 @@ public final class HttpCall {
   private static final String JSON = "application/json";
 
   /** A shorter token, as of a stub, would match too much other text. */
-  private static final int MIN_MASKED_TOKEN = 8;
+  private static final int MIN_MASKED_TOKEN = 6;
 
   private HttpUser user;
   private final @Nullable String step;

@@ -159,7 +159,7 @@ final class HttpStep {
       PageResources resources = new PageResources(call.user(), received);
       IOException failure = resources.load();
       if (call.user().http().settings().owner() == HttpSettings.Owner.DRONE) {
-        // A browser's resources wait for its own connections too, but not for those of other users.
+        // Only shared connections add a wait that a browser would not have.
         exchange.parts().resourcesWaited(resources.longestWait());
       }
       exchange.parts().resources(System.nanoTime() - begin, resources.receivedBytes(), failure);

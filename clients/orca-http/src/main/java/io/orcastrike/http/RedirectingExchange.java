@@ -163,9 +163,10 @@ final class RedirectingExchange {
         hook.beforeRequest(outgoing);
       } catch (InterruptedException | UsageException e) {
         throw e;
-      } catch (IOException e) {
-        throw new IOException("beforeRequest failed: " + e.getMessage(), e);
       } catch (Exception e) {
+        if (!Mistakes.isMistake(e)) {
+          throw new IOException("beforeRequest failed: " + e, e);
+        }
         UsageException mistake = new UsageException("beforeRequest failed: " + e);
         mistake.setStackTrace(e.getStackTrace()); // so that the report names the hook's line
         throw mistake;
@@ -215,7 +216,7 @@ final class RedirectingExchange {
     boolean isResponse =
         next == null
             || (call.expectsRedirect(reply.status())
-                && followed < call.redirects() // nobody expects a loop
+                && (followed < call.redirects() || !settings.allows(next.origin())) // never a loop
                 && obstacle(hop, next, followed).isPresent());
     return isResponse ? null : next;
   }

@@ -12,8 +12,8 @@ public interface RequestHook {
   /**
    * Looks at a request and sets its headers, on the thread of the call.
    *
-   * @throws Exception an {@code IOException} fails the call without sending this request. Any other
-   *     counts as a mistake in the test, which ends the run
+   * @throws Exception to fail the call without sending this request. A programming error, such as a
+   *     {@code NullPointerException}, ends the run
    */
   void beforeRequest(OutgoingRequest request) throws Exception;
 }

@@ -72,7 +72,7 @@ final class StepTimings {
     return wait;
   }
 
-  /** Sets such a time for the page's resources. */
+  /** Sets the longest wait of a page's resource for a connection. */
   void resourcesWaited(long nanos) {
     resourcesWait = nanos;
   }

@@ -1,7 +1,6 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.wire.HttpTimeoutException;
@@ -101,10 +100,13 @@ final class TokenState {
           Objects.requireNonNull(http.logIn(login, iteration, offered), "the login returned null");
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
-    } catch (InterruptedException | UsageException | NotPermittedException e) {
-      throw e; // no fault of the server, so the next iteration that needs the token takes over
+    } catch (InterruptedException e) {
+      throw e; // the next iteration that needs the token takes over
     } catch (Exception | AssertionError e) {
       fail(e);
+      if (Mistakes.isMistake(e)) {
+        throw (RuntimeException) e; // even if the old token is still valid
+      }
     }
   }
 
@@ -118,9 +120,8 @@ final class TokenState {
   }
 
   private synchronized void fail(Throwable thrown) {
-    if (grant != null
-        && failure == null) { // no call may fail with it, if the next attempt succeeds
-      http.warn("a token could not be renewed: " + reason(thrown));
+    if (grant != null) { // if the next attempt succeeds, no call reports this failure
+      http.warnOfRenewal(reason(thrown));
     }
     failure = thrown;
     renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();

@@ -208,6 +208,18 @@ class AccessTokenTest {
   }
 
   @Test
+  void throwsABugInARenewalAlthoughTheOldTokenIsValid() throws Exception {
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) -> refreshToken.isPresent() ? null : Grant.of(me.post("/token")));
+    token.value(it);
+    nanos.addAndGet(Duration.ofSeconds(250).toNanos());
+
+    assertThatThrownBy(() -> token.value(it)).hasMessage("the login returned null");
+  }
+
+  @Test
   void logsInOverTheUsersOwnConnection() throws Exception {
     try (Http own = Protocol.to(target.url()).connectionsPerUser(1).open()) {
       own.user(it).request().bearer(own.oauth("/token", "a", "").token(it, "ann", "x")).get("/a");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -88,9 +89,22 @@ class RequestHookTest {
     dropSecondRequest();
     failsAt = 3;
 
-    assertThatThrownBy(() -> user.get("/")).hasMessage("beforeRequest failed: no key");
+    assertThatThrownBy(() -> user.get("/"))
+        .hasMessage("beforeRequest failed: java.io.IOException: no key");
 
     assertThat(user.get("/").status()).isEqualTo(200);
+  }
+
+  @Test
+  void takesABugInTheHookForAMistakeInTheTest() {
+    try (Http buggy =
+        Protocol.to(target.url())
+            .sharedConnections(1)
+            .beforeRequest(request -> request.header("Host", "x"))
+            .open()) {
+      assertThatThrownBy(() -> buggy.user(it).get("/")).isInstanceOf(UsageException.class);
+    }
+    assertThat(target.asked()).isEmpty();
   }
 
   private void dropSecondRequest() throws Exception {
