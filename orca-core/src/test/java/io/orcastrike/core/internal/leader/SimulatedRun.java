@@ -1,0 +1,230 @@
+package io.orcastrike.core.internal.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.engine.DroneLoad;
+import io.orcastrike.core.internal.engine.Lease;
+import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.CountAggregator;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.protocol.FinalReportBuilder;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.verdict.RunEnd;
+import io.orcastrike.core.internal.verdict.RunEndBuilder;
+import io.orcastrike.core.internal.verdict.Verified;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.spi.Clock;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Runs a plan through the real engine, recorders and evaluation, in simulated time. The time jumps
+ * to the next event once all threads wait, so a busy machine does not change the result.
+ *
+ * <p>A scenario may wait only in {@link #sleep} and in its pauses. Workloads cannot follow each
+ * other. The test's time limit bounds all waits.
+ */
+public final class SimulatedRun {
+  private static final long MILLI = 1_000_000L;
+  private static final long SECOND = 1_000 * MILLI;
+  private static final long TICK = 100 * MILLI;
+  private static final long T0 = SECOND;
+
+  private final AtomicLong time = new AtomicLong();
+  private final InheritableThreadLocal<Clock> clockOfDrone = new InheritableThreadLocal<>();
+
+  /** Returns when the drones next run, from a time on. */
+  private LongUnaryOperator thawed = nanos -> nanos;
+
+  /** Returns the milliseconds since the start of the run. */
+  public long millis() {
+    return (time.get() - T0) / MILLI;
+  }
+
+  /** Lets a scenario wait, as for an answer. */
+  public void sleep(long millis) throws InterruptedException {
+    clockOfDrone.get().sleepUntil(time.get() + millis * MILLI);
+  }
+
+  /** Freezes all drones again and again, from the start until a time. */
+  public void throttle(Duration frozen, Duration running, Duration until) {
+    long cycle = frozen.plus(running).toNanos();
+    thawed =
+        nanos -> {
+          long phase = (nanos - T0) % cycle;
+          return phase < running.toNanos() || nanos - phase - T0 >= until.toNanos()
+              ? nanos
+              : nanos - phase + cycle;
+        };
+  }
+
+  /** Runs a plan. Call once. */
+  public RunReport run(Plan given, int drones) throws Exception {
+    RunPlan plan =
+        RunPlan.of(
+            given, new PlanOverrides(0, 1, Optional.empty()), SimulatedRun.class.getClassLoader());
+    List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
+    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
+    Map<Integer, Message.FinalReport> lasts = new HashMap<>();
+    List<Drone> team = new ArrayList<>();
+    try {
+      for (int i = 0; i < drones; i++) {
+        team.add(new Drone(plan, i, drones));
+      }
+      for (long tick = T0; lasts.size() < drones; tick = (time.get() / TICK + 1) * TICK) {
+        advanceTo(tick, team);
+        for (Drone drone : team) {
+          if (!lasts.containsKey(drone.number)) {
+            drone.tick(results.aggregation()).ifPresent(last -> lasts.put(drone.number, last));
+          }
+        }
+      }
+    } finally {
+      clockOfDrone.remove();
+      for (Drone drone : team) {
+        drone.load.abort();
+        drone.load.tick(time.get());
+      }
+    }
+    results.aggregation().close();
+    return report(plan, names, results, lasts);
+  }
+
+  private void advanceTo(long tick, List<Drone> team) throws InterruptedException {
+    while (time.get() < tick) {
+      time.set(
+          thawed.applyAsLong(
+              team.stream().mapToLong(drone -> drone.clock.nextDue()).reduce(tick, Math::min)));
+      for (Drone drone : team) {
+        drone.clock.catchUp(drone.load);
+      }
+    }
+  }
+
+  private static RunReport report(
+      RunPlan plan,
+      List<String> names,
+      RunResults results,
+      Map<Integer, Message.FinalReport> lasts) {
+    IterationBalance balance =
+        new IterationBalance(
+            plan,
+            results.aggregation().drones().stream().map(DroneAggregator::sums).toList(),
+            drone -> true,
+            lasts,
+            List.of());
+    Map<String, Long> stopped = new HashMap<>();
+    List<DroneResult> drones = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      lasts
+          .get(i)
+          .stoppedMicros()
+          .forEach((name, micros) -> stopped.merge(name, micros, Math::max));
+      drones.add(
+          results
+              .drone(i)
+              .process("process")
+              .state(DroneResult.State.COMPLETE)
+              .totals(balance.drone(i))
+              .build());
+    }
+    RunEnd end =
+        RunEndBuilder.builder()
+            .verified(Verified.NOTHING)
+            .ending(Optional.empty())
+            .failure(Optional.empty())
+            .complete(true)
+            .workloads(balance.workloads())
+            .build();
+    RunInfo info =
+        RunInfoData.builder("run", "simulated").planned(plan.duration()).drones(names).build();
+    return results.report(info, end, stopped, drones);
+  }
+
+  private final class Drone {
+    private final SimulatedClock clock = new SimulatedClock(time);
+    private final CountAggregator sums = new CountAggregator();
+    private final int number;
+    private final MetricsRecorder recorder;
+    private final DroneLoad load;
+    private long probeDue;
+    private int cut;
+
+    Drone(RunPlan plan, int number, int of) throws Exception {
+      clockOfDrone.set(clock);
+      this.number = number;
+      this.recorder = new MetricsRecorder(T0, plan.thresholdNames(), text -> text);
+      this.load =
+          new DroneLoad(plan, new Partition(number, of), clock, Lease.endless(clock), T0, recorder);
+      // The drone's own probe would use a real pipe 100 times in each simulated second, so tick()
+      // records the lag instead.
+      this.probeDue = ((AtomicLong) field(field(load, "probe"), "next")).getAndSet(Long.MAX_VALUE);
+      load.start();
+      clock.awaitDrivers(load);
+    }
+
+    /** Sends the snapshot that is due, and returns the final report if the load is over. */
+    Optional<Message.FinalReport> tick(RunAggregator leader) throws InterruptedException {
+      long now = time.get();
+      for (; probeDue < now; probeDue += 10 * MILLI) {
+        recorder.probe(probeDue, thawed.applyAsLong(probeDue) - probeDue);
+      }
+      load.tick(now);
+      clock.catchUp(load);
+      int second = (int) ((now - T0) / SECOND);
+      if (load.isDone()) {
+        send(leader, recorder.cutAll(second + 1, DroneHealthData.UNKNOWN));
+        leader.finish(number);
+        assertThat(load.failure()).isEmpty();
+        return Optional.of(
+            FinalReportBuilder.builder()
+                .failure("")
+                .sums(sums.build())
+                .notReached(load.notReached())
+                .stoppedMicros(load.stoppedMicros())
+                .build());
+      }
+      if (second > cut) {
+        cut = second;
+        send(
+            leader,
+            recorder.cut(
+                second,
+                DroneHealthData.UNKNOWN,
+                load.inFlight(),
+                load.activeUsers(),
+                load.oldestMicros(now)));
+      }
+      return Optional.empty();
+    }
+
+    private void send(RunAggregator leader, MetricsSnapshot snapshot) {
+      sums.add(snapshot);
+      leader.add(number, snapshot, true);
+    }
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
+  }
+}

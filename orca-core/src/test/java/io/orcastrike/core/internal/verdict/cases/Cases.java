@@ -1,0 +1,119 @@
+package io.orcastrike.core.internal.verdict.cases;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.core.internal.leader.SimulatedRun;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The base of tests that run a plan against a target whose truth is known, in simulated time. */
+@Timeout(120)
+abstract class Cases {
+  static final Threshold FEW_ERRORS = errorRate().below(0.02);
+  static final Threshold QUICK = p95().below(ofSeconds(2));
+
+  final SimulatedRun run = new SimulatedRun();
+  final Plan.Builder plan = Plan.named("case");
+  private final Queue<Long> workersFreeAt = new PriorityQueue<>();
+
+  /** A test that runs on one drone and on three. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @ParameterizedTest(name = "{displayName}, drones: {0}")
+  @ValueSource(ints = {1, 3})
+  @interface Case {}
+
+  static ArrivalRate open(double rate, int seconds) {
+    return arrivalRate(perSecond(rate)).hold(ofSeconds(seconds));
+  }
+
+  /** Returns the seconds since the start of the run. */
+  double now() {
+    return run.millis() / 1e3;
+  }
+
+  void call(Iteration it, String step, long millis) throws Exception {
+    call(it, step, millis, false);
+  }
+
+  void call(Iteration it, String step, long millis, boolean fails) throws Exception {
+    it.step(
+        step,
+        () -> {
+          run.sleep(millis);
+          if (fails) {
+            throw new IOException("refused");
+          }
+        });
+  }
+
+  void refuse(Iteration it, String step, long millis) throws Exception {
+    call(it, step, millis, true);
+  }
+
+  /** Calls a target whose workers take the requests in turn. */
+  void queue(Iteration it, int workers, long millis) throws Exception {
+    long end;
+    synchronized (workersFreeAt) {
+      end =
+          Math.max(run.millis(), workersFreeAt.size() < workers ? 0 : workersFreeAt.remove())
+              + millis;
+      workersFreeAt.add(end);
+    }
+    call(it, "query", end - run.millis());
+  }
+
+  RunReport assertVerdict(int drones, Verdict... anyOf) throws Exception {
+    RunReport report = run.run(plan.build(), drones);
+    assertThat(report.verdict()).as("%s", report.reasons()).isIn(List.of(anyOf));
+    return report;
+  }
+
+  /** Asserts that the run passes, with just these kinds of warnings beside its verdict. */
+  RunReport assertPasses(int drones, Notice.Kind... warnings) throws Exception {
+    RunReport report = assertVerdict(drones, Verdict.PASSED);
+    assertThat(report.reasons().stream().map(Notice::kind).distinct())
+        .as("%s", report.reasons())
+        .containsExactlyInAnyOrder(warnings);
+    return report;
+  }
+
+  RunReport assertFails(int drones, Kind threshold) throws Exception {
+    RunReport report = assertVerdict(drones, Verdict.FAILED);
+    assertThat(failed(report)).extracting(ThresholdResult::kind).contains(threshold);
+    assertThat(report.reasons()).extracting(Notice::kind).contains(Notice.Kind.THRESHOLD);
+    return report;
+  }
+
+  void assertFailsOrWarns(int drones) throws Exception {
+    assertThat(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED).reasons())
+        .extracting(Notice::kind)
+        .containsAnyOf(Notice.Kind.THRESHOLD, Notice.Kind.DEFAULT_THRESHOLD, Notice.Kind.TARGET);
+  }
+
+  static List<ThresholdResult> failed(RunReport report) {
+    return report.thresholds().stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .toList();
+  }
+}
