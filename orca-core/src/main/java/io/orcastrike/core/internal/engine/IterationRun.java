@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationOutcome;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ public final class IterationRun {
   private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
   private volatile @Nullable Thread thread;
   private volatile long start;
+
+  /** When the scenario last called {@link #isActive}, which begins a lap of its loop. */
+  private volatile OptionalLong lapStart = OptionalLong.empty();
 
   /** Whether the scenario has returned, rather than thrown or been cut off. */
   private volatile boolean returned;
@@ -174,8 +178,9 @@ public final class IterationRun {
       case WAIT -> {}
       case STUCK -> cutOff(now, () -> recordStuck(result.step(), new StuckException(), now));
       case INTERRUPT -> {
+        OptionalLong lap = lapStart; // read first: a loop that catches the interrupt asks again
         if (cutOff(now) && !holds && !isStopped && !workload.schedule().isTrial()) {
-          recorder.interrupted(now - start);
+          recorder.interrupted(Math.max(0, now - lap.orElse(start)), lap.isPresent());
         }
       }
     }
@@ -257,9 +262,9 @@ public final class IterationRun {
 
   /** Tells whether the scenario should go on looping. */
   boolean isActive() {
-    return !hasEnded()
-        && !workload.loadEnd().isOver()
-        && workload.isActive(user, workload.clock().nanos());
+    long now = workload.clock().nanos();
+    lapStart = OptionalLong.of(now);
+    return !hasEnded() && !workload.loadEnd().isOver() && workload.isActive(user, now);
   }
 
   /** Returns by how much the iteration started after it was due. */

@@ -183,6 +183,7 @@ final class MessageLimits {
   private void check(Unfinished unfinished) {
     names.requireScenario(unfinished.workload(), unfinished.scenario());
     count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
+    part("looping iterations", unfinished.looping(), unfinished.interrupted());
     totalTime("interruptedMicros", unfinished.interruptedMicros(), unfinished.interrupted());
   }
 

@@ -8,10 +8,17 @@ package io.orcastrike.core.internal.metrics;
  * @param stuck those that failed because a request got no answer after the load
  * @param interrupted those that were cut off while making progress, without holds, and unless the
  *     run was stopped or is a trial
- * @param interruptedMicros how long those had run in total, pauses included
+ * @param interruptedMicros how long those had run in total, pauses included, each since its last
+ *     call of {@code isActive()} or else since its start
+ * @param looping how many of those had called {@code isActive()}
  */
 public record Unfinished(
-    String workload, String scenario, long stuck, long interrupted, long interruptedMicros) {
+    String workload,
+    String scenario,
+    long stuck,
+    long interrupted,
+    long interruptedMicros,
+    long looping) {
   /** Returns the sum of both counts of a scenario. */
   public Unfinished plus(Unfinished other) {
     return new Unfinished(
@@ -19,6 +26,7 @@ public record Unfinished(
         scenario,
         stuck + other.stuck,
         interrupted + other.interrupted,
-        interruptedMicros + other.interruptedMicros);
+        interruptedMicros + other.interruptedMicros,
+        looping + other.looping);
   }
 }

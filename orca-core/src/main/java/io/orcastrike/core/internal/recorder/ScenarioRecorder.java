@@ -149,12 +149,17 @@ public final class ScenarioRecorder {
 
   /** Counts an iteration as {@linkplain Unfinished#stuck stuck}, besides its end. */
   public void stuck() {
-    add(new Unfinished(workload, scenario, 1, 0, 0));
+    add(new Unfinished(workload, scenario, 1, 0, 0, 0));
   }
 
-  /** Counts an iteration as {@linkplain Unfinished#interrupted cut off}, besides its end. */
-  public void interrupted(long ranNanos) {
-    add(new Unfinished(workload, scenario, 0, 1, ranNanos / 1_000));
+  /**
+   * Counts an iteration as {@linkplain Unfinished#interrupted cut off}, besides its end.
+   *
+   * @param lapNanos the time since it last called {@code isActive()}, or else since its start
+   * @param isLooping whether it had called {@code isActive()}
+   */
+  public void interrupted(long lapNanos, boolean isLooping) {
+    add(new Unfinished(workload, scenario, 0, 1, lapNanos / 1_000, isLooping ? 1 : 0));
   }
 
   private synchronized void add(Unfinished more) {

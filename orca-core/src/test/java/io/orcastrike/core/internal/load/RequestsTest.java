@@ -312,9 +312,26 @@ class RequestsTest {
     MetricsSnapshot snapshot = cutOff(Plans.runPlan(thinking()));
 
     assertThat(snapshot.unfinished())
-        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L));
+        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 0));
     assertThat(measured(snapshot).iterations().interrupted()).isEqualTo(1);
     assertThat(measured(snapshot).count()).isZero();
+  }
+
+  @Test
+  void countsTheLapThatWasCutOffAlthoughTheLoopAsksAgain() {
+    Scenario body =
+        it -> {
+          while (it.isActive()) {
+            try {
+              it.pause(ofMinutes(90));
+            } catch (InterruptedException e) {
+              // the loop ends by itself
+            }
+          }
+        };
+
+    assertThat(cutOff(Plans.runPlan(Plans.of(ONE.grace(ofSeconds(5)), body))).unfinished())
+        .containsExactly(new Unfinished("load", "scenario", 0, 1, 3_000_000_000L, 1));
   }
 
   @Test

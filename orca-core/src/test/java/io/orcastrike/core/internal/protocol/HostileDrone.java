@@ -146,7 +146,9 @@ final class HostileDrone {
         .longest(
             some(() -> new MetricsSnapshot.LongestSuccess(name("shoppers"), name("pay"), any(7))))
         .unfinished(
-            some(() -> new Unfinished(name("shoppers"), name("pay"), any(1), any(1), any(1))))
+            some(
+                () ->
+                    new Unfinished(name("shoppers"), name("pay"), any(1), any(1), any(1), any(1))))
         .journeys(some(this::journey))
         .connections(
             some(

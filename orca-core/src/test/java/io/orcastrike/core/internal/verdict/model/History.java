@@ -52,6 +52,7 @@ record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
    *
    * @param step for an iteration, the one that it had reached
    * @param took without pauses
+   * @param lap when its iteration last asked whether the load goes on, or else started
    */
   record Call(
       Trip trip,
@@ -60,6 +61,7 @@ record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
       double begin,
       double end,
       double took,
+      double lap,
       Result result,
       Harm harm) {
     String name() {

@@ -249,7 +249,8 @@ final class Replay {
           if (call.result() == Result.STUCK) {
             scenario.stuck();
           } else if (call.result() == Result.CUT_OFF) {
-            scenario.interrupted(nanos(call.end() - trip.start()));
+            scenario.interrupted(
+                nanos(call.end() - call.lap()), trip.journey().loop() == Design.Loop.WHILE_ACTIVE);
           }
         }
       }

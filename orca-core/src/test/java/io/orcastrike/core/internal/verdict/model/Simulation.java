@@ -198,6 +198,7 @@ final class Simulation {
     private @Nullable Open request;
     private @Nullable Open group;
     private int requestsInGroup;
+    private double lap = now;
     private double paused;
     private double pausedUntil;
     private boolean hasBegun;
@@ -342,6 +343,9 @@ final class Simulation {
     private void nextStep() {
       index = (index + 1) % trip.journey().steps().size();
       Loop loop = trip.journey().loop();
+      if (index == 0 && loop == Loop.WHILE_ACTIVE) {
+        lap = now;
+      }
       if (index > 0 || loop == Loop.FOREVER || (loop == Loop.WHILE_ACTIVE && now < leaves)) {
         beginStep();
       } else {
@@ -407,7 +411,8 @@ final class Simulation {
     private void end(Result result) {
       hasEnded = true;
       double took = now - trip.due() - paused + Math.max(0, pausedUntil - now);
-      Call call = new Call(trip, Type.ITERATION, step(), trip.due(), now, took, result, Harm.NONE);
+      Call call =
+          new Call(trip, Type.ITERATION, step(), trip.due(), now, took, lap, result, Harm.NONE);
       history.calls().add(call);
       if (result.failed() && !hasFailedRequest) {
         add(Type.UNTIMED, new Open(now, Harm.NONE), result);
@@ -417,7 +422,7 @@ final class Simulation {
 
     private void add(Type type, Open open, Result result) {
       Call call =
-          new Call(trip, type, step(), open.begin, now, now - open.begin, result, open.harm);
+          new Call(trip, type, step(), open.begin, now, now - open.begin, lap, result, open.harm);
       history.calls().add(call);
       hasFailedRequest |= call.isRequest() && call.failed();
       if (call.succeeded()) {

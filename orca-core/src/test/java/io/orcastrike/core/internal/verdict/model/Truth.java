@@ -155,9 +155,11 @@ final class Truth {
     double all = 0;
     double cut = 0;
     for (Call call : calls(call -> call.type() == Type.ITERATION && isOf(scenario, call))) {
-      double weight = call.trip().load().hasUsers() ? call.end() - call.begin() : 1;
-      all += weight;
-      cut += call.result() == Result.CUT_OFF ? weight : 0;
+      boolean hasUsers = call.trip().load().hasUsers();
+      all += hasUsers ? call.end() - call.begin() : 1;
+      if (call.result() == Result.CUT_OFF) {
+        cut += hasUsers ? call.end() - call.lap() : 1;
+      }
     }
     return all == 0 ? OptionalDouble.empty() : OptionalDouble.of(cut / all);
   }
