@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Counts wrong verdicts on simulated runs whose truth is known, and broken targets that passed.
- * Prints each run whose verdict is wrong, or whose broken target passed without a warning.
+ * Counts wrong verdicts on simulated runs whose truth is known, healthy runs that failed, and
+ * broken targets that passed. Prints each run whose verdict is wrong, or whose broken target passed
+ * without a warning.
  */
 public final class VerdictErrors {
   /** Slowdown and the drones' share in a failure are estimates, which are wrong now and then. */
@@ -38,6 +39,12 @@ public final class VerdictErrors {
     count("  too close to a limit", all, each -> !each.isClear());
     count("  INVALID", all, each -> each.verdict() == Verdict.INVALID);
     long wrong = count("  wrong", all, each -> each.problem().isPresent());
+    count("healthy targets", all, Finding::isHealthy);
+    count(
+        "  failed a limit of the plan",
+        all,
+        each -> each.isHealthyButFailed() && each.breaksALimit());
+    count("  failed otherwise", all, each -> each.isHealthyButFailed() && !each.breaksALimit());
     count("broken targets", all, Finding::isBroken);
     count("  passed with a warning", all, each -> each.isMissed() && each.isWarned());
     count("  passed without one", all, each -> each.isMissed() && !each.isWarned());
@@ -48,7 +55,7 @@ public final class VerdictErrors {
 
   private static long count(String what, List<Finding> all, Predicate<Finding> which) {
     long count = all.stream().filter(which).count();
-    System.out.printf(Locale.ROOT, "%-24s %,6d%n", what, count);
+    System.out.printf(Locale.ROOT, "%-28s %,6d%n", what, count);
     return count;
   }
 }

@@ -28,6 +28,8 @@ public final class Judge {
    * What Orca made of a run.
    *
    * @param isClear false if the run is too close to a limit to have one right verdict
+   * @param isHealthy whether the target had no fault
+   * @param breaksALimit whether it may break a threshold of the plan even with idle drones
    * @param isBroken whether the target was clearly broken
    * @param isWarned whether a warning about the target or a default stands beside the verdict
    * @param problem what is wrong with the result; empty if nothing is
@@ -35,11 +37,18 @@ public final class Judge {
    */
   public record Finding(
       boolean isClear,
+      boolean isHealthy,
+      boolean breaksALimit,
       boolean isBroken,
       Verdict verdict,
       boolean isWarned,
       Optional<String> problem,
       String description) {
+    /** Tells whether a run failed although its target had no fault. */
+    public boolean isHealthyButFailed() {
+      return isHealthy && verdict == Verdict.FAILED;
+    }
+
     /** Tells whether a broken target passed. */
     public boolean isMissed() {
       return isBroken && verdict == Verdict.PASSED;
@@ -55,13 +64,13 @@ public final class Judge {
   static Finding of(ModelRun run, RunReport report) {
     Truth.Ruling mild = run.truth().mild();
     Truth.Ruling harsh = run.truth().harsh();
+    Truth.Ruling idle = run.isDisturbed() ? run.undisturbedTruth().harsh() : harsh;
     Grade best = mild.grade();
     Grade worst = harsh.grade();
     if (run.isDisturbed()) {
       // A late drone must not fail a healthy target. What it does to a faulty one may be real.
-      Grade idle = run.undisturbedTruth().harsh().grade();
       best = Collections.min(List.of(best, run.undisturbedTruth().mild().grade()));
-      worst = run.hasFault() ? Collections.max(List.of(worst, idle)) : idle;
+      worst = run.hasFault() ? Collections.max(List.of(worst, idle.grade())) : idle.grade();
     }
     List<Notice.Kind> kinds = report.reasons().stream().map(Notice::kind).toList();
     boolean isWarned = kinds.contains(Notice.Kind.DEFAULT_THRESHOLD);
@@ -78,14 +87,26 @@ public final class Judge {
         Stream.concat(report.reasons().stream(), report.warnings().stream())
             .map(Notice::toString)
             .collect(Collectors.joining("\n"));
+    boolean isNoticed = isWarned || kinds.contains(Notice.Kind.TARGET);
+    boolean hasPassed = report.verdict() == Verdict.PASSED;
+    Optional<String> problem;
+    if (!isRight) {
+      problem = Optional.of(best == worst ? "must be " + best : "must be " + best + " to " + worst);
+    } else if (hasPassed && mild.breaksALimit()) {
+      problem = Optional.of("lag may leave a threshold undecided, but must not make it pass");
+    } else if (hasPassed && !isNoticed && !run.isDisturbed() && run.truth().hasStalled()) {
+      problem = Optional.of("must warn of a stall");
+    } else {
+      problem = checkText(notices);
+    }
     return new Finding(
         isClear,
+        !run.hasFault(),
+        idle.breaksALimit(),
         run.isBroken(),
         report.verdict(),
-        isWarned || kinds.contains(Notice.Kind.TARGET),
-        isRight
-            ? checkText(notices)
-            : Optional.of(best == worst ? "must be " + best : "must be " + best + " to " + worst),
+        isNoticed,
+        problem,
         "%s: %s%n  broke %s, at worst %s%n  %s"
             .formatted(report.verdict(), report.reasons(), mild.broken(), harsh.broken(), run));
   }

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.verdict.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.RandomCases;
-import io.orcastrike.result.Verdict;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,8 +33,11 @@ class JudgeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {845, 1188})
-  void failsAStallWhoseRequestsEndOneByOne(long seed) {
-    assertThat(ModelRun.of(seed).report().verdict()).isEqualTo(Verdict.FAILED);
+  void noticesAStallWhoseRequestsEndOneByOne(long seed) {
+    Judge.Finding finding = Judge.of(seed);
+
+    assertThat(finding.problem()).as("%s", finding.description()).isEmpty();
+    assertThat(finding.isWarned()).as("%s", finding.description()).isTrue();
   }
 
   @Test

@@ -74,7 +74,8 @@ record Limit(
     String name = step.group().isEmpty() ? step.name() : pick(random, step.name(), step.group());
     boolean hasPeriod = random.nextInt(4) == 0;
     int from = (int) (load.warmUpEnd() + random.nextDouble(0.1, 0.5) * load.seconds());
-    boolean mayHaveWindows = figure == Figure.P95 || figure == Figure.ERROR_RATE;
+    boolean mayHaveWindows =
+        figure.isMinimum() ? !hasPeriod || 0.4 * load.seconds() >= 10 : figure != Figure.MEAN;
     Limit unbounded =
         new Limit(
             figure,

@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.verdict.model.Limit.Figure;
 import io.orcastrike.core.internal.verdict.model.Limit.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Applies docs/reference/verdict.md to a history, with none of Orca's code. Each rule is read both
@@ -45,8 +47,13 @@ final class Truth {
     FAILED
   }
 
-  /** The rules that a run broke, and what follows from each. */
-  record Ruling(Map<String, Grade> broken) {
+  /**
+   * What the rules say about a run.
+   *
+   * @param broken the rules that it broke, and what follows from each
+   * @param breaksALimit whether one of those is a threshold of the plan
+   */
+  record Ruling(Map<String, Grade> broken, boolean breaksALimit) {
     Grade grade() {
       return broken.values().stream().max(Comparator.naturalOrder()).orElse(Grade.PASSED);
     }
@@ -91,13 +98,14 @@ final class Truth {
                 its -> only(its, Call::failed).size() >= Math.max(CLEAR_CASES, 0.1 * its.size()));
   }
 
-  /** Returns the figure that a threshold judges, apart from its windows. */
+  /** Returns the figure that a threshold judges, apart from the windows of a maximum. */
   OptionalDouble value(Limit limit) {
     return switch (limit.figure()) {
       case INTERRUPTED -> cutOff(limit.scenario());
       case DROPPED -> OptionalDouble.of(dropped(limit.load()));
       case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load()));
       case THROUGHPUT -> OptionalDouble.of(throughput(limit));
+      case COUNT -> OptionalDouble.of(count(limit));
       default -> parts(limit).stream().flatMapToDouble(part -> value(limit, part).stream()).max();
     };
   }
@@ -112,7 +120,6 @@ final class Truth {
     return switch (limit.figure()) {
       case P95 -> Arrays.stream(times).skip(Math.max(0, (95 * times.length - 1) / 100)).findFirst();
       case MEAN -> Arrays.stream(times).average();
-      case COUNT -> OptionalDouble.of(calls.size());
       default -> calls.stream().mapToInt(call -> call.failed() ? 1 : 0).average();
     };
   }
@@ -139,15 +146,81 @@ final class Truth {
   }
 
   private double throughput(Limit limit) {
-    double sum = 0;
-    for (Call call :
-        only(selected(limit), each -> each.succeeded() && each.type() != Type.UNTIMED)) {
-      Load load = call.trip().load();
-      if (call.end() >= load.warmUpEnd() && call.end() <= load.end()) {
-        sum += 1 / load.overlap(limit.from(), limit.until() == 0 ? load.end() : limit.until());
+    List<Call> successes =
+        only(
+            selected(limit),
+            call ->
+                call.succeeded()
+                    && call.end() >= call.trip().load().warmUpEnd()
+                    && call.end() <= call.trip().load().end());
+    double whole = successes.size() / Math.max(1.0, loadedSeconds(limit).cardinality());
+    return windowCounts(limit, successes)
+        .mapToDouble(count -> (double) count / limit.window())
+        .reduce(whole, Math::min);
+  }
+
+  private int count(Limit limit) {
+    List<Call> calls = parts(limit).getFirst();
+    return windowCounts(limit, calls).min().orElse(calls.size());
+  }
+
+  /**
+   * Returns the seconds of a threshold's period in which any of its workloads has measured load.
+   */
+  private BitSet loadedSeconds(Limit limit) {
+    BitSet seconds = new BitSet();
+    design.loads().stream()
+        .filter(load -> load.journeys().stream().anyMatch(limit::covers))
+        .forEach(load -> seconds.set((int) load.warmUpEnd(), (int) load.end()));
+    seconds.clear(0, limit.from());
+    return limit.until() == 0 ? seconds : seconds.get(0, limit.until());
+  }
+
+  /** Counts the calls that ended in each whole window within that time, ramps included. */
+  private IntStream windowCounts(Limit limit, List<Call> calls) {
+    BitSet seconds = loadedSeconds(limit);
+    return seconds.stream()
+        .filter(from -> limit.window() > 0 && seconds.nextClearBit(from) >= from + limit.window())
+        .map(
+            from ->
+                only(calls, call -> call.end() >= from && call.end() < from + limit.window())
+                    .size());
+  }
+
+  /**
+   * Tells whether a stall surely deserves a warning: for 30% of a load, none of its requests ended,
+   * while at least three of one name waited far longer than any before them.
+   */
+  boolean hasStalled() {
+    return design.loads().stream().anyMatch(this::hasStalled);
+  }
+
+  private boolean hasStalled(Load load) {
+    List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
+    // Orca sees whole seconds, and so loses up to one at each end.
+    double limit = Math.max(5, 0.3 * load.seconds()) + 2;
+    double lastEnd = 0;
+    for (Call next : requests) { // in the order of their ends
+      double from = lastEnd;
+      if (load.overlap(from, next.end()) >= limit) {
+        for (List<Call> calls : byName(requests)) {
+          List<Call> before = only(calls, call -> call.succeeded() && call.end() <= from);
+          List<Call> waiting =
+              only(
+                  calls,
+                  call ->
+                      call.end() >= next.end()
+                          && load.overlap(Math.max(from, call.begin()), next.end()) >= limit);
+          if (waiting.size() >= MIN_CASES
+              && before.size() >= CLEAR_CASES
+              && before.stream().allMatch(call -> call.took() < limit / 10)) {
+            return true;
+          }
+        }
       }
+      lastEnd = next.result() == Result.CUT_OFF ? lastEnd : next.end();
     }
-    return sum;
+    return false;
   }
 
   /** Returns the share of a scenario's arrivals, or of its users' time, that was cut off. */
@@ -212,12 +285,13 @@ final class Truth {
 
     Ruling ruling() {
       limits.forEach(limit -> rule(limit.toString(), breaks(limit), false));
+      boolean breaksALimit = !broken.isEmpty();
       rule("nothing measured", calls(call -> call.isRequest() && isCounted(call)).isEmpty(), false);
       for (Load load : design.loads()) {
         judge(load);
         load.journeys().forEach(journey -> judge(load, journey));
       }
-      return new Ruling(broken);
+      return new Ruling(broken, breaksALimit);
     }
 
     private void rule(String name, boolean isBroken, boolean isOnlyWarning) {
@@ -231,6 +305,7 @@ final class Truth {
       return value.isEmpty()
           || exceeds(limit, value.getAsDouble())
           || (limit.window() > 0
+              && !limit.figure().isMinimum()
               && parts(limit).stream().anyMatch(part -> breaksAWindow(limit, part)));
     }
 
@@ -263,58 +338,70 @@ final class Truth {
       return false;
     }
 
+    /** A default needs three bad cases, or as many as there were iterations, if that is fewer. */
+    private int minCases(List<Call> all) {
+      return Math.clamp(
+          only(all, call -> call.type() == Type.ITERATION && !(isHarsh && call.isWarmUp())).size(),
+          1,
+          MIN_CASES);
+    }
+
     private void judge(Load load) {
+      int min = minCases(of(load));
       List<Call> failed = only(of(load), call -> call.isRequest() && call.failed());
       if (load.hasUsers()) {
-        boolean isEnough = only(failed, call -> isHarsh || !call.isWarmUp()).size() >= MIN_CASES;
+        boolean isEnough = only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min;
         boolean isLimited = hasLimit(Figure.FAILED_TIME, load);
         double share = isEnough ? failedTime(load) : 0;
         rule(load.name() + " failedTime 50%", share > 0.5 * slack && !isLimited, false);
         rule(load.name() + " failedTime 20%", share > 0.2 * slack, limitsErrors(load.journeys()));
       }
-      if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= MIN_CASES) {
+      if (!load.hasUsers() && !hasLimit(Figure.DROPPED, load) && drops(load) >= min) {
         rule(load.name() + " dropped", dropped(load) > 0.01 * slack, false);
-      }
-      for (Journey journey : load.journeys()) {
-        boolean isSoftened = limitsTime(isHarsh ? List.of(journey) : load.journeys());
-        rule(journey.name() + " stalled", hasStalled(load, journey), isSoftened);
       }
     }
 
     private void judge(Load load, Journey journey) {
       String name = journey.name();
       List<Call> all = calls(call -> isOf(name, call));
+      int min = minCases(all);
       List<Call> counted = only(all, Truth::isCounted);
       List<Call> iterations = only(counted, call -> call.type() == Type.ITERATION);
       boolean limitsErrors = limitsErrors(List.of(journey));
-      rule(name + " never succeeded", onlyFail(iterations) && !namesInErrorRate(name, ""), false);
-      rule(name + " iterations failed", fail(iterations, 0.05), limitsErrors);
-      rule(name + " requests failed", fail(only(counted, Call::isRequest), 0.05), limitsErrors);
+      rule(
+          name + " never succeeded",
+          onlyFail(iterations, min) && !namesInErrorRate(name, ""),
+          false);
+      rule(name + " iterations failed", fail(iterations, 0.05, min), limitsErrors);
+      rule(
+          name + " requests failed", fail(only(counted, Call::isRequest), 0.05, min), limitsErrors);
       for (List<Call> calls : byName(only(counted, call -> call.type() == Type.REQUEST))) {
         String step = calls.getFirst().name();
-        rule(step + " never succeeded", onlyFail(calls) && !namesInErrorRate(name, step), false);
-        rule(step + " calls failed", fail(calls, 0.3), limitsErrors);
+        rule(
+            step + " never succeeded",
+            onlyFail(calls, min) && !namesInErrorRate(name, step),
+            false);
+        rule(step + " calls failed", fail(calls, 0.3, min), limitsErrors);
       }
       for (List<Call> checks : byName(only(all, Call::isChecked))) {
         boolean neverPassed = checks.stream().allMatch(call -> call.harm() == Harm.WRONG);
-        rule(checks.getFirst().name() + " check", neverPassed && checks.size() >= MIN_CASES, false);
+        rule(checks.getFirst().name() + " check", neverPassed && checks.size() >= min, false);
       }
       for (List<Call> calls : byName(only(all, Call::succeeded))) {
         rule(calls.getFirst().name() + " slowed", hasSlowed(calls), limitsTime(List.of(journey)));
       }
       int cut =
           only(all, it -> it.type() == Type.ITERATION && it.result() == Result.CUT_OFF).size();
-      if (cut >= MIN_CASES
-          && !hasLimit(it -> it.figure() == Figure.INTERRUPTED && it.covers(journey))) {
+      if (cut >= min && !hasLimit(it -> it.figure() == Figure.INTERRUPTED && it.covers(journey))) {
         double ofArrivals = load.profile().bounds().grace().isPresent() ? 0.5 : 0.05;
         double limit = load.hasUsers() ? 0.75 : ofArrivals;
         rule(name + " cut off", cutOff(name).orElse(0) > limit * slack, false);
       }
     }
 
-    private boolean fail(List<Call> calls, double share) {
+    private boolean fail(List<Call> calls, double share, int min) {
       int failed = only(calls, Call::failed).size();
-      return failed >= MIN_CASES && failed > share * slack * calls.size();
+      return failed >= min && failed > share * slack * calls.size();
     }
 
     /**
@@ -337,31 +424,6 @@ final class Truth {
       return normal >= CLEAR_CASES
           && slow.size() >= Math.max(CLEAR_CASES, 0.9 * during)
           && load.overlap(from, to) >= 0.3 * load.seconds();
-    }
-
-    /** Tells whether a scenario's requests waited while none of its workload's finished. */
-    private boolean hasStalled(Load load, Journey journey) {
-      List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST);
-      // Orca sees whole seconds, and so loses up to one at each end.
-      double limit = Math.max(5, 0.3 * load.seconds()) + (isHarsh ? -1 : 2);
-      double lastEnd = 0;
-      for (Call next : requests) { // in the order of their ends
-        double from = lastEnd;
-        if (load.overlap(from, next.end()) >= limit) {
-          List<Call> waiting =
-              only(
-                  requests,
-                  call ->
-                      call.end() >= next.end()
-                          && isOf(journey.name(), call)
-                          && load.overlap(Math.max(from, call.begin()), next.end()) >= limit);
-          if (waiting.size() >= (isHarsh ? 1 : MIN_CASES)) {
-            return true;
-          }
-        }
-        lastEnd = next.result() == Result.CUT_OFF ? lastEnd : next.end();
-      }
-      return false;
     }
   }
 
@@ -404,9 +466,8 @@ final class Truth {
                 && (!step.isEmpty() || limit.scenario().equals(scenario)));
   }
 
-  private static boolean onlyFail(List<Call> calls) {
-    return only(calls, Call::failed).size() >= MIN_CASES
-        && calls.stream().noneMatch(Call::succeeded);
+  private static boolean onlyFail(List<Call> calls, int min) {
+    return only(calls, Call::failed).size() >= min && calls.stream().noneMatch(Call::succeeded);
   }
 
   private static boolean isCounted(Call call) {
