@@ -19,6 +19,7 @@ import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -53,6 +55,13 @@ public final class SimulatedRun {
 
   /** Returns when the drones next run, from a time on. */
   private LongUnaryOperator thawed = nanos -> nanos;
+
+  private Optional<Consumer<Progress>> watcher = Optional.empty();
+
+  /** Shows the progress to a watcher at each tick. */
+  public void watch(Consumer<Progress> given) {
+    watcher = Optional.of(given);
+  }
 
   /** Returns the milliseconds since the start of the run. */
   public long millis() {
@@ -91,6 +100,7 @@ public final class SimulatedRun {
       }
       for (long tick = T0; lasts.size() < drones; tick = (time.get() / TICK + 1) * TICK) {
         advanceTo(tick, team);
+        watcher.ifPresent(each -> each.accept(progress(plan, results)));
         for (Drone drone : team) {
           if (!lasts.containsKey(drone.number)) {
             drone.tick(results.aggregation()).ifPresent(last -> lasts.put(drone.number, last));
@@ -106,6 +116,16 @@ public final class SimulatedRun {
     }
     results.aggregation().close();
     return report(plan, names, results, lasts);
+  }
+
+  private Progress progress(RunPlan plan, RunResults results) {
+    return results.progress(
+        Duration.ofMillis(millis()),
+        plan.duration(),
+        Progress.State.RUNNING,
+        1,
+        drone -> true,
+        List.of());
   }
 
   private void advanceTo(long tick, List<Drone> team) throws InterruptedException {

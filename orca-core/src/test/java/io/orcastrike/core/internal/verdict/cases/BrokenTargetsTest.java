@@ -20,6 +20,13 @@ import java.io.IOException;
 /** Runs that must not pass unnoticed. */
 class BrokenTargetsTest extends Cases {
   @Case
+  void failsWhenTheOnlyRequestFails(int drones) throws Exception {
+    plan.load("smoke", iterations(1).users(1)).scenario("buy", it -> refuse(it, "pay", 40));
+
+    assertFails(drones, Kind.ERROR_RATE);
+  }
+
+  @Case
   void failsATargetThatFlaps(int drones) throws Exception {
     // 800 ms instead of 30 ms, two thirds of the time, never for 7 s on end.
     plan.load("l", open(10, 36))

@@ -111,6 +111,11 @@ abstract class Cases {
         .containsAnyOf(Notice.Kind.THRESHOLD, Notice.Kind.DEFAULT_THRESHOLD, Notice.Kind.TARGET);
   }
 
+  /** Returns all that stands beside the verdict, to look for names and figures in. */
+  static String reasons(RunReport report) {
+    return report.reasons().toString();
+  }
+
   static List<ThresholdResult> failed(RunReport report) {
     return report.thresholds().stream()
         .filter(each -> each.state() == ThresholdResult.State.FAILED)

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict.cases;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.counter;
 import static io.orcastrike.api.Metric.dropped;
@@ -11,6 +12,7 @@ import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iteration;
@@ -21,6 +23,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that an overeager rule would fail. */
 class HealthyTargetsTest extends Cases {
+  @Case
+  void passesDownloadsThatAlwaysTakeLong(int drones) throws Exception {
+    plan.load("people", iterations(8).users(4))
+        .scenario("download", it -> call(it, "file", 10_000));
+
+    assertThat(assertPasses(drones).warnings()).isEmpty();
+  }
+
+  @Case
+  void passesCallsThatAreSlowByNature(int drones) throws Exception {
+    plan.load("l", open(3, 20))
+        .scenario("s", it -> call(it, "render", 12_000))
+        .load("office", users(2).hold(ofSeconds(20)))
+        .scenario("report", it -> call(it, "report", 12_000));
+
+    assertThat(assertPasses(drones).warnings()).isEmpty();
+  }
+
   @Case
   void passesViewersWhoOutlastTheGracePeriod(int drones) throws Exception {
     // Long films outlast the grace, half of them in a download of the usual length.

@@ -18,14 +18,14 @@ class LoopsTest extends Cases {
   void passesUsersWhoEndedMostOfTheirLaps(int drones) throws Exception {
     loopFor(120);
 
-    assertVerdict(drones, Verdict.PASSED);
+    assertThat(reasons(assertVerdict(drones, Verdict.PASSED))).doesNotContain("isActive");
   }
 
   @Case
   void failsWhenNobodyEndedALap(int drones) throws Exception {
     loopFor(6);
 
-    assertFails(drones, Kind.INTERRUPTED);
+    assertThat(reasons(assertFails(drones, Kind.INTERRUPTED))).doesNotContain("isActive");
   }
 
   @Case

@@ -1,0 +1,118 @@
+package io.orcastrike.core.internal.verdict.cases;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.p95;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The names and figures beside a verdict are true. */
+class ReasonsTest extends Cases {
+  @Case
+  void excusesNoMoreThanTheLag(int drones) throws Exception {
+    // 235 ms are too many, even if 25 ms of them were lag.
+    run.throttle(ofMillis(25), ofMillis(188), ofSeconds(30));
+    plan.load("api", open(30, 15).warmUp(ofSeconds(3)))
+        .scenario("call", it -> call(it, "catalog", it.number() % 12 == 0 ? 235 : 40))
+        .threshold(p95().below(ofMillis(200)));
+
+    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().observed().orElseThrow())
+        .isBetween(235.0, 262.0);
+  }
+
+  @Case
+  void saysThatAFigureIsThatOfAWindow(int drones) throws Exception {
+    plan.load("shoppers", users(20).hold(ofSeconds(21)))
+        .scenario(
+            "browse",
+            it -> {
+              for (String page : List.of("catalog", "product")) {
+                call(it, page, now() > 7 && now() < 14 ? 14_000 - run.millis() : 40);
+                it.pause(ofMillis(300), ofMillis(700));
+              }
+            })
+        .threshold(p95().below(ofMillis(500)).over(ofSeconds(10)));
+
+    assertThat(reasons(assertFails(drones, Kind.LATENCY))).containsAnyOf("window", "worst");
+  }
+
+  @Case
+  void keepsTheEarliestTimeOfAFailure(int drones) throws Exception {
+    List<Long> live = new ArrayList<>();
+    run.watch(progress -> progress.thresholds().getFirst().firstBreach().ifPresent(live::add));
+    plan.load("people", users(10).hold(ofSeconds(10)))
+        .scenario(
+            "visit",
+            it -> {
+              for (int i = 0; i < 8; i++) {
+                call(it, "list", 900);
+              }
+              call(it, "export", 5000);
+            })
+        .threshold(p95().eachRequest().below(ofMillis(500)));
+
+    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().firstBreach()).hasValue(1);
+    assertThat(live).containsOnly(1L);
+  }
+
+  @Case
+  void namesBothScenariosThatFailAlike(int drones) throws Exception {
+    loseSockets();
+
+    assertThat(reasons(assertFails(drones, Kind.LOST_CONNECTIONS))).contains("chat", "alerts");
+  }
+
+  @Case
+  void warnsOfBothScenariosThatFailAlike(int drones) throws Exception {
+    loseSockets().threshold(errorRate().below(0.01));
+
+    assertThat(reasons(assertPasses(drones, Notice.Kind.DEFAULT_THRESHOLD)))
+        .contains("chat", "alerts");
+  }
+
+  @Case
+  void countsEveryDroppedArrivalOnABusyMachine(int drones) throws Exception {
+    run.throttle(ofMillis(25), ofMillis(188), ofSeconds(30));
+    plan.load("api", open(30, 15).maxInFlight(18, ArrivalRate.WhenFull.DROP))
+        .scenario("call", it -> call(it, "catalog", 890));
+
+    RunReport report = assertFails(drones, Kind.DROPPED);
+
+    assertThat(reasons(report)).contains(report.totals().dropped().limit() + " of 450");
+    assertThat(Validity.of(report)).isEqualTo(Validity.NOT_AS_PLANNED);
+  }
+
+  @Case
+  void givesBothTimesOfASlowdown(int drones) throws Exception {
+    plan.load("l", open(10, 20)).scenario("s", it -> call(it, "call", now() < 10 ? 20 : 2000));
+
+    assertThat(reasons(assertFails(drones, Kind.SLOWDOWN)))
+        .containsPattern("\\b20(\\.\\d)? ms")
+        .containsPattern("\\b2(,0\\d\\d ms|(\\.0\\d?)? s)")
+        .doesNotContain("times slower");
+  }
+
+  private Plan.Builder loseSockets() {
+    Scenario body =
+        it -> {
+          call(it, "connect", 1);
+          it.forClient().opened("websocket").lost("connection reset");
+        };
+    return plan.load("people", iterations(20))
+        .scenario("chat", body)
+        .load("watchers", iterations(20))
+        .scenario("alerts", body);
+  }
+}
