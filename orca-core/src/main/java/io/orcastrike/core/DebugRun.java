@@ -26,7 +26,9 @@ import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.core.internal.verdict.FaultWording;
 import io.orcastrike.core.internal.verdict.RecordedNames;
+import io.orcastrike.core.internal.verdict.ThresholdWording;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
@@ -305,10 +307,10 @@ public record DebugRun(
         .filter(result -> result.failure().isEmpty())
         .map(ScenarioResult::scenario)
         .distinct()
-        .forEach(scenario -> names.withoutSteps(scenario).ifPresent(warnings::add));
+        .filter(scenario -> !names.hasSteps(scenario))
+        .forEach(scenario -> warnings.add(FaultWording.noSteps(scenario)));
     for (Threshold threshold : plan.thresholds()) {
-      names
-          .missing(threshold.metric())
+      ThresholdWording.unknownName(threshold.metric(), names)
           .ifPresent(text -> warnings.add("threshold %s: %s".formatted(threshold, text)));
     }
     return warnings;

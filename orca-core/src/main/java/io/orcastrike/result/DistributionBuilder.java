@@ -52,7 +52,11 @@ public final class DistributionBuilder {
 
   /** Adds a value several times. */
   public void record(long value, long times) {
-    collecting().recordValueWithCount(Math.max(0, value), times);
+    if (times == 1) {
+      record(value);
+    } else if (times != 0) {
+      collecting().recordValueWithCount(Math.max(0, value), times);
+    }
   }
 
   /** Adds the values of a distribution. */

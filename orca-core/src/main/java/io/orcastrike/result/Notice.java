@@ -1,19 +1,33 @@
 package io.orcastrike.result;
 
+import java.util.List;
+
 /**
  * A reason for a verdict, or a warning. Its wording is for people and may change; a program should
- * use the kind.
+ * use the kind and the faults.
  *
  * <p>Immutable.
  *
  * @param kind what it is about
- * @param subject the expression of a threshold that did not pass, the name of a workload that
- *     missed its pace, or that of a required sink that is missing data; otherwise empty, as in the
- *     reason why a run ended early
+ * @param subject the expression of a threshold that did not pass, or the name of a required sink
+ *     that is missing data; otherwise empty, as in the reason why a run ended early
  * @param text what happened
  * @param explanation details that follow the text; may be empty
+ * @param faults the values behind the text. There are none if it passes on a message, such as that
+ *     of a sink, or if the result of the threshold that is its subject says it all
  */
-public record Notice(Kind kind, String subject, String text, String explanation) {
+public record Notice(
+    Kind kind, String subject, String text, String explanation, List<Fault> faults) {
+  /** Copies the faults. */
+  public Notice {
+    faults = List.copyOf(faults);
+  }
+
+  /** Creates a notice without faults. */
+  public Notice(Kind kind, String subject, String text, String explanation) {
+    this(kind, subject, text, explanation, List.of());
+  }
+
   /** What a notice is about. Later versions may add kinds. */
   public enum Kind {
     /**

@@ -26,7 +26,11 @@ public interface RunReport {
   /** Returns why the run did not pass, and the warnings that belong beside the verdict. */
   List<Notice> reasons();
 
-  /** Returns why the load differed from the plan; empty if it did not. */
+  /** Returns how closely the drones generated the planned load. */
+  @Experimental
+  Validity validity();
+
+  /** Returns why Orca could not generate the planned load; empty if it could. */
   List<String> invalid();
 
   /** Returns the time from the start of the load to its end. */

@@ -2,6 +2,9 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -29,6 +32,12 @@ public interface ThresholdResult {
    */
   String subject();
 
+  /** Returns the scenario that the metric is narrowed to. */
+  Optional<String> scenario();
+
+  /** Returns the step that the metric is narrowed to; with {@code eachRequest}, the worst one. */
+  Optional<String> step();
+
   /** Returns where the rule comes from. */
   Origin origin();
 
@@ -50,9 +59,47 @@ public interface ThresholdResult {
    */
   OptionalDouble observed();
 
+  /** Returns the observed value of a threshold on time; empty for any other. */
+  default Optional<Duration> observedTime() {
+    return time(observed());
+  }
+
+  /** Returns the bound of a threshold on time; empty for any other. */
+  default Optional<Duration> boundTime() {
+    return time(OptionalDouble.of(bound()));
+  }
+
+  /** Returns when the window of the observed value began; empty unless the value is a window's. */
+  Optional<Duration> windowStart();
+
+  /** Returns when the window of the observed value ended; empty unless the value is a window's. */
+  Optional<Duration> windowEnd();
+
   /**
-   * Returns the second of the run at which it first failed: the end of the first failing window or,
-   * without windows, of the second from which its own values failed, disregarding brief spikes.
+   * Returns the value with which an undecided threshold would pass if the drones had not been late,
+   * in the bound's unit. It is empty for any other state, or if it cannot be estimated.
+   */
+  OptionalDouble bestCase();
+
+  /** Returns the best case of a threshold on time; empty for any other. */
+  default Optional<Duration> bestCaseTime() {
+    return time(bestCase());
+  }
+
+  /**
+   * Returns what went wrong within the metric's scope, the most frequent first, if that is known.
+   */
+  List<Fault> faults();
+
+  /**
+   * Returns the result for each request name, the worst first; empty without {@code eachRequest}.
+   */
+  List<ThresholdResult> requests();
+
+  /**
+   * Returns the earliest time at which it failed: on the run up to then, on a window or, without
+   * windows, on one second. Once known, the time never changes. It is empty while the threshold
+   * passes.
    */
   OptionalLong firstBreach();
 
@@ -119,4 +166,10 @@ public interface ThresholdResult {
    */
   @Experimental
   String marginText();
+
+  private Optional<Duration> time(OptionalDouble value) {
+    return unit() == Threshold.Unit.MILLISECONDS && value.isPresent()
+        ? Optional.of(Duration.ofNanos(Math.round(value.getAsDouble() * 1e6)))
+        : Optional.empty();
+  }
 }

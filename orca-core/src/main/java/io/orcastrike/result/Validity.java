@@ -28,45 +28,6 @@ public enum Validity {
     this.text = text;
   }
 
-  /** Returns the validity of a run. */
-  public static Validity of(RunReport report) {
-    return switch (report.verdict()) {
-      case UNKNOWN -> UNKNOWN;
-      case NO_QUORUM, NOT_PREPARED -> NO_LOAD;
-      case USAGE, INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
-          report.measured().children().isEmpty() && report.warmUp().children().isEmpty()
-              ? NO_LOAD
-              : PARTIAL;
-      case INVALID -> report.invalid().isEmpty() && !isDecided(report) ? UNDECIDED : NOT_AS_PLANNED;
-      case PASSED, FAILED, INCONCLUSIVE -> {
-        if (!report.invalid().isEmpty()
-            || report.warnings().stream().anyMatch(each -> each.kind() == Notice.Kind.LOAD)) {
-          yield NOT_AS_PLANNED;
-        }
-        if (!isComplete(report)) {
-          yield INCOMPLETE;
-        }
-        if (!report.losses().isEmpty()) {
-          yield NOT_AS_PLANNED; // its data arrived, but it had stopped
-        }
-        GeneratorDelay delay = GeneratorDelay.of(report.drones());
-        yield delay.warning(report.measured(), report.info().maxLag()).isEmpty()
-            ? AS_PLANNED
-            : LATE;
-      }
-    };
-  }
-
-  private static boolean isComplete(RunReport report) {
-    return report.complete()
-        && report.drones().stream().allMatch(it -> it.state() == DroneResult.State.COMPLETE);
-  }
-
-  private static boolean isDecided(RunReport report) {
-    return report.thresholds().stream()
-        .noneMatch(threshold -> threshold.state() == ThresholdResult.State.UNDECIDED);
-  }
-
   /** Returns a short description. */
   @Override
   public String toString() {

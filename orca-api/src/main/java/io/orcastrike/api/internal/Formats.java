@@ -142,6 +142,12 @@ public final class Formats {
     return Double.isFinite(value) ? plain(new BigDecimal(value, EXACT)) : Double.toString(value);
   }
 
+  /** Returns a measured time as people say it: {@code 8.2 ms}, {@code 240 ms}, {@code 7.25 s}. */
+  public static String time(Duration time) {
+    double millis = time.getSeconds() * 1e3 + time.getNano() / 1e6;
+    return millis < 999.5 ? number(millis) + " ms" : number(millis / 1e3) + " s";
+  }
+
   /** Returns a duration in full: {@code 250 ms}, {@code 1.5 s}, {@code 3600 s}. */
   public static String duration(Duration time) {
     BigDecimal seconds =

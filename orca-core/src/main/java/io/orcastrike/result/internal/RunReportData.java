@@ -24,6 +24,7 @@ import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public record RunReportData(
     RunInfo info,
     Verdict verdict,
     List<Notice> reasons,
+    Validity validity,
     List<String> invalid,
     Duration elapsed,
     boolean complete,
@@ -110,6 +112,7 @@ public record RunReportData(
     return RunReportDataBuilder.builder()
         .info(info)
         .verdict(verdict)
+        .validity(Validity.NO_LOAD)
         .elapsed(Duration.ZERO)
         .totals(Totals.ZERO)
         .rates(RatesData.NONE)

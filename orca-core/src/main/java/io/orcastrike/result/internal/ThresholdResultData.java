@@ -3,8 +3,12 @@ package io.orcastrike.result.internal;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ThresholdResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -16,17 +20,30 @@ public record ThresholdResultData(
     String limit,
     Threshold.Kind kind,
     String subject,
+    Optional<String> scenario,
+    Optional<String> step,
     Origin origin,
     Threshold.Comparison comparison,
     double bound,
     Threshold.Unit unit,
     State state,
     OptionalDouble observed,
+    Optional<Duration> windowStart,
+    Optional<Duration> windowEnd,
+    OptionalDouble bestCase,
     OptionalLong firstBreach,
     String loadAtBreach,
-    String explanation)
+    String explanation,
+    List<Fault> faults,
+    List<ThresholdResult> requests)
     implements ThresholdResult {
   private static final int MAX_DIGITS = 9;
+
+  /** Copies the lists. */
+  public ThresholdResultData {
+    faults = List.copyOf(faults);
+    requests = List.copyOf(requests);
+  }
 
   /** Returns a builder with the rule and the state set. The rest is empty. */
   public static ThresholdResultDataBuilder builder(
@@ -38,6 +55,8 @@ public record ThresholdResultData(
         .limit(threshold.limitText())
         .kind(metric.kind())
         .subject(metric.subject().orElse(""))
+        .scenario(metric.selector().scenario())
+        .step(metric.selector().step())
         .origin(origin)
         .comparison(threshold.comparison())
         .bound(threshold.bound())

@@ -219,7 +219,7 @@ class MistakesTest {
             .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
-    assertThat(Validity.of(report)).isEqualTo(Validity.PARTIAL);
+    assertThat(report.validity()).isEqualTo(Validity.PARTIAL);
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.reasons())
         .singleElement()

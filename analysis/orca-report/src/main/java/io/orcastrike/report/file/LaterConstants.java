@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
@@ -12,6 +13,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
@@ -37,6 +39,8 @@ final class LaterConstants extends DeserializationProblemHandler {
           IterationOutcome.FAILED,
           Stats.Kind.PHASE, // which is part of no sum of requests or iterations
           Notice.Kind.OTHER,
+          Fault.Kind.OTHER,
+          Validity.UNKNOWN,
           Finding.Kind.OTHER,
           TargetMetric.Kind.NUMBER);
 
@@ -78,6 +82,7 @@ final class LaterConstants extends DeserializationProblemHandler {
     return RunReportData.toBuilder(report)
         .verdict(cannotPass ? Verdict.UNKNOWN : report.verdict())
         .complete(report.complete() && later.isComplete)
+        .validity(later.isComplete ? report.validity() : Validity.UNKNOWN)
         .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
         .build();
   }

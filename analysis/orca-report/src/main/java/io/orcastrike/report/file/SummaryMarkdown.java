@@ -15,7 +15,6 @@ import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -135,7 +134,7 @@ public final class SummaryMarkdown implements ResultSink {
     if (!report.drones().isEmpty()) {
       document.append(
           "\nValidity: %s; %s.\n"
-              .formatted(Validity.of(report), RunTables.generators(report.drones())));
+              .formatted(report.validity(), RunTables.generators(report.drones())));
     }
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"

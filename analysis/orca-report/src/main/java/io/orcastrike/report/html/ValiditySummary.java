@@ -6,13 +6,14 @@ import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
+import java.util.List;
 
 /** Says whether the load was generated as planned, with the warnings that the answer leaves out. */
 final class ValiditySummary {
   private ValiditySummary() {}
 
   static void write(HtmlWriter html, RunReport report) {
-    Validity validity = Validity.of(report);
+    Validity validity = report.validity();
     StatusStyle tone =
         switch (validity) {
           case AS_PLANNED -> StatusStyle.GOOD;
@@ -27,8 +28,9 @@ final class ValiditySummary {
     if (!report.drones().isEmpty()) {
       html.element("p", RunTables.generators(report.drones()) + ".");
     }
-    if (tone == StatusStyle.BAD) {
-      html.element("p", "The card above says why. Its verdict takes this into account.");
+    List<String> unfinished = RunTables.unfinished(report.totals());
+    if (!unfinished.isEmpty()) {
+      html.element("p", "Iterations: " + String.join(", ", unfinished) + ".");
     }
     TextList.write(
         html,

@@ -120,7 +120,7 @@ class ResultJsonTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(report.verdict().exitCode()).isNotZero();
-    assertThat(Validity.of(report)).isEqualTo(Validity.UNKNOWN);
+    assertThat(report.validity()).isEqualTo(Validity.UNKNOWN);
     assertThat(report.thresholds())
         .hasSameSizeAs(Reports.full().thresholds())
         .allMatch(each -> each.state() == ThresholdResult.State.INCONCLUSIVE);

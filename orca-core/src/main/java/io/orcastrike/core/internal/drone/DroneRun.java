@@ -216,7 +216,6 @@ final class DroneRun {
         .asked(List.copyOf(test.parameters().asked()))
         .unsent(recorder.unsent().names(test.mask()))
         .startSkewMicros(startSkewMicros)
-        .stoppedMicros(load.stoppedMicros())
         .loadMicros((loadEnd - t0) / 1_000)
         .build();
   }

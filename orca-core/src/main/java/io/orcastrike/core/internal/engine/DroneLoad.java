@@ -379,14 +379,6 @@ public final class DroneLoad {
     return endless;
   }
 
-  /** Returns, by workload, when the last iteration could start, in microseconds of the run. */
-  public Map<String, Long> stoppedMicros() {
-    Map<String, Long> stopped = new TreeMap<>();
-    parts.forEach(
-        part -> stopped.put(name(part), Math.max(0, part.stoppedAt - part.run.t0()) / 1_000));
-    return stopped;
-  }
-
   /** Returns, by workload, how many of this drone's iterations were never due. */
   public Map<String, Long> notReached() {
     Map<String, Long> notReached = new TreeMap<>();

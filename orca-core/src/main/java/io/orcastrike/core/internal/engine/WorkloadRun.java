@@ -173,6 +173,7 @@ public final class WorkloadRun {
   /** Notes that no more iterations start. */
   void stopped(long now) {
     measured.endAt(now);
+    recorder.stopped(schedule().workload().name(), now);
   }
 
   /**

@@ -244,6 +244,8 @@ final class MessageLimits {
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.users(), generator.excess());
     generator.userErrors().forEach(this::check);
+    generator.stoppedMicros().keySet().forEach(names::requireWorkload);
+    generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
     generator.shortages().values().forEach(times -> count("shortages", times));
     generator
         .pauses()
@@ -275,8 +277,7 @@ final class MessageLimits {
     last.endless().keySet().forEach(names::requireWorkload);
     micros("startSkewMicros", last.startSkewMicros());
     micros("startSkewBoundMicros", last.startSkewBoundMicros());
-    last.stoppedMicros().keySet().forEach(names::requireWorkload);
-    last.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
+
     micros("loadMicros", last.loadMicros());
   }
 

@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +199,7 @@ final class ReportAssembler {
     List<DroneResult> drones = new ArrayList<>();
     boolean complete = true;
     long loadMicros = 0;
-    Map<String, Long> stoppedMicros = new HashMap<>();
+
     List<DroneAggregator> received = results.aggregation().drones();
     IntPredicate agrees = i -> lasts.containsKey(i) && received.get(i).agrees(lasts.get(i).sums());
     IterationBalance balance =
@@ -216,8 +215,6 @@ final class ReportAssembler {
       complete &= intact;
       if (last != null) {
         loadMicros = Math.max(loadMicros, last.loadMicros());
-        last.stoppedMicros()
-            .forEach((name, micros) -> stoppedMicros.merge(name, micros, Math::max));
       }
       drones.add(drone(load, i, balance.drone(i), intact));
     }
@@ -231,9 +228,12 @@ final class ReportAssembler {
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
+            .isAltered(
+                settings.overrides().pauseScale() != 1
+                    || steering.stream().anyMatch(SteeringEvent::accepted))
             .verified(verified)
             .build();
-    RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
+    RunReport report = results.report(info(Optional.of(load)), end, drones);
     Optional<Notice> unsent = unsent(lasts.values());
     unsent.ifPresent(warnings::add);
     if (report.info().pauseScale() != 1) {

@@ -2,9 +2,12 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.ledger.WriteHistory;
+import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.core.internal.probe.CostHistory;
@@ -36,6 +39,7 @@ import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +59,7 @@ public final class RunResults {
 
   private final Supplier<RunPlan> plan;
   private final List<String> names;
-  private final Duration maxLag;
+  private final Consumer<Interval> seconds;
   private final RunAggregator aggregation;
   private final RunEvaluator evaluator;
   private final WriteHistory writes;
@@ -74,29 +78,26 @@ public final class RunResults {
    */
   public RunResults(
       Supplier<RunPlan> plan, List<String> names, Duration maxLag, Consumer<Interval> seconds) {
-    RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
-    TargetHistory target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
-    ThresholdParts parts = new ThresholdParts(plan.get().plan().thresholds());
-    RunAggregator.Listener listener =
-        (second, interval) -> {
-          evaluator.add(plan.get(), second);
-          target.add(
-              interval,
-              second.counts().times(key -> key.kind() == SeriesKey.Kind.REQUEST),
-              parts.times(second));
-          seconds.accept(interval);
-        };
     this.plan = plan;
     this.names = List.copyOf(names);
-    this.maxLag = maxLag;
-    this.evaluator = evaluator;
-    this.target = target;
-    this.parts = parts;
+    this.seconds = seconds;
+    this.evaluator = new RunEvaluator(plan.get().plan(), maxLag);
+    this.target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
+    this.parts = new ThresholdParts(plan.get().plan().thresholds());
     this.costs = new CostHistory(target, plan.get().measuredFrom());
     this.writes =
         new WriteHistory(
             plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());
-    this.aggregation = new RunAggregator(names.size(), plan.get().thresholdNames(), listener);
+    this.aggregation = new RunAggregator(names.size(), plan.get().thresholdNames(), this::covered);
+  }
+
+  private void covered(Second second, Interval interval) {
+    evaluator.add(periods(), second);
+    target.add(
+        interval,
+        second.counts().times(key -> key.kind() == SeriesKey.Kind.REQUEST),
+        parts.times(second));
+    seconds.accept(interval);
   }
 
   /** Returns the aggregation, which takes the drones' snapshots. */
@@ -183,7 +184,7 @@ public final class RunResults {
 
   /** Evaluates only the thresholds of ledgers and final checks, for iterations outside of a run. */
   public List<ThresholdResult> finalThresholds(Verified verified) {
-    return evaluator.finalThresholds(verified);
+    return evaluator.finalThresholds(measurements(), verified);
   }
 
   /** Begins a drone's result with what the drone measured. */
@@ -200,29 +201,17 @@ public final class RunResults {
         .health(DroneHealthData.ifKnown(sum.worst()));
   }
 
-  /**
-   * Evaluates a run that has ended, and returns a report of what was measured.
-   *
-   * @param stoppedMicros by workload, when the last drone stopped starting iterations, if known
-   */
-  public RunReport report(
-      RunInfo info, RunEnd end, Map<String, Long> stoppedMicros, List<DroneResult> drones) {
+  /** Evaluates a run that has ended, and returns a report of what was measured. */
+  public RunReport report(RunInfo info, RunEnd end, List<DroneResult> drones) {
     costs.end();
     StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
-    Measurements run = measurements(tree, stoppedMicros);
-    Evaluation evaluation = evaluator.evaluate(run, end);
+    Measurements run = measurements(tree);
+    boolean namesOverflowed =
+        aggregation.namesOverflowed()
+            || aggregation.drones().stream().anyMatch(DroneAggregator::namesOverflowed);
+    Evaluation evaluation =
+        evaluator.evaluate(run, end, GeneratorDelay.of(drones), namesOverflowed);
     List<Notice> warnings = new ArrayList<>(evaluation.warnings());
-    if (aggregation.namesOverflowed()
-        || aggregation.drones().stream().anyMatch(DroneAggregator::namesOverflowed)) {
-      warnings.add(
-          Notice.of(
-              Notice.Kind.TEST,
-              "more than 200 step names; the rest are grouped under \"(other)\". Keep ids and other"
-                  + " changing values out of the names"));
-    }
-    GeneratorDelay.of(drones)
-        .warning(run.measured(), maxLag)
-        .ifPresent(text -> warnings.add(Notice.of(Notice.Kind.DRONE, text)));
     Diagnosis diagnosis =
         Diagnosis.of(
             target.load(run.plan().measuredFrom()),
@@ -233,6 +222,7 @@ public final class RunResults {
     warnings.addAll(diagnosis.warnings());
     return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
+        .validity(evaluation.validity())
         .invalid(evaluation.invalid())
         .complete(end.complete())
         .totals(end.totals())
@@ -265,14 +255,32 @@ public final class RunResults {
   }
 
   private Measurements measurements() {
-    return measurements(new StatsTree(order().series(aggregation.series())), Map.of());
+    return measurements(new StatsTree(order().series(aggregation.series())));
   }
 
-  private Measurements measurements(StatsTree tree, Map<String, Long> stoppedMicros) {
-    long covered = aggregation.covered() * 1_000_000L;
-    LoadPeriods periods =
-        new LoadPeriods(
-            plan.get(), workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6);
+  private LoadPeriods periods() {
+    Map<String, Double> stopped = new HashMap<>();
+    return new LoadPeriods(plan.get(), name -> stopped.computeIfAbsent(name, this::stopped));
+  }
+
+  /** Returns the second at which the last drone stopped a workload, or else the present one. */
+  private double stopped(String workload) {
+    Schedule schedule = plan.get().schedule(workload);
+    double last = 0;
+    for (int i = 0; i < names.size(); i++) {
+      DroneAggregator drone = aggregation.drones().get(i);
+      Long micros = drone.last().stoppedMicros().get(workload);
+      if (micros != null) {
+        last = Math.max(last, micros / 1e6);
+      } else if (schedule.includes(new Partition(i, names.size()))) {
+        last = Math.max(last, drone.isFinished() ? drone.covered() : aggregation.covered());
+      }
+    }
+    return last;
+  }
+
+  private Measurements measurements(StatsTree tree) {
+    LoadPeriods periods = periods();
     return new Measurements(
         periods,
         tree.measured(periods::seconds),

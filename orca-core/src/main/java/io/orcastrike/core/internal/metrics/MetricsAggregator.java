@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,7 +43,7 @@ public final class MetricsAggregator {
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
-  private long oldestMicros;
+
   private int to;
 
   private record ScenarioKey(String workload, String scenario) {}
@@ -79,7 +80,7 @@ public final class MetricsAggregator {
                 unfinished.merge(
                     new ScenarioKey(each.workload(), each.scenario()), each, Unfinished::plus));
     delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
-    oldestMicros = Math.max(oldestMicros, snapshot.drone().oldestMicros());
+
     to = Math.max(to, snapshot.to());
   }
 
@@ -100,11 +101,6 @@ public final class MetricsAggregator {
 
   DelayHistory.Delay delay() {
     return delay;
-  }
-
-  /** Returns the highest age of a running iteration at the end of a snapshot, in microseconds. */
-  public long oldestMicros() {
-    return oldestMicros;
   }
 
   /**
@@ -211,6 +207,11 @@ public final class MetricsAggregator {
       }
     }
     return new CheckResult("", name, passed, failed);
+  }
+
+  /** Returns a check's results in one scenario, if it ran there. */
+  public Optional<CheckResult> check(String scenario, String name) {
+    return Optional.ofNullable(checks.get(new CheckKey(scenario, name)));
   }
 
   /** Returns the check results, in order. */

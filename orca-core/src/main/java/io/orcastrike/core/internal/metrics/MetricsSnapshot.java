@@ -146,6 +146,7 @@ public record MetricsSnapshot(
    * @param shortages how many iterations failed up to then because of a resource shortage on the
    *     drone
    * @param pauses by workload, up to then
+   * @param stoppedMicros when each workload that has stopped starting iterations did so
    * @param userErrors by workload, only in the last snapshot
    * @param namesOverflowed whether names above the limit were put under "other"
    */
@@ -160,6 +161,7 @@ public record MetricsSnapshot(
       long excess,
       Map<Shortage, Long> shortages,
       Map<String, PauseSums> pauses,
+      Map<String, Long> stoppedMicros,
       Map<String, UserErrors> userErrors,
       boolean namesOverflowed) {
     /** Nothing known. */
@@ -169,6 +171,7 @@ public record MetricsSnapshot(
     public DroneStats {
       shortages = Map.copyOf(shortages);
       pauses = Map.copyOf(pauses);
+      stoppedMicros = Map.copyOf(stoppedMicros);
       userErrors = Map.copyOf(userErrors);
     }
 

@@ -256,7 +256,6 @@ public sealed interface Message {
    * @param unsent a few steps whose calls were built but never sent
    * @param startSkewMicros how long after T0 its load began, by the leader's clock
    * @param startSkewBoundMicros the skew's error bound, in either direction
-   * @param stoppedMicros how long after T0 it stopped starting iterations, by workload
    * @param loadMicros how long after T0 its last iteration ended
    */
   @RecordBuilder
@@ -273,13 +272,12 @@ public sealed interface Message {
       List<String> unsent,
       long startSkewMicros,
       long startSkewBoundMicros,
-      Map<String, Long> stoppedMicros,
       long loadMicros) {
     /** Copies the collections. */
     public FinalReport {
       notReached = Map.copyOf(notReached);
       endless = Map.copyOf(endless);
-      stoppedMicros = Map.copyOf(stoppedMicros);
+
       setup =
           setup.entrySet().stream()
               .collect(

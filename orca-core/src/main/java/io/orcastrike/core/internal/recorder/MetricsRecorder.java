@@ -66,6 +66,7 @@ public final class MetricsRecorder {
   private final WriteRecorder writes;
   private final LongAdder excess = new LongAdder();
   private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
+  private final Map<String, Long> stoppedMicros = new ConcurrentHashMap<>();
   private final SeriesRecorder lag = ownCell("lag");
   private final SeriesRecorder probe = ownCell("probe");
   private int from;
@@ -156,6 +157,11 @@ public final class MetricsRecorder {
     shortageCounts.computeIfAbsent(shortage, key -> new LongAdder()).increment();
   }
 
+  /** Notes that a workload has stopped starting iterations. */
+  public void stopped(String workload, long nowNanos) {
+    stoppedMicros.put(workload, Math.max(0, nowNanos - t0) / 1_000);
+  }
+
   /** Adds to a custom counter. */
   public void count(String given, long amount) {
     String name = name(given);
@@ -237,6 +243,7 @@ public final class MetricsRecorder {
                     .excess(excess.sum())
                     .shortages(shortages())
                     .pauses(pauses())
+                    .stoppedMicros(stoppedMicros)
                     .userErrors(all ? userErrors() : Map.of())
                     .namesOverflowed(stepNames.overflowed())
                     .build())

@@ -8,15 +8,14 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
-import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.internal.ThresholdResultData;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,9 +23,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
@@ -51,7 +49,6 @@ final class DefaultThresholds {
   private static final double MAX_ARRIVALS_CUT_OFF_BY_GRACE = 0.5;
   private static final double MAX_USER_TIME_CUT_OFF = 0.75;
   private static final double MAX_SLOWDOWN = 2;
-  private static final double MAX_STALL = 0.3;
 
   private static final Set<Kind> ON_ERRORS =
       Set.of(Kind.ERROR_RATE, Kind.FAILED_TIME, Kind.LOST_CONNECTIONS);
@@ -59,7 +56,7 @@ final class DefaultThresholds {
 
   private final Plan plan;
   private final ThresholdEvaluators evaluators;
-  private final StallDetector stalls;
+
   private final List<Rule> rules = new ArrayList<>();
 
   /** The requests and checks that already have rules. Rules are added at their first failure. */
@@ -72,19 +69,26 @@ final class DefaultThresholds {
    * @param softenedBy the rule is only a warning if the plan has a threshold of one of these kinds
    *     on those scenarios
    */
-  private record Rule(ThresholdTracker tracker, List<String> scenarios, Set<Kind> softenedBy) {}
+  private record Rule(
+      Threshold threshold,
+      ThresholdEvaluator evaluator,
+      List<String> scenarios,
+      Set<Kind> softenedBy) {}
 
   /**
    * A default that did not pass.
    *
    * @param isWarning whether the plan has a limit of its own on that subject
    */
-  record Breach(Threshold threshold, ThresholdResult result, boolean isWarning) {}
+  record Breach(Threshold threshold, Judgement judgement, boolean isWarning) {}
 
-  DefaultThresholds(Plan plan, ThresholdEvaluators evaluators, StallDetector stalls) {
+  /** What defaults have in common if they differ only in their limit, or in how they count. */
+  private record Cause(Kind kind, List<Fault> faults, Optional<Metric> withoutFaults) {}
+
+  DefaultThresholds(Plan plan, ThresholdEvaluators evaluators) {
     this.plan = plan;
     this.evaluators = evaluators;
-    this.stalls = stalls;
+
     plan.workloads().stream()
         .flatMap(workload -> scenarios(workload).stream())
         .distinct()
@@ -101,7 +105,7 @@ final class DefaultThresholds {
     add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), its, ON_TIME);
     if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
       Metric.ErrorRate whole = errors.iterations();
-      add(whole.below(1), new ErrorRateReader(whole.selector(), true), its, Set.of());
+      add(whole.below(1), new ShareReader.Errors(whole.selector(), true), its, Set.of());
     }
   }
 
@@ -125,7 +129,8 @@ final class DefaultThresholds {
     for (String scenario : its) {
       Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
       if (!limits(cutOff::equals) && !limits(Metric.interrupted()::equals)) {
-        MetricReader reader = new InterruptedReader(cutOff.selector(), workload::equals);
+        MetricReader reader =
+            new ShareReader.Interrupted(cutOff.selector(), workload.name()::equals);
         add(cutOff.atMost(maxCutOff), reader, its, Set.of());
       }
     }
@@ -136,20 +141,24 @@ final class DefaultThresholds {
     Selector of =
         new Selector(Optional.of(scenario), Selector.Scope.EACH_REQUEST, Optional.of(name));
     List<String> its = List.of(scenario);
-    add(errors.atMost(MAX_ERRORS_OF_NAME), new ErrorRateReader(of, false), its, ON_ERRORS);
+    add(errors.atMost(MAX_ERRORS_OF_NAME), new ShareReader.Errors(of, false), its, ON_ERRORS);
     if (!limits(errors::equals) && !limits(Metric.errorRate().step(name)::equals)) {
-      add(errors.below(1), new ErrorRateReader(of, true), its, Set.of());
+      add(errors.below(1), new ShareReader.Errors(of, true), its, Set.of());
     }
   }
 
   private void add(Threshold threshold, List<String> scenarios, Set<Kind> softenedBy) {
-    add(threshold, evaluators.reader(threshold), scenarios, softenedBy);
+    rules.add(new Rule(threshold, evaluators.of(threshold, Origin.DEFAULT), scenarios, softenedBy));
   }
 
   private void add(
       Threshold threshold, MetricReader reader, List<String> scenarios, Set<Kind> softenedBy) {
     rules.add(
-        new Rule(new ThresholdTracker(threshold, Origin.DEFAULT, reader), scenarios, softenedBy));
+        new Rule(
+            threshold,
+            new ThresholdTracker(threshold, Origin.DEFAULT, threshold.metric().selector(), reader),
+            scenarios,
+            softenedBy));
   }
 
   /** Tells whether the plan has a threshold on such a metric. */
@@ -158,7 +167,7 @@ final class DefaultThresholds {
   }
 
   /** Adds a second. Call once for each, in order. */
-  void add(RunPlan steered, GeneratorLag lag) {
+  void add(LoadPeriods periods, GeneratorLag lag) {
     for (Stats scenario : lag.second().measured().children()) {
       for (Stats request : scenario.failed() == 0 ? List.<Stats>of() : scenario.requests()) {
         if (request.failed() > 0 && watched.add(List.of(scenario.name(), request.name()))) {
@@ -172,86 +181,49 @@ final class DefaultThresholds {
         add(rate.above(0), List.of(), Set.of());
       }
     }
-    rules.forEach(rule -> rule.tracker.add(steered, lag));
+    rules.forEach(rule -> rule.evaluator.add(periods, lag));
   }
 
   /**
-   * Returns the defaults that did not pass, with at least three bad cases each. If the same
-   * failures break several defaults, only the most severe is returned, or the first of equally
-   * severe ones.
+   * Returns the defaults that did not pass. If the same faults break several defaults, only the
+   * most severe is returned, or the first of equally severe ones.
    *
    * @param missing iterations that may have ended without being reported
    */
   List<Breach> breaches(Measurements run, long missing) {
-    Map<Object, Breach> breaches = new LinkedHashMap<>();
+    Map<Cause, Breach> breaches = new LinkedHashMap<>();
     for (Rule rule : rules) {
-      Threshold threshold = rule.tracker.threshold();
-      double cases = rule.tracker.reading(run).map(MetricReading::beyond).orElse(0.0);
-      if (cases >= ThresholdTracker.MIN_BEYOND) {
-        ThresholdResult result = rule.tracker.result(run, missing);
-        Object failures = failures(threshold.metric(), cases, run);
-        breach(threshold, result, isSoftened(rule.scenarios, rule.softenedBy, run))
-            .ifPresent(breach -> breaches.merge(failures, breach, DefaultThresholds::worse));
+      Judgement judgement = rule.evaluator.result(run, missing);
+      ThresholdResult result = judgement.result();
+      if (result.state() == State.PASSED || result.state() == State.NO_DATA) {
+        continue;
       }
-    }
-    for (StallDetector.Stall stall : stalls.longest()) {
-      if (isTooLong(stall, run)) {
-        ofStall(stall, run).ifPresent(breach -> breaches.put(stall, breach));
+      boolean isWarning = isSoftened(rule.scenarios, rule.softenedBy, run);
+      if (!isWarning || result.state() == State.FAILED) {
+        Optional<Metric> metric =
+            Optional.of(rule.threshold.metric()).filter(any -> result.faults().isEmpty());
+        breaches.merge(
+            new Cause(result.kind(), result.faults(), metric),
+            new Breach(rule.threshold, judgement, isWarning),
+            BinaryOperator.minBy(Comparator.comparing(Breach::isWarning)));
       }
     }
     return List.copyOf(breaches.values());
   }
 
-  /**
-   * Returns a key that is equal for defaults that were broken by the same failures. An error rate
-   * that counts all failures of its scenario has the scenario as its key.
-   */
-  private static Object failures(Metric metric, double cases, Measurements run) {
-    Selector scenario = new Selector(metric.selector().scenario(), Optional.empty());
-    boolean isAll = metric.kind() == Kind.ERROR_RATE && cases == run.select(scenario).failed();
-    return isAll ? scenario : metric;
-  }
-
-  /**
-   * Tells whether a stall breaks the default. A stall is known only in whole seconds, so the exact
-   * time of the request that waited must exceed the limit too.
-   */
-  static boolean isTooLong(StallDetector.Stall stall, Measurements run) {
-    return stall.share(run) >= MAX_STALL
-        && stall.micros() > 1e6 * MAX_STALL * run.periods().seconds(stall.step().workload())
-        && stall.waiting() >= ThresholdTracker.MIN_BEYOND;
-  }
-
-  private static Breach worse(Breach first, Breach later) {
-    Comparator<Breach> order =
-        Comparator.comparing(Breach::isWarning)
-            .thenComparing(each -> each.result.state() != State.FAILED);
-    return order.compare(first, later) <= 0 ? first : later;
-  }
-
-  /**
-   * Reports a stall as a failed threshold on the maximum response time. Stalls have no metric of
-   * their own, but some request took at least as long as the stall.
-   */
-  private Optional<Breach> ofStall(StallDetector.Stall stall, Measurements run) {
-    String scenario = stall.step().scenario();
-    long limit = (long) Math.max(1, MAX_STALL * run.periods().seconds(stall.step().workload()));
-    Threshold threshold =
-        Metric.max().scenario(scenario).includingFailures().atMost(Duration.ofSeconds(limit));
-    ThresholdResult result =
-        ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
-            .observed(OptionalDouble.of(stall.micros() / 1e3))
-            .firstBreach(OptionalLong.of(stall.from() + 1L))
-            .explanation(stall.text())
-            .build();
-    Workload stalled = run.plan().schedule(stall.step().workload()).workload();
-    return breach(threshold, result, isSoftened(scenarios(stalled), ON_TIME, run));
-  }
-
-  private static Optional<Breach> breach(
-      Threshold threshold, ThresholdResult result, boolean isSoftened) {
-    boolean counts = isSoftened ? result.state() == State.FAILED : result.state() != State.PASSED;
-    return counts ? Optional.of(new Breach(threshold, result, isSoftened)) : Optional.empty();
+  /** Returns how many bad cases a default needs: three, or fewer if it had fewer iterations. */
+  static long minCases(Metric metric, Measurements run) {
+    String subject = metric.subject().orElse("");
+    Predicate<SeriesKey> covered =
+        switch (metric.kind()) {
+          case DROPPED, FAILED_TIME -> key -> key.workload().equals(subject);
+          case CHECK_RATE -> key -> run.whole().check(key.scenario(), subject).isPresent();
+          default -> key -> metric.selector().covers(key.scenario());
+        };
+    long iterations = run.whole().count(key -> key.isIteration() && covered.test(key));
+    return iterations == 0
+        ? ThresholdTracker.MIN_CASES
+        : Math.min(ThresholdTracker.MIN_CASES, iterations);
   }
 
   /** Tells whether the plan has a threshold of some kinds on any request of some scenarios. */

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
  */
 public record Evaluation(
     Verdict verdict,
+    Validity validity,
     List<Notice> reasons,
     List<String> invalid,
     List<ThresholdResult> thresholds,

@@ -13,18 +13,18 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.DoubleSupplier;
-import java.util.function.LongToDoubleFunction;
 
 /**
- * Estimates how much of one second's bad results the drones themselves may have caused, for example
- * by a pause for garbage collection. The code calls that part "excused".
+ * Estimates what one second might have been like if the drones had not been late, for example
+ * through a pause for garbage collection.
  *
  * <p>The estimates are generous upper bounds. They can turn a failed threshold into an undecided
  * one, but never into a passed one.
@@ -49,6 +49,58 @@ record GeneratorLag(Second second, Duration maxLag) {
    * drops.
    */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
+
+  /**
+   * Returns the best case of what a reader has measured in this second.
+   *
+   * @param workloads those that make the selected requests
+   */
+  Sample bestCase(MetricReader reader, Selector of, List<Schedule> workloads, Sample measured) {
+    return switch (reader) {
+      case StatisticReader times when times.isTime() ->
+          times.sample(shortened(of, measured.values.build()));
+      case ShareReader.Errors errors -> measured.minus(Sample.of(failures(of), 0));
+      case ShareReader.LostConnections lost -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
+      case ShareReader.FailedTime time -> {
+        long all =
+            second.counts().series(time::isFailure).stream().mapToLong(SeriesStats::timeouts).sum();
+        double own = (double) timeouts(of, all);
+        yield measured.minus(
+            Sample.of(measured.amount * own / Math.max(1, measured.badCases), 0, own));
+      }
+      case ShareReader.Dropped dropped -> {
+        double own =
+            workloads.stream()
+                .filter(each -> dropped.workloads().test(each.workload().name()))
+                .mapToDouble(this::drops)
+                .sum();
+        yield Sample.of(measured.badCases - own, measured.total, measured.badCases - own);
+      }
+      case TotalReader total -> {
+        Sample best = new Sample().add(measured);
+        best.idleSeconds = idleSeconds(of, workloads);
+        yield best;
+      }
+      default -> new Sample().add(measured);
+    };
+  }
+
+  /** Returns the iterations of some workloads that were due, and those that the drones dropped. */
+  Sample load(List<Schedule> workloads) {
+    Totals totals = second.counts().totals(Selection.names(workloads)::contains, false);
+    Sample load = new Sample();
+    load.planned = totals.planned();
+    load.lost = lost(totals, maxLag);
+    return load;
+  }
+
+  /**
+   * Returns how many failures the drones may have caused: timeouts, and uses of a connection that
+   * the target closed while a drone was frozen.
+   */
+  long failures(Selector of) {
+    return timeouts(of, StatsData.select(second.measured(), of).timeouts()) + lostAfterFreeze(of);
+  }
 
   /** Returns the iterations that the drones dropped for reasons of their own. */
   static long lost(Totals load, Duration maxLag) {
@@ -77,15 +129,30 @@ record GeneratorLag(Second second, Duration maxLag) {
   }
 
   /**
-   * Returns the seconds that each user of a workload lost because pauses ended late in this second.
+   * Returns for how long the drones did not run some workloads: through stalls, or through pauses
+   * that ended late. Those count by each workload's part of the selected requests.
    */
-  double lateSeconds(Schedule workload) {
-    DoubleSupplier users = () -> Math.max(1, workload.targetAt(second.number() + 0.5));
-    return Math.min(second.end(), lateShare(workload, second.pauses(), maxLag, users));
+  private double idleSeconds(Selector of, List<Schedule> all) {
+    List<Schedule> workloads =
+        all.stream().filter(each -> each.starts() && each.start() / 1e9 < second.end()).toList();
+    long requests = second.whole().count(key -> Selection.matches(of, key));
+    double paused = 0;
+    for (Schedule workload : workloads) {
+      double late =
+          Math.min(
+              second.end(), lateShare(workload, second.pauses(), maxLag, () -> users(workload)));
+      paused +=
+          requests == 0 ? late : late * Selection.count(of, workload, second.whole()) / requests;
+    }
+    return Math.max(paused, lostByStalls(workloads) / 1e6);
+  }
+
+  private double users(Schedule workload) {
+    return Math.max(1, workload.targetAt(second.number() + 0.5));
   }
 
   /** Returns how many connections of some scenarios the drones lost just after being frozen. */
-  long lostAfterFreeze(Selector of) {
+  private long lostAfterFreeze(Selector of) {
     return second.losses().stream()
         .filter(drone -> drone.frozenMicros() >= FROZEN_MICROS)
         .filter(drone -> drone.frozenMicros() > maxLag.toNanos() / 1_000)
@@ -99,7 +166,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * Returns how many microseconds of this second the drones' stalls may have cost some workloads. A
    * user who pauses loses nothing by a stall, so only its requests can have been delayed.
    */
-  long lostByStalls(List<Schedule> workloads) {
+  private long lostByStalls(List<Schedule> workloads) {
     DelayHistory.Delay delay = last(1);
     if (delay.stalled() == 0 || workloads.stream().anyMatch(Schedule::hasArrivals)) {
       return delay.stalled();
@@ -107,9 +174,9 @@ record GeneratorLag(Second second, Duration maxLag) {
     double mostPerUser = 0;
     for (Schedule workload : workloads) {
       double seconds = second.end() - workload.start() / 1e9;
-      double users = Math.max(1, workload.targetAt(second.number() + 0.5));
+
       long requests = Selection.count(Selector.ALL, workload, second.whole());
-      mostPerUser = Math.max(mostPerUser, requests / seconds / users);
+      mostPerUser = Math.max(mostPerUser, requests / seconds / users(workload));
     }
     return wakeUps(delay, mostPerUser);
   }
@@ -120,14 +187,6 @@ record GeneratorLag(Second second, Duration maxLag) {
   }
 
   /**
-   * Returns by how many microseconds the drones may have delayed an iteration of some scenarios.
-   */
-  long iterationDelay(Selector of) {
-    Selector iterations = new Selector(of.scenario(), Selector.Scope.ITERATIONS, Optional.empty());
-    return delay(iterations, longest(second.whole(), of));
-  }
-
-  /**
    * Returns by how many microseconds the drones may have lengthened each time up to the given one.
    */
   long delay(Selector of, long longestMicros) {
@@ -135,23 +194,31 @@ record GeneratorLag(Second second, Duration maxLag) {
   }
 
   /**
-   * Returns how much of this second's times the drones may have caused.
+   * Returns this second's times without what the drones may have added to them.
    *
    * <p>A delay of the drones while these calls ran may have lengthened all of them. An earlier
    * delay affects only a share: the calls that were under way then, and the calls that queued
    * behind the burst that followed it. So a short pause every few seconds does not excuse a slow
    * target.
-   *
-   * @param all the total amount, such as the number of calls or the sum of their times
-   * @param explained returns the part of that amount that a delay, in microseconds, can explain
    */
-  double excused(Selector of, long longestMicros, double all, LongToDoubleFunction explained) {
-    long span = span(of, longestMicros);
+  private Distribution shortened(Selector of, Distribution micros) {
+    long span = span(of, micros.max().orElse(0));
     DelayHistory.Delay recent = during(span);
-    double byOwn = explained.applyAsDouble(delay(of, last(span / 1_000_000 + 1)));
-    double byRecent = explained.applyAsDouble(delay(of, recent));
+    long ofAll = delay(of, last(span / 1_000_000 + 1));
+    long ofSlowest = delay(of, recent);
+    if (ofSlowest == 0) {
+      return micros;
+    }
     double reach = (span + BURST_PER_STALL * Math.max(recent.stalled(), recent.start())) / 1e6;
-    return Math.min(byRecent, byOwn + reach * all);
+    long slowest = (long) Math.ceil(reach * micros.count());
+    DistributionBuilder shortened = new DistributionBuilder();
+    for (Distribution.Bucket bucket : micros.buckets().reversed()) {
+      long reached = Math.min(slowest, bucket.count());
+      shortened.record(bucket.upTo() - ofSlowest, reached);
+      shortened.record(bucket.upTo() - ofAll, bucket.count() - reached);
+      slowest -= reached;
+    }
+    return shortened.build();
   }
 
   /** Returns for how long the selected calls may have been running, pauses included. */
@@ -174,7 +241,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * Returns how many of some timeouts of the selected scenarios the drones may have caused. A late
    * drone cannot cause other failures, such as a refused connection or an error status.
    */
-  long timeouts(Selector of, long timeouts) {
+  private long timeouts(Selector of, long timeouts) {
     if (timeouts == 0) {
       return 0;
     }
@@ -192,12 +259,14 @@ record GeneratorLag(Second second, Duration maxLag) {
 
   /**
    * Returns how many of the drops by the in-flight limit the drones may have caused: by starting
-   * overdue iterations at once, and by making each iteration hold its place for longer.
+   * overdue iterations at once, and by making each iteration hold its place for longer. Orca's
+   * default limit is never the target's fault.
    */
-  double drops(Totals load) {
+  private double drops(Schedule workload) {
+    Totals load = second.counts().totals(workload.workload().name()::equals, false);
     long dropped = load.dropped().limit();
-    if (dropped == 0) {
-      return 0;
+    if (dropped == 0 || workload.hasDefaultLimit()) {
+      return (double) dropped;
     }
     Selector iterations = Metric.count().iterations().selector();
     Distribution micros = second.counts().times(SeriesKey::isIteration);

@@ -1,29 +1,25 @@
 package io.orcastrike.core.internal.verdict;
 
-import static java.util.stream.Collectors.joining;
-
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.verdict.Remark.Plain;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /** Evaluates a threshold on the anomalies of a ledger, once the ledger has been read. */
 record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric) {
-  private static final int SHOWN_IDS = 3;
 
   /** Returns the result; none until the ledger has been read. */
-  List<ThresholdResult> results(Verified verified) {
+  List<Judgement> results(Verified verified) {
     return verified.ledgers().stream()
         .filter(
             found -> found.name().equals(metric.subject().orElseThrow()) && !repeatsFailure(found))
@@ -41,15 +37,11 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
         && !found.failure().isEmpty();
   }
 
-  private ThresholdResult result(LedgerResult found) {
+  private Judgement result(LedgerResult found) {
     Anomaly anomaly = metric.anomaly();
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
-      return ThresholdResultData.builder(threshold, origin, State.NO_DATA)
-          .explanation(
-              found.attempted() == 0
-                  ? "nothing was written; call write(...) in a scenario"
-                  : "no write was acknowledged")
-          .build();
+      Remark why = found.attempted() == 0 ? Plain.NOTHING_WRITTEN : Plain.NOTHING_ACKNOWLEDGED;
+      return Judgement.of(threshold, origin, State.NO_DATA, why);
     }
     Optional<AffectedWrites> known =
         switch (anomaly) {
@@ -58,27 +50,21 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
           case UNEXPECTED -> found.unexpected();
         };
     if (known.isEmpty()) {
-      return ThresholdResultData.builder(threshold, origin, State.INCONCLUSIVE)
-          .explanation(found.failure().isEmpty() ? found.gap() : found.failure())
-          .build();
+      Remark why = new Remark.Quoted(found.failure().isEmpty() ? found.gap() : found.failure());
+      return Judgement.of(threshold, origin, State.INCONCLUSIVE, why);
     }
     AffectedWrites writes = known.get();
     double count = (double) writes.count();
-    String explanation = writes.count() == 0 ? "" : describe(anomaly, writes, found);
-    State state = State.PASSED;
-    OptionalLong firstBreach = OptionalLong.empty();
+    Remark remark = count == 0 ? Plain.NONE : new Remark.Writes(anomaly, writes, found);
+    ThresholdResultDataBuilder result =
+        ThresholdResultData.builder(threshold, origin, State.PASSED)
+            .observed(OptionalDouble.of(count));
     if (!threshold.comparison().passes(count, threshold.bound())) {
-      state = State.FAILED;
-      firstBreach = firstBreach(writes);
-    } else if (!found.gap().isEmpty()) {
-      state = State.INCONCLUSIVE;
-      explanation = found.gap();
+      return new Judgement(result.state(State.FAILED).firstBreach(firstBreach(writes)), remark);
     }
-    return ThresholdResultData.builder(threshold, origin, state)
-        .observed(OptionalDouble.of(count))
-        .firstBreach(firstBreach)
-        .explanation(explanation)
-        .build();
+    return found.gap().isEmpty()
+        ? new Judgement(result, remark)
+        : new Judgement(result.state(State.INCONCLUSIVE), new Remark.Quoted(found.gap()));
   }
 
   /** Returns the end of the first second of the period in which the count passed the bound. */
@@ -91,33 +77,5 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
       }
     }
     return OptionalLong.empty();
-  }
-
-  private static String describe(Anomaly anomaly, AffectedWrites writes, LedgerResult found) {
-    boolean isOne = writes.count() == 1;
-    StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%,d ", writes.count()));
-    text.append(
-        switch (anomaly) {
-          case LOST -> isOne ? "acknowledged write is missing" : "acknowledged writes are missing";
-          case DUPLICATED -> (isOne ? "write is" : "writes are") + " stored more than once";
-          case UNEXPECTED -> (isOne ? "stored id was" : "stored ids were") + " never written";
-        });
-    if (!writes.periods().isEmpty()) {
-      text.append(isOne ? ", written between " : ", all written between ")
-          .append(Formats.clock(writes.periods().getFirst().fromSecond()))
-          .append(" and ")
-          .append(Formats.clock(writes.periods().getLast().toSecond()));
-    }
-    String more = writes.count() > SHOWN_IDS ? ", …" : "";
-    text.append(writes.ids().stream().limit(SHOWN_IDS).collect(joining(", ", ": ", more)));
-    if (anomaly == Anomaly.LOST && found.found().orElseThrow() == 0) {
-      text.append("; the reader found none of the writes, so check that it ")
-          .append(
-              found.ignored().orElseThrow() == 0
-                      && found.unexpected().stream().allMatch(ids -> ids.count() == 0)
-                  ? "reads where they are stored"
-                  : "returns each id exactly as it was written");
-    }
-    return text.toString();
   }
 }

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
@@ -24,9 +23,6 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 public final class RecordedNames {
-  private static final int MAX_SHOWN = 20;
-  private static final String NO_UNIT =
-      "; for a scenario's time, write \"scenario\" before its name, and give the limit in ms or s";
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> phases = new HashSet<>();
@@ -75,31 +71,24 @@ public final class RecordedNames {
     }
   }
 
-  /** Returns a warning if a scenario has recorded no step. */
-  public Optional<String> withoutSteps(String scenario) {
-    return stepsByScenario.containsKey(scenario)
-        ? Optional.empty()
-        : Optional.of(
-            "scenario \"%s\" recorded no step; send a request, or wrap the work in step(...)"
-                .formatted(scenario));
+  /** Tells whether a scenario has recorded a step. */
+  public boolean hasSteps(String scenario) {
+    return stepsByScenario.containsKey(scenario);
   }
 
-  /** Says so if the name that a metric refers to was not recorded, and lists those that were. */
-  public Optional<String> missing(Metric metric) {
+  /** Returns a remark if the name that a metric refers to was not recorded. */
+  Optional<Remark> unknown(Metric metric) {
     return metric
         .subject()
         .flatMap(
             name ->
                 switch (metric.kind()) {
                   case LATENCY, ERROR_RATE, THROUGHPUT, COUNT ->
-                      missing("step", name, steps(metric.selector()));
-                  case CHECK_RATE -> missing("check", name, checks);
-                  case SHARE -> missing("share", name, shares);
-                  case DISTRIBUTION ->
-                      missing("distribution", name, distributions)
-                          .map(text -> stepsByScenario.containsKey(name) ? text + NO_UNIT : text);
-                  case COUNTER ->
-                      missing("counter", name, counters).filter(text -> mayBeTypo(name));
+                      unknown(metric, name, steps(metric.selector()));
+                  case CHECK_RATE -> unknown(metric, name, checks);
+                  case SHARE -> unknown(metric, name, shares);
+                  case DISTRIBUTION -> unknown(metric, name, distributions);
+                  case COUNTER -> unknown(metric, name, counters).filter(any -> mayBeTypo(name));
                   default -> Optional.empty();
                 });
   }
@@ -120,7 +109,7 @@ public final class RecordedNames {
         .toList();
   }
 
-  private Optional<String> missing(String kind, String name, Collection<String> recorded) {
+  private Optional<Remark> unknown(Metric metric, String name, Collection<String> recorded) {
     if (recorded.contains(name)) {
       return Optional.empty();
     }
@@ -132,15 +121,6 @@ public final class RecordedNames {
                 Comparator.comparing((String other) -> phases.contains(other))
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
-    String listed =
-        others.stream().limit(MAX_SHOWN).map(other -> '"' + other + '"').collect(joining(", "));
-    return Optional.of(
-        "%s \"%s\" was not recorded (%ss: %s%s)"
-            .formatted(
-                kind,
-                name,
-                kind,
-                others.isEmpty() ? "none" : listed,
-                others.size() > MAX_SHOWN ? " and more" : ""));
+    return Optional.of(new Remark.UnknownName(metric, others, hasSteps(name)));
   }
 }

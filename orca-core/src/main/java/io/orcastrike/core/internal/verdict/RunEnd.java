@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param endless iterations that did not end although interrupted, by workload
  * @param isTrial whether a capacity search chose the duration, so that fixed iterations need not
  *     finish
+ * @param isAltered whether the load was steered, or its pauses were scaled
  * @param verified what was found after the load
  */
 @RecordBuilder
@@ -29,6 +30,7 @@ public record RunEnd(
     Map<String, Totals> workloads,
     Map<String, Long> endless,
     boolean isTrial,
+    boolean isAltered,
     Verified verified) {
   /** Returns the counts of all workloads together. */
   public Totals totals() {

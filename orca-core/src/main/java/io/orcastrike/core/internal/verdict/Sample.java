@@ -1,10 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Totals;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What a threshold needs to know of one or more seconds. Samples can be added.
@@ -12,54 +8,41 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class Sample {
-  /** The values of a time or a custom distribution. */
+  /** The values of a time or a custom distribution. A long {@link Window} holds a few too many. */
   final DistributionBuilder values = new DistributionBuilder();
 
-  /** How many values there are. In a long {@link Window}, {@link #values} may hold a few more. */
-  long size;
+  /** The numerator of a share, a rate or a mean. */
+  double amount;
 
-  /** How many of the values are on the upper side of the bound, tolerated or not. */
-  long upper;
-
-  /** The numerator of a share or rate. For a distribution, the values beyond the bound. */
-  double count;
-
-  /** The denominator of a share or rate. For the mean of a distribution, the sum of its values. */
+  /** The denominator of a share, or the number of values. */
   double total;
 
-  /** The part of the count that the drones may have caused; for a mean, the part of the sum. */
-  double excused;
+  /** How many requests, iterations, checks or values count against the threshold. */
+  double badCases;
 
-  /** How many of the values beyond the bound are tolerated. */
-  double tolerated;
+  /** For how long there was measured load. */
+  double seconds;
+
+  /** For how much of that time no load was generated. */
+  double idleSeconds;
 
   /** Iterations that were due. */
   long planned;
 
-  /** Iterations that the drones dropped for reasons of their own. */
+  /** Iterations that were due, and that Orca failed to start. */
   long lost;
 
-  /** For how long the drones stalled in these seconds. */
-  long stalledMicros;
-
-  /** The longest stall of the drones that can have affected one of these seconds. */
-  long delayMicros;
-
-  static Sample of(long count, double total) {
+  static Sample of(double amount, double total, double badCases) {
     Sample sample = new Sample();
-    sample.count = count;
+    sample.amount = amount;
     sample.total = total;
+    sample.badCases = badCases;
     return sample;
   }
 
-  static Sample of(long count, long total) {
-    return of(count, (double) total);
-  }
-
-  static Sample sum(Stream<Sample> samples) {
-    Sample sum = new Sample();
-    samples.forEach(sum::add);
-    return sum;
+  /** Returns the share of some events that were bad. */
+  static Sample of(long bad, long total) {
+    return of((double) bad, (double) total, (double) bad);
   }
 
   /** Adds another sample, and returns this one. */
@@ -70,52 +53,25 @@ final class Sample {
 
   /** Adds all of another sample but its values, and returns this one. */
   Sample addCounts(Sample other) {
-    size += other.size;
-    upper += other.upper;
-    count += other.count;
+    amount += other.amount;
     total += other.total;
-    excused += other.excused;
-    tolerated += other.tolerated;
+    badCases += other.badCases;
+    seconds += other.seconds;
+    idleSeconds += other.idleSeconds;
     planned += other.planned;
     lost += other.lost;
-    stalledMicros += other.stalledMicros;
-    delayMicros = Math.max(delayMicros, other.delayMicros);
     return this;
   }
 
-  /** Tells whether nothing was counted. */
-  boolean isEmpty() {
-    return size == 0 && count == 0 && total == 0 && planned == 0 && lost == 0;
+  /** Returns a copy without the amount, the total and the bad cases of another sample. */
+  Sample minus(Sample other) {
+    return of(-other.amount, -other.total, -other.badCases).add(this);
   }
 
-  /** Returns a copy without the given breaches. */
-  Sample without(Sample breaches) {
-    Sample rest = new Sample().add(this);
-    rest.count = Math.max(0, count - breaches.count);
-    rest.total = Math.max(0, total - breaches.total);
-    rest.tolerated += breaches.count;
-    return rest;
-  }
-
-  /** Returns a copy with another numerator and denominator. */
-  Sample withShare(double otherCount, double otherTotal) {
-    Sample copy = new Sample().addCounts(this);
-    copy.count = otherCount;
-    copy.total = otherTotal;
-    return copy;
-  }
-
-  /** Sets the counts of the load of some workloads in a second. */
-  void load(List<Schedule> workloads, GeneratorLag lag) {
-    Totals load = Selection.totals(workloads, lag.second().counts(), false);
-    planned = load.planned();
-    lost = GeneratorLag.lost(load, lag.maxLag());
-  }
-
-  /** Returns the share of iterations whose outcome is unknown. */
-  double unknown(long missing) {
+  /** Returns the share of iterations whose outcome is known. It is above 0. */
+  double known(long missing) {
     return planned + missing == 0
-        ? 0
-        : Math.min(1, ((double) lost + missing) / (planned + missing));
+        ? 1
+        : Math.max(1e-9, (double) (planned - lost) / (planned + missing));
   }
 }

@@ -5,10 +5,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.result.Totals;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds the series and workloads that a metric's selector refers to. */
 final class Selection {
@@ -34,17 +31,19 @@ final class Selection {
     return run.count(key -> key.workload().equals(workload.workload().name()) && matches(of, key));
   }
 
-  /** Returns the iterations of some workloads. */
-  static Totals totals(List<Schedule> workloads, MetricsAggregator counts, boolean withWarmUp) {
-    Set<String> names =
-        workloads.stream().map(each -> each.workload().name()).collect(Collectors.toSet());
-    return counts.totals(names::contains, withWarmUp);
+  /** Returns the names of some workloads. */
+  static List<String> names(List<Schedule> workloads) {
+    return workloads.stream().map(each -> each.workload().name()).toList();
   }
 
-  /** Names a scenario or step in a message. */
-  static String name(String scenario, String step) {
-    return step.isEmpty()
-        ? "scenario \"%s\"".formatted(scenario)
-        : "step \"%s\" of \"%s\"".formatted(step, scenario);
+  /**
+   * Returns the workloads that make the selected requests. If several could make a step, those are
+   * the ones in which it has occurred.
+   */
+  static List<Schedule> makers(RunPlan plan, Selector of, MetricsAggregator run) {
+    List<Schedule> all = workloads(plan, of);
+    return of.step().isEmpty() || all.size() == 1
+        ? all
+        : all.stream().filter(each -> count(of, each, run) > 0).toList();
   }
 }

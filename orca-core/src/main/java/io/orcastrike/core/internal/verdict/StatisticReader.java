@@ -4,7 +4,6 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
@@ -13,7 +12,6 @@ import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.StatsData;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads a percentile, mean or maximum of times, or of a custom distribution or share. */
@@ -51,40 +49,26 @@ final class StatisticReader implements MetricReader {
     return isTime() ? recorded / 1e3 : CustomValuesData.value(recorded);
   }
 
-  private boolean isTime() {
+  boolean isTime() {
     return threshold.metric().kind() == Threshold.Kind.LATENCY;
   }
 
   @Override
-  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
-    Second second = lag.second();
+  public Sample sample(RunPlan plan, Second second) {
     if (threshold.metric() instanceof Metric.Latency latency) {
-      Stats figures = StatsData.select(second.measured(), of);
-      Stats timed = latency.includesFailures() ? figures.includingFailures() : figures;
-      return times(timed.times(), plan, lag, breaches);
+      Stats calls = StatsData.select(second.measured(), of);
+      return sample((latency.includesFailures() ? calls.includingFailures() : calls).times());
     }
-    Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
-    Sample sample = sample(values);
-    if (breaches.isPresent() && sample.count > 0) {
-      double sum = 0;
-      for (Distribution.Bucket bucket : values.buckets()) {
-        boolean isBeyond = (bucket.upTo() < limit) == threshold.comparison().isMinimum();
-        sum += isBeyond ? value(bucket.upTo()) * bucket.count() : 0;
-      }
-      breaches.get().add(second.number(), Sample.of((long) sample.count, sum));
-    }
-    return sample;
+    return sample(second.counts().distribution(threshold.metric().subject().orElseThrow()));
   }
 
-  private Sample sample(Distribution values) {
-    long above = values.countFrom(limit);
+  Sample sample(Distribution values) {
+    double count = (double) values.count();
+    double above = (double) values.countFrom(limit);
+    double sum = statistic instanceof Statistic.Mean ? sum(values) : 0;
     Sample sample =
-        Sample.of(
-            threshold.comparison().isMinimum() ? values.count() - above : above,
-            statistic instanceof Statistic.Mean ? sum(values) : 0);
+        Sample.of(sum, count, threshold.comparison().isMinimum() ? count - above : above);
     sample.values.add(values);
-    sample.size = values.count();
-    sample.upper = above;
     return sample;
   }
 
@@ -92,89 +76,50 @@ final class StatisticReader implements MetricReader {
     return isTime() ? values.sum() / 1e3 : new CustomValuesData(false, values).sum();
   }
 
-  private Sample times(
-      Distribution micros, RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
-    Second second = lag.second();
-    Sample sample = sample(micros);
-    sample.load(Selection.workloads(plan, of), lag);
-    if (statistic instanceof Statistic.Mean && !micros.isEmpty()) {
-      sample.excused =
-          lag.excused(
-              of,
-              micros.max().orElse(0),
-              sample.total,
-              delay -> Math.min(sample.total, delay / 1e3 * micros.count()));
-    } else if (sample.count > 0) {
-      sample.excused =
-          lag.excused(
-              of,
-              micros.max().orElse(0),
-              (double) micros.count(),
-              delay -> sample.count - micros.countFrom(limit + delay));
-    }
-    if (breaches.isPresent() && sample.count > 0) {
-      for (Distribution.Bucket slow : micros.buckets()) {
-        if (slow.upTo() >= limit) {
-          // Calls that wait out a stall end together, so each counts where it crossed the bound.
-          int crossed = second.number() - (int) ((slow.upTo() - limit) / 1_000_000);
-          breaches.get().add(crossed, Sample.of(slow.count(), slow.count() * value(slow.upTo())));
-        }
-      }
-    }
-    return sample;
-  }
-
   @Override
   public Optional<MetricReading> read(Sample sample, long missing) {
-    if (sample.size <= sample.tolerated) {
+    if (sample.total == 0) {
       return Optional.empty();
     }
     return Optional.of(
         switch (statistic) {
           case Statistic.Percentile(double percent) ->
-              percentile(sample, percent / 100, sample.unknown(missing), missing);
-          case Statistic.Max max -> percentile(sample, 1, 0, missing);
+              percentile(
+                  sample,
+                  percent / 100,
+                  isTime() || missing > 0 ? sample.known(missing) : 1,
+                  missing);
+          case Statistic.Max max -> percentile(sample, 1, 1, missing);
           case Statistic.Mean mean -> mean(sample, missing);
         });
   }
 
-  private MetricReading mean(Sample sample, long missing) {
-    double count = sample.size - sample.tolerated;
+  private static MetricReading mean(Sample sample, long missing) {
     // Rounding undoes the error of adding fractions, so that a mean can equal its bound.
-    double value = Math.rint(sample.total / count * 1e9) / 1e9;
+    double value = Math.rint(sample.amount / sample.total * 1e9) / 1e9;
     return missing > 0
-        ? new MetricReading(value, 0, Double.POSITIVE_INFINITY, sample.count)
-        : new MetricReading(value, value - sample.excused / count, value, sample.count);
+        ? new MetricReading(value, 0, Double.POSITIVE_INFINITY)
+        : new MetricReading(value, value, value);
   }
 
-  /**
-   * Reads a percentile. The low and high estimates are the values at other ranks. Iterations with
-   * an unknown outcome may have been the fastest or the slowest, and calls that the drones may have
-   * delayed may really have been fast.
-   */
-  private MetricReading percentile(Sample sample, double rank, double unknown, long missing) {
+  /** Iterations with an unknown outcome may have been the fastest or the slowest. */
+  private MetricReading percentile(Sample sample, double rank, double known, long missing) {
     Distribution values = sample.values.build();
-    double measured = Math.max(1e-9, 1 - unknown);
-    double excused = sample.excused / (sample.size - sample.tolerated);
     return new MetricReading(
         valueAt(values, sample, rank),
-        valueAt(values, sample, (rank - unknown) / measured - excused),
+        valueAt(values, sample, (rank - (1 - known)) / known),
         missing > 0 && rank == 1
             ? Double.POSITIVE_INFINITY
-            : valueAt(values, sample, rank / measured),
-        sample.count);
+            : valueAt(values, sample, rank / known));
   }
 
-  /** Returns the value at a rank, 0 to 1, among the values that are not tolerated. */
+  /** Returns the value at a rank, 0 to 1. */
   private double valueAt(Distribution values, Sample sample, double rank) {
     if (rank > 1 + 1e-11) {
       return Double.POSITIVE_INFINITY;
     }
-    double below = threshold.comparison().isMinimum() ? sample.tolerated : 0;
-    double place = Math.ceil(below + rank * (sample.size - sample.tolerated) - 1e-6);
-    return place < 1
-        ? 0
-        : value(valueAtPlace(values, sample, Math.min(place, (double) sample.size) - 0.5));
+    double place = Math.min(Math.ceil(rank * sample.total - 1e-6), sample.total);
+    return place < 1 ? 0 : value(valueAtPlace(values, sample, place - 0.5));
   }
 
   /**
@@ -185,52 +130,33 @@ final class StatisticReader implements MetricReader {
    * position on that side.
    */
   private long valueAtPlace(Distribution values, Sample sample, double place) {
-    long lower = sample.size - sample.upper;
-    long heldUpper = values.count() == sample.size ? sample.upper : values.countFrom(limit);
-    long heldLower = values.count() - heldUpper;
+
+    double lower =
+        threshold.comparison().isMinimum() ? sample.badCases : sample.total - sample.badCases;
+    double upper = sample.total - lower;
+    double heldUpper = values.count() == sample.total ? upper : (double) values.countFrom(limit);
+    double heldLower = values.count() - heldUpper;
     double held =
-        place < lower
-            ? place * heldLower / lower
-            : heldLower + (place - lower) * heldUpper / sample.upper;
+        place < lower ? place * heldLower / lower : heldLower + (place - lower) * heldUpper / upper;
     return values.percentile(100 * held / values.count()).orElse(0);
   }
 
   @Override
-  public boolean failsAtOnce(double bound) {
-    return statistic == Statistic.Max.MAX;
-  }
-
-  @Override
-  public String explainAbsence(Measurements run) {
-    boolean noneSucceeded = isTime() && run.select(of).succeeded() == 0;
-    Optional<String> cause = noneSucceeded ? ErrorCauses.describe(run, of) : Optional.empty();
-    return cause.orElseGet(() -> MetricReader.super.explainAbsence(run));
-  }
-
-  @Override
-  public String explain(Sample whole, Measurements run, boolean passed) {
-    long count = whole.size;
-    boolean isFew =
-        statistic instanceof Statistic.Percentile(double percent)
-            && percent < 100
-            && count > 1
-            && count * (1 - percent / 100) < 1 - 1e-6;
-    return isFew
-        ? String.format(
-            Locale.ROOT, "with only %,d values, %s equals the maximum", count, statistic)
-        : passed || !isTime() || threshold.comparison().isMinimum()
-            ? ""
-            : slowestRequest(run.select(of).requests());
-  }
-
-  private static String slowestRequest(List<Stats> requests) {
+  public Remark remark(Sample whole, Measurements run, boolean passed) {
+    if (statistic instanceof Statistic.Percentile(double percent)
+        && percent < 100
+        && whole.total > 1
+        && whole.total * (1 - percent / 100) < 1 - 1e-6) {
+      return new Remark.FewValues((long) whole.total, statistic);
+    }
+    if (passed || !isTime() || ThresholdTracker.hasPeriod(threshold)) {
+      return Remark.Plain.NONE;
+    }
+    List<Stats> requests = run.select(of).requests();
     return requests.stream()
         .filter(each -> requests.size() > 1 && each.p95().isPresent())
         .max(Comparator.comparing(each -> each.p95().orElseThrow()))
-        .map(
-            each ->
-                "\"%s\" had the highest p95, %s ms"
-                    .formatted(each.name(), Formats.millis(each.times().percentile(95))))
-        .orElse("");
+        .<Remark>map(each -> new Remark.Slowest(each.name(), each.p95().orElseThrow()))
+        .orElse(Remark.Plain.NONE);
   }
 }

@@ -4,12 +4,11 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.Slowdowns.Slowdown;
 import io.orcastrike.result.Distribution;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -75,8 +74,8 @@ final class StepHistory {
    * @param warmUp its periods count as earlier ones, since a queue may have built up by its end
    */
   Optional<Slowdown> slowdown(Slowdowns.Step step, StepHistory warmUp) {
-    OptionalLong normal =
-        warmUp.tenths().stream().mapToLong(tenth -> tenth.times.percentile(90)).min();
+    Comparator<TimeCounts> bySlowTime = Comparator.comparingLong(times -> times.percentile(90));
+    Optional<TimeCounts> normal = warmUp.tenths().stream().map(Calls::times).min(bySlowTime);
     List<Calls> tenths = tenths();
     List<Slowdown> found = new ArrayList<>();
     for (int i = 0; i < tenths.size(); i++) {
@@ -85,14 +84,19 @@ final class StepHistory {
       if (normal.isPresent()) {
         long slow = Math.min(tenth.times.percentile(10), next.times.percentile(10));
         long certain = Math.min(tenth.withoutLag.percentile(10), next.withoutLag.percentile(10));
-        double before = (double) normal.getAsLong();
+        double before = (double) normal.get().percentile(90);
         double onset = Math.min(ONSET_FACTOR * before, (double) slow);
         int from = firstSlow(tenths.get(Math.max(0, i - 1)).from, onset);
         found.add(
             new Slowdown(
-                step, Math.max(1, slow / before), Math.max(1, certain / before), slow, from));
+                step,
+                Math.max(1, slow / before),
+                Math.max(1, certain / before),
+                normal.get().mean(),
+                tenth.times.mean(),
+                from));
       }
-      normal = LongStream.concat(normal.stream(), LongStream.of(tenth.times.percentile(90))).min();
+      normal = Stream.concat(normal.stream(), Stream.of(tenth.times)).min(bySlowTime);
     }
     return found.stream().max(Slowdown.ORDER).map(worst -> datedBack(worst, found));
   }
@@ -102,7 +106,8 @@ final class StepHistory {
     double onset = Math.min(ONSET_FACTOR, worst.factor());
     Stream<Slowdown> slow = periods.stream().filter(each -> each.factor() >= onset);
     int from = slow.mapToInt(Slowdown::from).min().orElseThrow();
-    return new Slowdown(worst.step(), worst.factor(), worst.atLeast(), worst.micros(), from);
+    return new Slowdown(
+        worst.step(), worst.factor(), worst.atLeast(), worst.before(), worst.after(), from);
   }
 
   /**

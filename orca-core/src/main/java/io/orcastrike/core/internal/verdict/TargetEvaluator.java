@@ -2,17 +2,17 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.verdict.Remark.Plain;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * Evaluates a threshold on a metric of the system under test. The worst matching series counts,
@@ -26,36 +26,33 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
   private static final int EDGES = 2;
 
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
+  public Judgement result(Measurements run, long missing) {
     int from = run.plan().measuredFrom();
     List<TargetSeries> all =
         run.target().measured(threshold.metric().subject().orElseThrow(), from);
     if (all.isEmpty()) {
-      return result(
-          State.NO_DATA,
-          OptionalDouble.empty(),
-          OptionalLong.empty(),
-          "no probe recorded this metric");
+      return Judgement.of(threshold, Origin.PLAN, State.NO_DATA, Plain.NOT_MEASURED);
     }
     Comparator<TargetSeries> rising = Comparator.comparingDouble(this::value);
     TargetSeries worst =
         all.stream()
             .max(threshold.comparison().isMinimum() ? rising.reversed() : rising)
             .orElseThrow();
-    OptionalDouble observed = OptionalDouble.of(value(worst));
+    ThresholdResultDataBuilder result =
+        ThresholdResultData.builder(threshold, Origin.PLAN, State.PASSED)
+            .observed(OptionalDouble.of(value(worst)));
     if (!passes(value(worst))) {
-      String which = worst.metric().name() + " of " + worst.metric().source();
-      return result(
-          State.FAILED, observed, firstBreach(worst), all.size() > 1 ? "in " + which : "");
+      result.state(State.FAILED).firstBreach(all.stream().flatMapToLong(this::breaches).min());
+      return new Judgement(
+          result, all.size() > 1 ? new Remark.WorstSeries(worst.metric()) : Plain.NONE);
     }
     int measured = run.target().seconds() - from;
     int covered = all.stream().mapToInt(TargetEvaluator::seconds).min().orElseThrow();
     if (covered + EDGES < MIN_COVERED * measured) {
-      String gap =
-          String.format(Locale.ROOT, "the probe has data for only %,d of %,d s", covered, measured);
-      return result(State.INCONCLUSIVE, observed, OptionalLong.empty(), gap);
+      return new Judgement(
+          result.state(State.INCONCLUSIVE), new Remark.ProbeGap(covered, measured));
     }
-    return result(State.PASSED, observed, OptionalLong.empty(), "");
+    return new Judgement(result, Plain.NONE);
   }
 
   private double value(TargetSeries series) {
@@ -66,11 +63,10 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
     return points.stream().mapToDouble(each -> each.mean() * seconds(each)).sum() / seconds(series);
   }
 
-  private OptionalLong firstBreach(TargetSeries series) {
+  private LongStream breaches(TargetSeries series) {
     return series.points().stream()
         .filter(each -> !passes(isMax() ? each.max() : each.mean()))
-        .mapToLong(Point::toSecond)
-        .findFirst();
+        .mapToLong(Point::toSecond);
   }
 
   private boolean isMax() {
@@ -79,15 +75,6 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
 
   private boolean passes(double value) {
     return threshold.comparison().passes(value, threshold.bound());
-  }
-
-  private ThresholdResult result(
-      State state, OptionalDouble observed, OptionalLong firstBreach, String explanation) {
-    return ThresholdResultData.builder(threshold, Origin.PLAN, state)
-        .observed(observed)
-        .firstBreach(firstBreach)
-        .explanation(explanation)
-        .build();
   }
 
   private static int seconds(TargetSeries series) {

@@ -1,8 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.result.ThresholdResult;
 import java.util.Optional;
 
 /**
@@ -13,7 +11,7 @@ import java.util.Optional;
  */
 interface ThresholdEvaluator {
   /** Adds a second. Called once for each, in order. */
-  default void add(RunPlan plan, GeneratorLag lag) {}
+  default void add(LoadPeriods periods, GeneratorLag lag) {}
 
   /** Returns the threshold if it demands that the run ends now. */
   default Optional<Threshold> abortDemanded() {
@@ -25,5 +23,5 @@ interface ThresholdEvaluator {
    *
    * @param missing iterations that may have ended without being reported
    */
-  ThresholdResult result(Measurements run, long missing);
+  Judgement result(Measurements run, long missing);
 }

@@ -15,7 +15,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
   List<ThresholdEvaluator> ofLoad() {
     return plan.thresholds().stream()
         .filter(each -> each.metric().kind() != Threshold.Kind.LEDGER)
-        .map(this::of)
+        .map(each -> of(each, Origin.PLAN))
         .toList();
   }
 
@@ -38,37 +38,36 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
     return all;
   }
 
-  private ThresholdEvaluator of(Threshold threshold) {
+  ThresholdEvaluator of(Threshold threshold, Origin origin) {
     Metric metric = threshold.metric();
     if (metric.selector().scope() == Selector.Scope.EACH_REQUEST) {
-      return new EachRequestEvaluator(threshold, of -> reader(threshold, of));
+      return new EachRequestEvaluator(threshold);
     }
     return switch (metric.kind()) {
       case TARGET -> new TargetEvaluator(threshold);
       case COST -> new CostEvaluator(threshold);
-      default -> new ThresholdTracker(threshold, Origin.PLAN, reader(threshold));
+      case SLOWDOWN -> slowdowns.evaluator(threshold, origin);
+      default ->
+          new ThresholdTracker(
+              threshold, origin, metric.selector(), reader(threshold, metric.selector()));
     };
   }
 
   /** Returns the reader of a threshold on what the drones measure. */
-  MetricReader reader(Threshold threshold) {
-    return reader(threshold, threshold.metric().selector());
-  }
-
-  private MetricReader reader(Threshold threshold, Selector of) {
+  static MetricReader reader(Threshold threshold, Selector of) {
     Metric metric = threshold.metric();
     return switch (metric.kind()) {
       case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
-      case THROUGHPUT, COUNT, COUNTER -> new TotalReader(threshold, of);
-      case ERROR_RATE -> new ErrorRateReader(of, false);
-      case INTERRUPTED -> new InterruptedReader(of, any -> true);
-      case LOST_CONNECTIONS -> new LostConnectionsReader(of);
-      case SLOWDOWN -> new SlowdownReader(slowdowns, of);
-      case CHECK_RATE -> new CheckRateReader(metric.subject().orElseThrow());
-      case DROPPED -> new DroppedReader(metric.subject());
-      case FAILED_TIME -> new FailedTimeReader(metric.subject().orElseThrow());
-      case TARGET, COST, LEDGER, FINAL_CHECK, OTHER ->
-          throw new IllegalArgumentException("not measured by drones: " + metric);
+      case THROUGHPUT, COUNT, COUNTER -> new TotalReader(metric, of);
+      case ERROR_RATE -> new ShareReader.Errors(of, false);
+      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
+      case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
+
+      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow());
+      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
+      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
+      case SLOWDOWN, TARGET, COST, LEDGER, FINAL_CHECK, OTHER ->
+          throw new IllegalArgumentException("not read from samples: " + metric);
     };
   }
 }

@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ThresholdResult;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +30,15 @@ public final class ThresholdParts {
    */
   private static final int MAX_PARTS = 20;
 
-  private final Map<String, Selector> byExpression = new HashMap<>();
+  private final Set<Selector> parts = new HashSet<>();
 
   /** Takes a plan's thresholds. */
   public ThresholdParts(List<Threshold> thresholds) {
     for (Threshold threshold : thresholds) {
-      if (threshold.metric() instanceof Metric.Latency latency && byExpression.size() < MAX_PARTS) {
+      if (threshold.metric() instanceof Metric.Latency latency && parts.size() < MAX_PARTS) {
         Selector part = new Selector(latency.selector().scenario(), latency.selector().step());
         if (!part.equals(Selector.ALL)) {
-          byExpression.put(threshold.toString(), part);
+          parts.add(part);
         }
       }
     }
@@ -46,9 +46,7 @@ public final class ThresholdParts {
 
   /** Returns the times of each part's requests that ended in a second, in microseconds. */
   public Map<Selector, Distribution> times(Second second) {
-    return byExpression.values().stream()
-        .distinct()
-        .collect(toMap(part -> part, part -> second.counts().times(series(part))));
+    return parts.stream().collect(toMap(part -> part, part -> second.counts().times(series(part))));
   }
 
   private static Predicate<SeriesKey> series(Selector part) {
@@ -65,7 +63,13 @@ public final class ThresholdParts {
   public Set<Selector> failed(List<ThresholdResult> results) {
     return results.stream()
         .filter(each -> each.state() == ThresholdResult.State.FAILED && each.kind().measuresSpeed())
-        .map(each -> byExpression.getOrDefault(each.expression(), Selector.ALL))
+        .map(this::part)
         .collect(toCollection(LinkedHashSet::new));
+  }
+
+  private Selector part(ThresholdResult result) {
+    Selector part =
+        new Selector(result.scenario(), result.step().filter(any -> result.requests().isEmpty()));
+    return result.kind() == Threshold.Kind.LATENCY && parts.contains(part) ? part : Selector.ALL;
   }
 }

@@ -1,121 +1,217 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
-import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Evaluates a threshold on what the drones measure, each second during the run and at the end.
  *
- * <p>A threshold with {@code over} is also judged on a moving {@link Window}. One that tolerates
- * breaches is judged without its {@link WorstSeconds}.
- *
- * <p>Each {@link MetricReading} is a range that allows for the drones' delays. The threshold fails
- * if even the best value of the range fails, and is undecided if only a part of the range fails.
+ * <p>It judges the run twice in the same way: as it was measured, and in {@link GeneratorLag}'s
+ * best case. The threshold fails if both fail, and is undecided if only the first does.
  *
  * <p>Used by one thread at a time.
  */
 final class ThresholdTracker implements ThresholdEvaluator {
-  /** A breach needs this many values beyond the bound, so one unlucky request cannot cause it. */
-  static final long MIN_BEYOND = 3;
+  /** A window needs this many bad cases to fail, so that one unlucky request cannot fail it. */
+  static final long MIN_CASES = 3;
+
+  /** The key of the windows that count whichever workloads make the requests. */
+  private static final String ANY_WORKLOAD = "";
 
   private final Threshold threshold;
   private final Origin origin;
+  private final Selector of;
   private final MetricReader reader;
 
-  /** Empty if the run so far is evaluated instead. */
-  private final Optional<Window> window;
+  /** A minimum on a throughput or a count, which only a whole window or the whole run can fail. */
+  private final boolean isMinimumTotal;
 
-  private final Sample seconds = new Sample();
-  private final WorstSeconds worstSeconds;
+  /** A count with windows, whose bound applies to each window instead of the whole run. */
+  private final boolean isCountPerWindow;
 
-  /** Breaches that the drones cannot have caused. */
-  private final BreachTracker certain;
+  private final Track measured;
+  private final Track bestCase;
+  private List<Schedule> makers = List.of();
+  private OptionalLong firstFailed = OptionalLong.empty();
+  private int next;
 
-  /** All breaches, including those that the drones may have caused or hidden. */
-  private final BreachTracker possible;
+  /** A judged value: that of the seconds between two times or, if both are 0, of the whole run. */
+  private record Figure(double value, boolean fails, int from, int until) {}
 
-  private final BreachOnset onset = new BreachOnset();
+  /** The worst of some windows, and the end of the first that failed. */
+  private record Windows(Figure worst, int firstFailed) {}
 
-  private OptionalDouble worstBreach = OptionalDouble.empty();
-  private OptionalDouble worstPass = OptionalDouble.empty();
-
-  ThresholdTracker(Threshold threshold, Origin origin, MetricReader reader) {
-    this.threshold = threshold;
-    this.origin = origin;
-    this.reader = reader;
-    this.window =
+  /** The run as one of the two figures sees it. */
+  private final class Track {
+    final Sample sum = new Sample();
+    final Optional<Window> window =
         threshold
             .over()
             .map(over -> new Window(Math.clamp(over.toSeconds(), 1, Integer.MAX_VALUE)));
-    this.worstSeconds = new WorstSeconds(threshold, reader.isTotal());
-    this.certain = breachTracker(reading -> reading.best(threshold));
-    this.possible = breachTracker(reading -> reading.worst(threshold));
-  }
+    final ToDoubleFunction<MetricReading> side;
 
-  private BreachTracker breachTracker(ToDoubleFunction<MetricReading> value) {
-    // Without windows, the tolerated seconds are already left out of what is evaluated.
-    long tolerated = window.isEmpty() ? 0 : threshold.holdingFor().toSeconds();
-    return new BreachTracker(tolerated, from -> isBreachedFrom(from, value));
-  }
+    /** By the workload that must turn out to make the requests for those windows to count. */
+    final Map<String, Windows> judged = new HashMap<>();
 
-  private boolean isBreachedFrom(long end, ToDoubleFunction<MetricReading> value) {
-    Window current = window.orElseThrow();
-    if (reader.isTotal()) {
-      return current.start() + 1 >= end; // only a full window can be compared with the bound
+    Track(ToDoubleFunction<MetricReading> side) {
+      this.side = side;
     }
-    return reader
-        .read(current.sum().without(current.breachesBefore((int) end - 1)), 0)
-        .filter(reading -> isBreach(reading, value))
-        .isPresent();
+
+    void add(Sample sample, boolean isExact, LoadPeriods periods) {
+      sum.add(sample);
+      if (window.isPresent()) {
+        Window moved = window.get();
+        moved.add(sample, isExact);
+        owners(moved, periods).forEach(owner -> judge(owner, moved.sum(), moved.start()));
+      } else if (threshold.aborts() && !isMinimumTotal && fails(sum, MIN_CASES)) {
+        judge(
+            ANY_WORKLOAD,
+            sum,
+            (int) Math.max(periods.plan().measuredFrom(), threshold.from().toSeconds()));
+      }
+    }
+
+    private void judge(String owner, Sample sample, int from) {
+      figure(sample, MIN_CASES, 0)
+          .filter(it -> it.fails || passes(it.value))
+          .map(it -> new Figure(it.value, it.fails, from, next))
+          .ifPresent(
+              it ->
+                  judged.merge(
+                      owner, new Windows(it, it.fails ? next : Integer.MAX_VALUE), this::join));
+    }
+
+    Optional<Windows> windows() {
+      return Stream.concat(Stream.of(ANY_WORKLOAD), Selection.names(makers).stream())
+          .flatMap(owner -> Stream.ofNullable(judged.get(owner)))
+          .reduce(this::join);
+    }
+
+    private Windows join(Windows one, Windows other) {
+      return new Windows(
+          worse(one.worst, other.worst), Math.min(one.firstFailed, other.firstFailed));
+    }
+
+    boolean fails(Sample sample, long minCases) {
+      return figure(sample, minCases, 0).filter(Figure::fails).isPresent();
+    }
+
+    private Optional<Figure> figure(Sample sample, long minCases, long missing) {
+      boolean hasCases =
+          reader instanceof TotalReader || minCases == 0 || sample.badCases > minCases - 1e-6;
+      return reader
+          .read(sample, missing)
+          .map(side::applyAsDouble)
+          .map(value -> new Figure(value, hasCases && !passes(value), 0, 0));
+    }
+
+    /** Returns the figure that decides: that of the whole run, or of the worst window. */
+    Figure deciding(Sample whole, long minCases, long missing) {
+      Figure all = figure(whole, minCases, missing).orElse(new Figure(0, false, 0, 0));
+      return windows()
+          .filter(any -> window.isPresent() || !all.fails)
+          .map(it -> isCountPerWindow ? it.worst : worse(all, it.worst))
+          .orElse(all);
+    }
+  }
+
+  /**
+   * Creates a tracker.
+   *
+   * @param of the threshold's selector or, for a threshold on each request, one request
+   */
+  ThresholdTracker(Threshold threshold, Origin origin, Selector of, MetricReader reader) {
+    this.threshold = threshold;
+    this.origin = origin;
+    this.of = of;
+    this.reader = reader;
+    this.isMinimumTotal = reader instanceof TotalReader && threshold.comparison().isMinimum();
+    this.isCountPerWindow =
+        reader instanceof TotalReader total && !total.isRate() && threshold.over().isPresent();
+    this.measured = new Track(MetricReading::value);
+    this.bestCase = new Track(reading -> reading.best(threshold));
   }
 
   @Override
-  public void add(RunPlan plan, GeneratorLag lag) {
-    Map<Integer, Sample> breaches = new HashMap<>();
-    MetricReader.Breaches collector = (at, breach) -> breaches.merge(at, breach, Sample::add);
-    Sample sample = reader.sample(plan, lag, Optional.of(collector).filter(any -> tolerates()));
-    int second = lag.second().number();
-    int end = lag.second().end();
-    if (!isInPeriod(second)) {
-      skip(second < threshold.from().toSeconds() ? 1 : 0);
+  public void add(LoadPeriods periods, GeneratorLag lag) {
+    Second second = lag.second();
+    makers = Selection.makers(periods.plan(), of, second.whole());
+    while (next < second.number() && threshold.over().isPresent()) {
+      add(periods, new Sample(), new Sample(), true); // before the first request of this name
+    }
+    next = second.number();
+    if (!isInPeriod(next)) {
+      add(periods, new Sample(), new Sample(), second.endsExactly());
       return;
     }
-    if (hasPeriod(threshold)) {
-      reader.addToPeriod(lag.second());
+    Sample sample = reader.sample(periods.plan(), second);
+    Sample best = lag.bestCase(reader, of, makers, sample);
+    Sample load = lag.load(makers);
+    add(periods, sample.add(load), best.add(load), second.endsExactly());
+    if (firstFailed.isEmpty()) {
+      IntStream windows =
+          measured.windows().stream().filter(it -> it.worst.fails).mapToInt(Windows::firstFailed);
+      firstFailed = failsWith(sample) ? OptionalLong.of(next) : windows.asLongStream().min();
     }
-    if (tolerates() && reader.isBreach(sample, second)) {
-      breaches.put(second, Sample.of((long) sample.count, 1));
+  }
+
+  private void add(LoadPeriods periods, Sample sample, Sample best, boolean isExact) {
+    int second = next++;
+    sample.seconds =
+        isInPeriod(second)
+            ? periods.seconds(Selection.workloads(periods.plan(), of), second, next)
+            : 0;
+    best.seconds = sample.seconds;
+    best.idleSeconds = periods.seconds(makers, second, next) > 0 ? best.idleSeconds : 0;
+    measured.add(sample, isExact, periods);
+    bestCase.add(best, isExact, periods);
+  }
+
+  /** Tells whether the run so far fails or, without windows, its latest second alone. */
+  private boolean failsWith(Sample second) {
+    boolean judgesSeconds = threshold.over().isEmpty() && threshold.metric().kind().hasWindows();
+    return !isMinimumTotal
+        && !isCountPerWindow
+        && (measured.fails(measured.sum, 1)
+            || (judgesSeconds && measured.fails(second, MIN_CASES)));
+  }
+
+  /**
+   * Returns the keys under which a window is judged. A minimum is owed only within the measured
+   * load of the workloads that make the requests, and a workload may make its first one later.
+   */
+  private List<String> owners(Window window, LoadPeriods periods) {
+    int from = window.start();
+    if (!window.isExact()
+        || !isInPeriod(from)
+        || !isInPeriod(next - 1)
+        || from < periods.plan().measuredFrom()) {
+      return List.of();
     }
-    breaches.forEach(worstSeconds::add);
-    // After a stall, slow calls end in the same second although they crossed the bound in different
-    // seconds. Date the breach back by that many seconds.
-    long began = end - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
-    seconds.add(sample);
-    watchOnset(lag.second(), sample);
-    window.ifPresent(
-        it -> it.add(sample, Sample.sum(breaches.values().stream()), lag.second().endsExactly()));
-    (window.isPresent() ? sum(window.get(), plan) : runSoFar())
-        .flatMap(sum -> reader.read(sum, 0))
-        .ifPresent(
-            reading -> {
-              remember(reading);
-              certain.observe(isBreach(reading, it -> it.best(threshold)), end, began);
-              possible.observe(isBreach(reading, it -> it.worst(threshold)), end, began);
-            });
+    if (!isMinimumTotal || periods.seconds(makers, from, next) == next - from) {
+      return List.of(ANY_WORKLOAD);
+    }
+    return Selection.workloads(periods.plan(), of).stream()
+        .filter(each -> periods.seconds(List.of(each), from, next) == next - from)
+        .map(each -> each.workload().name())
+        .toList();
   }
 
   private boolean isInPeriod(int second) {
@@ -123,207 +219,101 @@ final class ThresholdTracker implements ThresholdEvaluator {
         && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
   }
 
-  /** Passes over seconds at the start of the run, in which the metric had no values. */
-  void skip(int count) {
-    for (int i = 0; i < count && window.isPresent(); i++) {
-      window.get().add(new Sample(), new Sample(), true);
-    }
-  }
-
-  private void watchOnset(Second second, Sample sample) {
-    if (reader.isCumulative() && threshold.comparison().isMinimum()) {
-      return; // too low a total has no time
-    }
-    Optional<MetricReading> read =
-        reader.readSecond(reader.isCumulative() ? seconds : sample, second);
-    if (read.isEmpty()) {
-      return;
-    }
-    if (passes(read.get().value())) {
-      onset.passed();
-    } else {
-      double events = reader.isTotal() ? MIN_BEYOND : read.get().beyond();
-      onset.failed(
-          second.end(), !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
-    }
-  }
-
-  /** Returns the sum of a window if it can be evaluated. */
-  private Optional<Sample> sum(Window moved, RunPlan plan) {
-    boolean isMeasured =
-        plan.schedules().stream().anyMatch(each -> moved.start() >= LoadPeriods.start(each));
-    return isMeasured
-            && isInPeriod(moved.start())
-            && moved.isExact()
-            && reader.accepts(moved.start())
-        ? Optional.of(moved.sum())
-        : Optional.empty();
-  }
-
-  /**
-   * Returns the run so far, for a threshold without a window that aborts the run or tolerates
-   * breaches. Other thresholds are judged only on the whole run. So is a minimum on a total, which
-   * can still be reached later.
-   */
-  private Optional<Sample> runSoFar() {
-    boolean canStillRise = reader.isTotal() && threshold.comparison().isMinimum();
-    return (threshold.aborts() || tolerates()) && !canStillRise
-        ? Optional.of(rest(seconds))
-        : Optional.empty();
-  }
-
-  private Sample rest(Sample whole) {
-    return tolerates() ? whole.without(worstSeconds.sum()) : whole;
-  }
-
-  private void remember(MetricReading reading) {
-    if (isBreach(reading, MetricReading::value)) {
-      worstBreach = worse(worstBreach, reading.value());
-    } else if (window.isPresent() && passes(reading.value())) {
-      worstPass = worse(worstPass, reading.value());
-    }
-  }
-
-  private OptionalDouble worse(OptionalDouble one, double other) {
-    return OptionalDouble.of(
-        threshold.comparison().isMinimum()
-            ? Math.min(one.orElse(other), other)
-            : Math.max(one.orElse(other), other));
-  }
-
-  @Override
-  public Optional<Threshold> abortDemanded() {
-    return threshold.aborts() && certain.held() ? Optional.of(threshold) : Optional.empty();
-  }
-
-  Threshold threshold() {
-    return threshold;
-  }
-
-  /** Reads the metric for the whole run, without the tolerated seconds. */
-  Optional<MetricReading> reading(Measurements run) {
-    return reader.read(rest(whole(run)), 0);
-  }
-
-  private Sample whole(Measurements run) {
-    return hasPeriod(threshold) ? reader.period(seconds, run) : reader.whole(seconds, run);
-  }
-
   static boolean hasPeriod(Threshold threshold) {
     return !threshold.from().isZero() || threshold.until().isPresent();
   }
 
+  /** Returns the earliest time at which it failed, even if it has recovered since. */
+  OptionalLong firstFailed() {
+    return firstFailed;
+  }
+
   @Override
-  public ThresholdResult result(Measurements run, long missing) {
-    Sample whole = whole(run);
-    // If leaving out the tolerated seconds leaves no data, judge the whole run.
-    Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
-    Optional<MetricReading> read = reader.read(judged, 0);
-    boolean isNoShare =
-        threshold.metric().kind() == Threshold.Kind.SHARE && unknownName(run).isPresent();
-    if (read.isEmpty() || isNoShare) {
-      String why = unknownName(run).orElseGet(() -> reader.explainAbsence(run));
-      return result(State.NO_DATA, OptionalDouble.empty(), run, why);
+  public Optional<Threshold> abortDemanded() {
+    boolean aborts =
+        threshold.aborts()
+            && Stream.of(measured, bestCase)
+                .allMatch(each -> each.windows().filter(it -> it.worst.fails).isPresent());
+    return aborts ? Optional.of(threshold) : Optional.empty();
+  }
+
+  @Override
+  public Judgement result(Measurements run, long missing) {
+    Optional<Sample> totals = hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
+    Sample whole = whole(measured, totals, run);
+    long minCases =
+        origin == Origin.DEFAULT ? DefaultThresholds.minCases(threshold.metric(), run) : 0;
+    if (whole.badCases < minCases) {
+      return Judgement.of(threshold, origin, State.PASSED, Remark.Plain.NONE);
     }
-    State state = state(read.get(), judged);
-    double observed = observed(state, read.get());
-    if (missing > 0 && state(reader.read(judged, missing).orElseThrow(), judged) != state) {
-      return result(
-          State.INCONCLUSIVE,
-          OptionalDouble.of(observed),
-          run,
-          "missing data could change the result");
+    Optional<Remark> unknownName =
+        threshold
+            .metric()
+            .subject()
+            .flatMap(name -> RecordedNames.of(run.whole()).unknown(threshold.metric()));
+    boolean startsAtZero = reader instanceof TotalReader total && !total.isRate();
+    ThresholdResultDataBuilder result =
+        ThresholdResultData.builder(threshold, origin, State.NO_DATA).step(of.step());
+    if (reader.read(whole, 0).isEmpty() || (unknownName.isPresent() && !startsAtZero)) {
+      return new Judgement(
+          result.faults(new Causes(run).ofNoData(threshold, of)),
+          unknownName.orElse(Remark.Plain.NOT_MEASURED));
     }
-    String why = unknownName(run).orElseGet(() -> explain(state, observed, whole, run));
-    return result(state, OptionalDouble.of(observed), run, why);
-  }
-
-  /** Says so if the threshold names a step, check or custom metric that was not recorded. */
-  private Optional<String> unknownName(Measurements run) {
-    Metric metric = threshold.metric();
-    return metric.subject().flatMap(name -> RecordedNames.of(run.whole()).missing(metric));
-  }
-
-  private State state(MetricReading whole, Sample sample) {
-    // A default needs enough bad cases that the drones cannot have caused.
-    double cases = whole.beyond() * (1 - sample.excused / sample.count);
-    boolean isFew = origin == Origin.DEFAULT && cases < MIN_BEYOND - 1e-6;
-    if (certain.held() || (wholeRunCounts() && !isFew && !passes(whole.best(threshold)))) {
-      return State.FAILED;
+    Sample best = whole(bestCase, totals, run);
+    Figure figure = measured.deciding(whole, minCases, 0);
+    State state = state(figure, whole, bestCase.deciding(best, minCases, 0), 0);
+    result.state(state).observed(OptionalDouble.of(figure.value));
+    if (figure.until > 0) {
+      result.windowStart(Optional.of(Duration.ofSeconds(figure.from)));
+      result.windowEnd(Optional.of(Duration.ofSeconds(figure.until)));
     }
-    boolean inDoubt = !passes(whole.worst(threshold)) || !passes(whole.value());
-    return possible.held() || (wholeRunCounts() && inDoubt) ? State.UNDECIDED : State.PASSED;
-  }
-
-  /**
-   * Tells whether the whole run must meet the bound too. Usually it must, because rare failures may
-   * never be enough to fail one window. The exception is a count with windows, whose bound applies
-   * to each window.
-   */
-  private boolean wholeRunCounts() {
-    boolean hasWindows = window.isPresent() && (worstPass.isPresent() || worstBreach.isPresent());
-    return !(reader.isCumulative() && hasWindows);
-  }
-
-  /** Returns the value that explains the state. */
-  private double observed(State state, MetricReading whole) {
-    if (state != State.PASSED && possible.held() && worstBreach.isPresent()) {
-      return worstBreach.getAsDouble();
+    if (figure.fails) {
+      result.firstBreach(firstFailed);
     }
-    if (!wholeRunCounts()) {
-      return worstPass.orElseGet(worstBreach::getAsDouble);
+    if (missing > 0
+        && state != state(figure, whole, bestCase.deciding(best, minCases, missing), missing)) {
+      return new Judgement(result.state(State.INCONCLUSIVE), Remark.Plain.DATA_MISSING);
     }
-    return state == State.PASSED ? worse(worstPass, whole.value()).getAsDouble() : whole.value();
-  }
-
-  private String explain(State state, double observed, Sample whole, Measurements run) {
-    if (state == State.UNDECIDED) {
-      OptionalLong delay =
-          run.drones().stream().flatMapToLong(it -> it.lag().plus(it.probe()).max().stream()).max();
-      return passes(observed)
-          ? ValidityCheck.TOO_BUSY + ", and the iterations that it never started could change this"
-          : "%s, and its delays of up to %s ms could explain this"
-              .formatted(ValidityCheck.TOO_BUSY, Formats.millis(delay));
+    if (state == State.FAILED) {
+      result.faults(new Causes(run).of(threshold, reader, result.build()));
+    } else if (figure.fails) {
+      result.bestCase(
+          DoubleStream.of(bestCase.deciding(best, minCases, 0).value)
+              .filter(value -> Double.isFinite(value) && passes(value))
+              .findAny());
     }
-    boolean wasTolerated =
-        worstBreach.isPresent()
-            || reader
-                .read(whole, 0)
-                .filter(all -> wholeRunCounts() && !passes(all.value()))
-                .isPresent();
-    return state == State.PASSED && wasTolerated
-        ? "without the worst seconds, which the threshold tolerates"
-        : reader.explain(whole, run, state == State.PASSED);
+    Remark remark =
+        figure.until > 0 ? Remark.Plain.NONE : reader.remark(whole, run, state == State.PASSED);
+    return new Judgement(result, unknownName.orElse(remark));
   }
 
-  private ThresholdResult result(
-      State state, OptionalDouble observed, Measurements run, String explanation) {
-    return ThresholdResultData.builder(threshold, origin, state)
-        .observed(observed)
-        .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
-        .explanation(explanation)
-        .build();
+  /** Returns the sum of a track's seconds, with what only the run's totals have. */
+  private Sample whole(Track track, Optional<Sample> totals, Measurements run) {
+    Sample whole =
+        totals
+            .map(all -> track.sum.minus(measured.sum).add(all))
+            .orElseGet(() -> new Sample().add(track.sum));
+    List<Schedule> known = Selection.makers(run.plan(), of, run.whole());
+    whole.seconds =
+        run.periods()
+            .seconds(known.isEmpty() ? Selection.workloads(run.plan(), of) : known, threshold);
+    return whole;
   }
 
-  /** Returns the end of the first window that failed or, without one, the onset. */
-  private OptionalLong firstBreach(State state, Measurements run) {
-    if (possible.held() ? window.isPresent() : state != State.FAILED) {
-      return possible.first();
-    }
-    return Stream.of(reader.onset(run), onset.second(), possible.first())
-        .flatMapToLong(OptionalLong::stream)
-        .min();
+  /** A pass is undecided too if the iterations with an unknown outcome could have failed it. */
+  private State state(Figure figure, Sample whole, Figure best, long missing) {
+    boolean couldFail =
+        !isCountPerWindow && !passes(reader.read(whole, missing).orElseThrow().worst(threshold));
+    return Judgement.state(figure.fails || couldFail, figure.fails && best.fails);
   }
 
-  private boolean isBreach(MetricReading reading, ToDoubleFunction<MetricReading> value) {
-    return reading.beyond() >= MIN_BEYOND && !passes(value.applyAsDouble(reading));
+  private Figure worse(Figure one, Figure other) {
+    boolean isWorse =
+        threshold.comparison().isMinimum() ? other.value < one.value : other.value > one.value;
+    return isWorse ? other : one;
   }
 
   private boolean passes(double value) {
     return threshold.comparison().passes(value, threshold.bound());
-  }
-
-  private boolean tolerates() {
-    return !threshold.holdingFor().isZero();
   }
 }

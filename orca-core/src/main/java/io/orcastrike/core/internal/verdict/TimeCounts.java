@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 
 /**
@@ -22,12 +24,14 @@ final class TimeCounts {
 
   private long[] counts = {};
   private long total;
+  private double sumMicros;
 
   void add(long micros, long count) {
     int index = bucket(Math.max(FLOOR_MICROS, micros)) - FIRST;
     grow(index + 1);
     counts[index] += count;
     total += count;
+    sumMicros += (double) micros * count;
   }
 
   void add(TimeCounts other) {
@@ -36,6 +40,12 @@ final class TimeCounts {
       counts[i] += other.counts[i];
     }
     total += other.total;
+    sumMicros += other.sumMicros;
+  }
+
+  /** Returns the mean of the true times, to which the floor does not apply. */
+  Duration mean() {
+    return Duration.of(Math.round(sumMicros / total), ChronoUnit.MICROS);
   }
 
   long count() {

@@ -1,7 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.result.internal.FaultData.fault;
+
 import io.orcastrike.api.Users;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -10,12 +11,16 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Fault.Kind;
+import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.Stats;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,105 +48,90 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
-  /** How every message says that the drones were late. */
-  static final String TOO_BUSY = "the machine that generated the load was too busy";
+  /** A 99th percentile of the drones' delays up to this is normal on an idle machine. */
+  private static final Duration NORMAL_DELAY = Duration.ofMillis(5);
 
-  static final String REMEDY = "give Orca more free CPU or more machines, or reduce the load";
+  private static final long MAX_SILENT_MICROS = 10_000;
 
   /** Returns why the run is invalid; empty if it is valid. */
-  List<String> reasons() {
-    List<DroneAggregator> drones = run.drones();
-    List<String> reasons = new ArrayList<>();
-    addLost(reasons);
-    addShortages(reasons);
-    for (int i = 0; i < drones.size(); i++) {
-      long excess = drones.get(i).last().excess();
-      if (excess > 0) {
-        reasons.add(
-            String.format(
-                Locale.ROOT,
-                "%s started %,d iterations early because it received a load change too late",
-                run.names().get(i),
-                excess));
-      }
+  List<Fault> faults() {
+    List<Fault> faults = new ArrayList<>(late().stream().toList());
+    for (int i = 0; i < run.drones().size(); i++) {
+      addOfDrone(faults, run.drones().get(i), run.names().get(i));
     }
-    if (!addFrozen(reasons) && wakeUps().count() >= MIN_WAKE_UPS) {
-      run.plan().schedules().forEach(workload -> addDelayed(reasons, workload));
+    Optional<Fault> frozen = frozen();
+    frozen.ifPresent(faults::add);
+    if (frozen.isEmpty() && wakeUps().count() >= MIN_WAKE_UPS) {
+      run.plan().schedules().forEach(workload -> addDelayed(faults, workload));
     }
-    return reasons;
+    return faults;
   }
 
-  /** Returns a reason for each workload that lost arrivals to Orca's default limit. */
-  List<String> dropsAtDefaultLimit() {
+  /** Returns a fault for each workload that lost arrivals to Orca's default limit. */
+  List<Fault> dropsAtDefaultLimit() {
     return run.plan().schedules().stream()
         .filter(each -> each.hasDefaultLimit() && run.totals(each).dropped().limit() > 0)
-        .map(
-            each ->
-                String.format(
-                    Locale.ROOT,
-                    "%,d of %,d arrivals of workload \"%s\" were dropped at Orca's default limit of"
-                        + " %,d in flight on a drone (%,d with those that pause); set"
-                        + " maxInFlight(...), or add drones",
-                    run.totals(each).dropped().limit(),
-                    run.totals(each).planned(),
-                    each.workload().name(),
-                    Schedule.DEFAULT_LIMIT,
-                    Schedule.DEFAULT_LIMIT_WITH_PAUSES))
+        .map(new Causes(run)::ofDrops)
         .toList();
   }
 
-  /**
-   * Tells whether the drones' lag can explain why a workload's users fell short of their iterations
-   * by this share.
-   */
-  boolean explainsShortfall(Schedule workload, double share) {
-    return Math.max(delayedShare(workload), run.lateShare(workload, maxLag)) >= share;
+  /** Finds the first scenario in whose p95 the drones' delay may be over 10 ms and a tenth. */
+  Optional<Fault> inflatedTimes(GeneratorDelay delay) {
+    if (delay.isWithin(maxLag) || delay.isWithin(NORMAL_DELAY)) {
+      return Optional.empty();
+    }
+    for (Stats scenario : run.measured().children()) {
+      long p95 = scenario.times().percentile(95).orElse(0);
+      long own = Math.min(p95 - scenario.times().min().orElse(0), delay.micros(95));
+      if (own > MAX_SILENT_MICROS && own > p95 / 10) {
+        return Optional.of(
+            fault(Kind.TIMES_INFLATED)
+                .scenario(scenario.name())
+                .time(Duration.of(own, ChronoUnit.MICROS))
+                .build());
+      }
+    }
+    return Optional.empty();
   }
 
-  /** Names the CPU limit of the drone that came closest to its own, if any has one. */
-  Optional<String> cpuLimit() {
+  /** Returns the drones' lag if it explains why a workload's users fell short by a share. */
+  Optional<Fault> explainShortfall(Schedule workload, double shortfall) {
+    double share = Math.max(delayedShare(workload), run.lateShare(workload, maxLag));
+    return share >= shortfall ? Optional.of(delayed(workload, share)) : Optional.empty();
+  }
+
+  /** Finds the drone that came closest to its CPU limit, if any has one. */
+  Optional<Fault> cpuLimit() {
     List<DroneHealth> health = run.drones().stream().map(DroneAggregator::worst).toList();
     return health.stream()
         .filter(each -> each.cpuLimit().isPresent())
         .max(Comparator.comparingDouble(DroneHealth::cpuShare))
         .map(
             busiest ->
-                "%s used up to %s of its container's CPU limit of %s"
-                    .formatted(
-                        health.size() == 1 ? "Orca" : run.names().get(health.indexOf(busiest)),
-                        Formats.percent(busiest.cpuShare()),
-                        Formats.exact(busiest.cpuLimit().orElseThrow())));
+                fault(Kind.CPU_LIMITED)
+                    .subject(run.names().get(health.indexOf(busiest)))
+                    .share(busiest.cpuShare())
+                    .build());
   }
 
-  /** Reports the drone that was frozen longest, and tells whether that was too long. */
-  private boolean addFrozen(List<String> reasons) {
+  /** Finds the drone that was frozen longest, if that was too long. */
+  private Optional<Fault> frozen() {
     long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
-    int worst = 0;
-    long frozen = 0;
-    long all = 0;
+    List<Fault> frozen = new ArrayList<>();
     for (int i = 0; i < run.drones().size(); i++) {
       Distribution probe = run.drones().get(i).probe();
       long late = probe.countFrom(limit);
-      if (late > frozen && late > MAX_DELAYED * probe.count() && probe.count() >= MIN_WAKE_UPS) {
-        worst = i;
-        frozen = late;
-        all = probe.count();
+      if (late > MAX_DELAYED * probe.count() && probe.count() >= MIN_WAKE_UPS) {
+        Duration time = Duration.of(late * DelayHistory.Delay.PROBE_MICROS, ChronoUnit.MICROS);
+        frozen.add(
+            fault(Kind.DRONE_FROZEN)
+                .subject(run.names().get(i))
+                .time(time)
+                .share((double) late / probe.count())
+                .build());
       }
     }
-    if (frozen > 0) {
-      reasons.add(
-          tooBusy(
-              "%s stood still for %s of %s s"
-                  .formatted(
-                      run.drones().size() == 1 ? "Orca" : run.names().get(worst),
-                      Formats.number(frozen * (DelayHistory.Delay.PROBE_MICROS / 1e6)),
-                      Formats.number(all * (DelayHistory.Delay.PROBE_MICROS / 1e6)))));
-    }
-    return frozen > 0;
-  }
-
-  private static String tooBusy(String effect) {
-    return "%s: %s; %s".formatted(TOO_BUSY, effect, REMEDY);
+    return frozen.stream().max(Comparator.comparing(each -> each.time().orElseThrow()));
   }
 
   private Distribution wakeUps() {
@@ -150,43 +140,37 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return wakeUps.build();
   }
 
-  private void addLost(List<String> reasons) {
-    List<DroneAggregator> drones = run.drones();
+  private Optional<Fault> late() {
     long planned = run.whole().totals(workload -> true, false).planned();
-    List<Long> byDrone = drones.stream().map(this::lost).toList();
+    List<Long> byDrone = run.drones().stream().map(this::lost).toList();
     long lost = byDrone.stream().reduce(0L, Long::sum);
-    if (isTooMuch(lost, planned)) {
-      String worst = run.names().get(byDrone.indexOf(Collections.max(byDrone)));
-      reasons.add(
-          tooBusy(
-              "%s of %s iterations never started%s"
-                  .formatted(
-                      Formats.count(lost),
-                      Formats.count(planned),
-                      drones.size() == 1 ? "" : ", most of them on " + worst)));
+    if (!isTooMuch(lost, planned)) {
+      return Optional.empty();
     }
+    long most = Collections.max(byDrone);
+    return Optional.of(
+        fault(Kind.DRONES_LATE, lost, planned)
+            .subject(run.names().get(byDrone.indexOf(most)))
+            .causeCount(most)
+            .build());
   }
 
   private static boolean isTooMuch(long lost, long planned) {
     return lost > Math.max(FEW, MAX_LOST * planned);
   }
 
-  private void addShortages(List<String> reasons) {
-    List<DroneAggregator> drones = run.drones();
-    for (int i = 0; i < drones.size(); i++) {
-      DroneAggregator drone = drones.get(i);
-      String name = run.names().get(i);
-      long planned = drone.sums().totals(workload -> true, true).planned();
-      drone
-          .last()
-          .shortages()
-          .forEach(
-              (shortage, times) -> {
-                if (isTooMuch(times, planned)
-                    && (shortage != Shortage.NAME || unresolved(drones) > 0)) {
-                  reasons.add(shortage.describe(name, times));
-                }
-              });
+  private void addOfDrone(List<Fault> faults, DroneAggregator drone, String name) {
+    long planned = drone.sums().totals(workload -> true, true).planned();
+    for (Shortage shortage : Shortage.values()) {
+      long times = drone.last().shortages().getOrDefault(shortage, 0L);
+      if (isTooMuch(times, planned)
+          && (shortage != Shortage.NAME || unresolved(run.drones()) > 0)) {
+        faults.add(
+            fault(Kind.DRONE_SHORTAGE).subject(name).count(times).cause(shortage.name()).build());
+      }
+    }
+    if (drone.last().excess() > 0) {
+      faults.add(fault(Kind.STARTED_EARLY).subject(name).count(drone.last().excess()).build());
     }
   }
 
@@ -210,15 +194,16 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   /** Reports drone lag that reduced the users' load without causing drops. */
-  private void addDelayed(List<String> reasons, Schedule workload) {
+  private void addDelayed(List<Fault> faults, Schedule workload) {
     boolean isClosed = workload.profile() instanceof Users;
     double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
     if (share > MAX_DELAYED) {
-      reasons.add(
-          tooBusy(
-              "the users of workload \"%s\" lost up to %s of their time waiting for it"
-                  .formatted(workload.workload().name(), Formats.percent(share))));
+      faults.add(delayed(workload, share));
     }
+  }
+
+  private static Fault delayed(Schedule workload, double share) {
+    return fault(Kind.USERS_DELAYED).workload(workload.workload().name()).share(share).build();
   }
 
   /**

@@ -1,88 +1,117 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.api.Threshold.Kind.INTERRUPTED;
-import static io.orcastrike.api.Threshold.Kind.LOST_CONNECTIONS;
+import static io.orcastrike.result.internal.FaultData.fault;
 
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.Notice.Kind;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/**
- * Determines the verdict of a run that generated load. The first matching rule wins.
- *
- * @param outOfTime the workloads and fixed iterations that were cut off by time
- * @param measured the requests after the warm-up
- * @param targetFailed whether the target had errors that the drones cannot have caused
- * @param invalid why the drones did not generate the planned load
- * @param limited the reasons about arrivals that Orca's default limit dropped. They make a run
- *     invalid only if no threshold failed
- */
-record VerdictRules(
-    RunEnd end,
-    List<String> outOfTime,
-    long measured,
-    boolean targetFailed,
-    List<String> invalid,
-    List<String> limited,
-    List<ThresholdResult> thresholds) {
+/** Determines the verdict and the validity of a run that generated load. */
+final class VerdictRules {
+  private final Measurements run;
+  private final RunEnd end;
+  private final List<ThresholdResult> thresholds;
+  private final boolean targetFailed;
+  private final List<Fault> notCompleted = new ArrayList<>();
+  private final List<Fault> invalid;
+  private final List<Fault> limited;
 
-  /** Says so if the run's maximum duration was over before a workload could start. */
-  static Optional<String> tooLate(Schedule workload, RunEnd end) {
-    return workload.starts() || !end.isRegular()
-        ? Optional.empty()
-        : Optional.of(
-            "workload \"%s\" did not start within the run's maximum duration"
-                .formatted(workload.workload().name()));
-  }
-
-  /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
-  static Optional<String> outOfTime(Schedule workload, RunEnd end) {
-    Totals totals = end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
-    if (!(workload.profile() instanceof Iterations)
-        || !workload.starts()
-        || totals.notReached() == 0
-        || !end.isRegular()
-        || end.isTrial()) {
-      return Optional.empty();
+  /**
+   * Applies the rules.
+   *
+   * @param failedByLag how many failures the drones' lag may have caused
+   */
+  VerdictRules(
+      ValidityCheck check, RunEnd end, List<ThresholdResult> thresholds, long failedByLag) {
+    this.run = check.run();
+    this.end = end;
+    this.thresholds = thresholds;
+    this.invalid = new ArrayList<>(check.faults());
+    this.limited = check.dropsAtDefaultLimit();
+    long unresolved = ValidityCheck.unresolved(run.drones());
+    this.targetFailed =
+        mostFailed(failedByLag + unresolved) || (unresolved == 0 && hasWrongAnswers());
+    if (end.isRegular()) {
+      run.plan().schedules().forEach(workload -> checkTime(workload, check));
     }
-    return Optional.of(
-        String.format(
-            Locale.ROOT,
-            "only %,d of %,d iterations of workload \"%s\" started within its maximum duration",
-            totals.started(),
-            totals.planned(),
-            workload.workload().name()));
+    end.endless()
+        .forEach(
+            (workload, count) ->
+                notCompleted.add(
+                    fault(Kind.ITERATIONS_ENDLESS).workload(workload).count(count).build()));
+    // Only a lost drone may leave anything undelivered.
+    boolean isBalanced =
+        end.totals().balanced() && (end.totals().undelivered() == 0 || !end.lost().isEmpty());
+    if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
+      notCompleted.add(fault(Kind.DATA_MISSING).build());
+    } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isBalanced) {
+      notCompleted.add(fault(Kind.UNBALANCED).build());
+    }
   }
 
+  /** Fixed iterations that run out of time make the run invalid if the drones are the cause. */
+  private void checkTime(Schedule workload, ValidityCheck check) {
+    String name = workload.workload().name();
+    Totals totals = end.workloads().getOrDefault(name, Totals.ZERO);
+    if (!workload.starts()) {
+      notCompleted.add(fault(Kind.WORKLOAD_NOT_STARTED).workload(name).build());
+    } else if (workload.profile() instanceof Iterations
+        && totals.notReached() > 0
+        && !end.isTrial()) {
+      if (invalid.isEmpty()) {
+        check
+            .explainShortfall(workload, (double) totals.notReached() / totals.planned())
+            .ifPresent(invalid::add);
+      }
+      (invalid.isEmpty() ? notCompleted : invalid)
+          .add(fault(Kind.OUT_OF_TIME, totals.started(), totals.planned()).workload(name).build());
+    }
+  }
+
+  /** Iterations that started but never ended count towards the total. */
+  private boolean mostFailed(long byDrones) {
+    long started = run.whole().totals(workload -> true, false).started();
+    return Stream.of(run.measured(), run.measured().iterations())
+        .anyMatch(all -> 2 * (all.failed() - byDrones) > Math.max(started, all.count()));
+  }
+
+  /** Late drones can cause timeouts, but no refused connections, statuses or failed checks. */
+  private boolean hasWrongAnswers() {
+    return 2 * run.measured().timeouts() <= run.measured().failed()
+        && hasFailed(
+            it -> it.kind() == Threshold.Kind.ERROR_RATE || it.kind() == Threshold.Kind.CHECK_RATE);
+  }
+
+  /** Returns the first verdict that applies. */
   Verdict verdict() {
     Optional<Verdict> ended =
-        end.ending().map(StopReason::verdict).filter(v -> v != Verdict.FAILED);
+        end.ending().map(StopReason::verdict).filter(it -> it != Verdict.FAILED);
     if (ended.isPresent()) {
       return ended.get();
     }
-    if (!notCompleted().isEmpty()) {
+    if (end.failure().isPresent() || !notCompleted.isEmpty()) {
       return Verdict.NOT_COMPLETED;
     }
     boolean failed =
-        end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
+        end.ending().isPresent()
+            || run.measured().count() == 0
+            || any(State.FAILED)
+            || any(State.NO_DATA);
     // Slow drones do not excuse a lost write or a violated invariant.
-    boolean isIncorrect = finalThresholds().stream().anyMatch(each -> each.state() == State.FAILED);
-    if (isIncorrect || (failed && (invalid.isEmpty() || targetFailed))) {
+    if (hasFailed(Verified::decides) || (failed && (invalid.isEmpty() || targetFailed))) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty() || !limited.isEmpty() || any(State.UNDECIDED)) {
@@ -91,115 +120,69 @@ record VerdictRules(
     return any(State.INCONCLUSIVE) || !end.lost().isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
   }
 
-  List<Notice> reasons() {
-    List<Notice> reasons = new ArrayList<>();
-    end.ending().ifPresent(ending -> reasons.add(ending.notice()));
-    if (verdict() == Verdict.USAGE) {
-      return reasons; // the thresholds say nothing about the target
+  /**
+   * Returns the first validity that applies.
+   *
+   * @param fellShort whether users missed their pace or ran out of rows
+   * @param wasLate whether the times may include a notable delay of the drones
+   */
+  Validity validity(boolean fellShort, boolean wasLate) {
+    if (end.totals().started() == 0 && end.complete() && invalid.isEmpty()) {
+      return Validity.NO_LOAD;
     }
-    reasons.addAll(notCompleted());
-    // A failed run names the drones' problems last, since solving them would not make it pass.
-    List<Notice> ofDrones = invalid.stream().map(text -> Notice.of(Kind.DRONE, text)).toList();
-    if (verdict() != Verdict.FAILED) {
-      reasons.addAll(ofDrones);
+    if (!end.isRegular() || !notCompleted.isEmpty()) {
+      return Validity.PARTIAL;
     }
-    limited.forEach(text -> reasons.add(Notice.of(Kind.LOAD, text)));
-    if (end.failure().isEmpty() && !end.lost().isEmpty()) {
-      reasons.add(Notice.of(Kind.RUN, continuedWithout(end.lost())));
+    if (!invalid.isEmpty() || fellShort || end.isAltered() || end.totals().dropped().total() > 0) {
+      return Validity.NOT_AS_PLANNED;
     }
-    // Connections can be lost, and iterations cut off, although nothing was measured.
-    List<ThresholdResult> relevant =
-        thresholds.stream()
-            .filter(
-                each ->
-                    measured > 0
-                        || Verified.decides(each)
-                        || hasFailed(each, LOST_CONNECTIONS)
-                        || hasFailed(each, INTERRUPTED))
-            .toList();
-    if (measured == 0
-        && reasons.isEmpty()
-        && relevant.stream().noneMatch(each -> hasFailed(each, LOST_CONNECTIONS))) {
-      reasons.add(
-          Notice.of(
-              Kind.TEST, "nothing was measured: no request began and ended after the warm-up"));
+    if (!end.lost().isEmpty()) {
+      return end.complete() ? Validity.NOT_AS_PLANNED : Validity.INCOMPLETE;
     }
-    reasons.addAll(
-        Faults.of(
-            relevant.stream()
-                .filter(each -> each.state() != State.PASSED)
-                .filter(each -> each.state() != State.UNDECIDED || invalid.isEmpty())
-                .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
-                .toList()));
-    if (targetFailed && !invalid.isEmpty()) {
-      reasons.add(
-          Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors"));
+    if (any(State.UNDECIDED)) {
+      return Validity.UNDECIDED;
     }
-    if (verdict() == Verdict.FAILED) {
-      reasons.addAll(ofDrones);
-    }
-    if (measured > 0 && invalid.isEmpty() && any(State.UNDECIDED)) {
-      reasons.add(Notice.of(Kind.DRONE, "for a conclusive result, " + ValidityCheck.REMEDY));
-    }
-    return reasons;
+    return wasLate ? Validity.LATE : Validity.AS_PLANNED;
   }
 
-  /** Says what became of the iterations of lost drones. Users leave none undelivered. */
-  private static String continuedWithout(List<DroneResult> lost) {
-    Totals totals = lost.stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
-    StringJoiner unfinished =
-        new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
-    if (totals.interrupted() > 0) {
-      unfinished.add(Formats.plural(totals.interrupted(), "iteration") + " interrupted");
-    }
-    if (totals.undelivered() > 0) {
-      unfinished.add(Formats.plural(totals.undelivered(), "iteration") + " undelivered");
-    }
-    boolean isKnown = lost.stream().allMatch(drone -> drone.state() == DroneResult.State.COMPLETE);
-    return "the run continued without %s%s%s"
-        .formatted(
-            lost.stream().map(DroneResult::name).collect(Collectors.joining(", ")),
-            unfinished,
-            isKnown ? "" : "; what happened after the last report is unknown");
+  /** Returns why the run did not finish, apart from how it was ended. */
+  List<Fault> notCompleted() {
+    return notCompleted;
   }
 
-  private static boolean hasFailed(ThresholdResult threshold, Threshold.Kind kind) {
-    return threshold.kind() == kind && threshold.state() == State.FAILED;
+  /** Returns why the drones did not generate the planned load. */
+  List<Fault> invalid() {
+    return invalid;
   }
 
-  private List<Notice> notCompleted() {
-    List<Notice> reasons = new ArrayList<>();
-    end.failure().ifPresent(text -> reasons.add(Notice.of(Kind.RUN, text)));
-    outOfTime.forEach(text -> reasons.add(Notice.of(Kind.RUN, text)));
-    end.endless()
-        .forEach(
-            (workload, count) ->
-                reasons.add(
-                    Notice.of(
-                        Kind.TEST,
-                        String.format(
-                            Locale.ROOT,
-                            "%,d iterations of workload \"%s\" did not stop when interrupted",
-                            count,
-                            workload))));
-    if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
-      reasons.add(Notice.of(Kind.RUN, "data from a drone is missing"));
-    } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isAccountedFor()) {
-      reasons.add(Notice.of(Kind.RUN, "the counts do not balance: " + end.totals()));
-    }
-    return reasons;
+  /** Returns the drops at Orca's default limit, which make a run invalid unless it has failed. */
+  List<Fault> limited() {
+    return limited;
   }
 
-  /** Only a lost drone may leave anything undelivered. */
-  private boolean isAccountedFor() {
-    return end.totals().balanced() && (end.totals().undelivered() == 0 || !end.lost().isEmpty());
+  /** Tells whether the target had errors that the drones cannot have caused. */
+  boolean targetFailed() {
+    return targetFailed;
   }
 
-  private List<ThresholdResult> finalThresholds() {
-    return thresholds.stream().filter(Verified::decides).toList();
+  /** Returns the lost drones that the run continued without. */
+  Optional<Fault> lostDrones() {
+    long unfinished =
+        end.lost().stream()
+            .map(DroneResult::totals)
+            .mapToLong(its -> its.interrupted() + its.undelivered())
+            .sum();
+    List<String> names = end.lost().stream().map(DroneResult::name).toList();
+    return names.isEmpty() || end.failure().isPresent()
+        ? Optional.empty()
+        : Optional.of(fault(Kind.DRONES_LOST).names(names).count(unfinished).build());
   }
 
-  private boolean any(State state) {
-    return thresholds.stream().anyMatch(threshold -> threshold.state() == state);
+  boolean hasFailed(Predicate<ThresholdResult> selected) {
+    return thresholds.stream().filter(selected).anyMatch(each -> each.state() == State.FAILED);
+  }
+
+  boolean any(State state) {
+    return thresholds.stream().anyMatch(each -> each.state() == state);
   }
 }

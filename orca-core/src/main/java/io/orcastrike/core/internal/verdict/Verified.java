@@ -4,9 +4,12 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.LedgerResultData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
 /**
@@ -29,7 +32,29 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
    *
    * @param state passed, failed, or inconclusive if the check did not run to its end
    */
-  public record FinalCheck(String name, State state, String explanation) {}
+  public record FinalCheck(String name, State state, String explanation) {
+    /** Returns it as a threshold on its violations. */
+    Judgement judgement() {
+      String metric = "violations(" + name + ")";
+      ThresholdResultDataBuilder result =
+          ThresholdResultDataBuilder.builder()
+              .expression(metric + " <= 0")
+              .metric(metric)
+              .limit("0")
+              .kind(Threshold.Kind.FINAL_CHECK)
+              .subject(name)
+              .origin(Origin.PLAN)
+              .comparison(Threshold.Comparison.AT_MOST)
+              .unit(Threshold.Unit.NONE)
+              .state(state)
+              .loadAtBreach("")
+              .explanation("");
+      if (state != State.INCONCLUSIVE) {
+        result.observed(OptionalDouble.of(state == State.FAILED ? 1 : 0));
+      }
+      return new Judgement(result, new Remark.Quoted(explanation));
+    }
+  }
 
   /** Tells whether a threshold is decided after the load, whatever was measured during it. */
   static boolean decides(ThresholdResult threshold) {

@@ -33,7 +33,7 @@ final class Window {
   private final DistributionBuilder values = new DistributionBuilder();
   private DistributionBuilder openSlice = new DistributionBuilder();
   private Sample openBlock = new Sample();
-  private Sample allBreaches = new Sample();
+
   private boolean endsExactly = true;
   private int end;
 
@@ -42,9 +42,8 @@ final class Window {
    *
    * @param counts the counts of this second; once its block is complete, the sum from this second
    *     to the end of the block
-   * @param earlierBreaches the breaches of all seconds before it
    */
-  private record Slot(Sample counts, Sample earlierBreaches, boolean startsExactly) {}
+  private record Slot(Sample counts, boolean startsExactly) {}
 
   /** Creates a window of this many seconds. */
   Window(int length) {
@@ -55,11 +54,10 @@ final class Window {
   /**
    * Moves the window by a second.
    *
-   * @param breaches the part of the sample that counts against the threshold
    * @param isExact false if it is not known what belongs to this second and what to the next
    */
-  void add(Sample sample, Sample breaches, boolean isExact) {
-    Slot slot = new Slot(new Sample().addCounts(sample), allBreaches, endsExactly);
+  void add(Sample sample, boolean isExact) {
+    Slot slot = new Slot(new Sample().addCounts(sample), endsExactly);
     if (end < length) {
       slots.add(slot);
     } else {
@@ -69,9 +67,7 @@ final class Window {
       slots.set(end % length, slot);
     }
     openBlock.addCounts(sample);
-    if (!breaches.isEmpty()) {
-      allBreaches = new Sample().addCounts(allBreaches).addCounts(breaches);
-    }
+
     endsExactly = isExact;
     end++;
     moveValues(sample.values);
@@ -114,12 +110,6 @@ final class Window {
     }
     sum.values.add(values);
     return sum;
-  }
-
-  /** Returns the breaches of its seconds before the given one, which must not be in the future. */
-  Sample breachesBefore(int second) {
-    int first = Math.max(0, start());
-    return slot(Math.max(first, second)).earlierBreaches.without(slot(first).earlierBreaches);
   }
 
   private Slot slot(int second) {

@@ -151,13 +151,10 @@ public final class SimulatedRun {
             drone -> true,
             lasts,
             List.of());
-    Map<String, Long> stopped = new HashMap<>();
+
     List<DroneResult> drones = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      lasts
-          .get(i)
-          .stoppedMicros()
-          .forEach((name, micros) -> stopped.merge(name, micros, Math::max));
+
       drones.add(
           results
               .drone(i)
@@ -176,7 +173,7 @@ public final class SimulatedRun {
             .build();
     RunInfo info =
         RunInfoData.builder("run", "simulated").planned(plan.duration()).drones(names).build();
-    return results.report(info, end, stopped, drones);
+    return results.report(info, end, drones);
   }
 
   private final class Drone {
@@ -219,7 +216,6 @@ public final class SimulatedRun {
                 .failure("")
                 .sums(sums.build())
                 .notReached(load.notReached())
-                .stoppedMicros(load.stoppedMicros())
                 .build());
       }
       if (second > cut) {

@@ -47,7 +47,7 @@ class EndOfLoadTest {
             series ->
                 assertThat(series.times().max().orElseThrow()).isBetween(1_500_000L, 1_502_000L));
     assertThat(snapshot.errors()).extracting(error -> error.key().step()).containsExactly("pay");
-    assertThat(bench.load.stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
+    assertThat(snapshot.drone().stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
   }
 
   @Test

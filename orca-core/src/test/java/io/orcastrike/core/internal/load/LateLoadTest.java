@@ -119,6 +119,6 @@ class LateLoadTest {
     bench.load.follow("first", 0);
 
     assertThat(bench.stop().counts().checkBalance().notReached()).isEqualTo(200);
-    assertThat(bench.load.stoppedMicros()).containsOnlyKeys("first");
+    assertThat(bench.ended().drone().stoppedMicros()).containsOnlyKeys("first");
   }
 }

@@ -127,9 +127,7 @@ final class HostileDrone {
   }
 
   private Message.FinalReport last() {
-    return FinalReportBuilder.builder(Slices.last(Slices.sums()))
-        .stoppedMicros(Map.of(name("shoppers"), any(1_000_000)))
-        .build();
+    return FinalReportBuilder.builder(Slices.last(Slices.sums())).build();
   }
 
   private MetricsSnapshot snapshot(int from, int to) {
@@ -169,6 +167,7 @@ final class HostileDrone {
         .writes(writes(from))
         .drone(
             DroneStatsBuilder.builder()
+                .stoppedMicros(Map.of(name("shoppers"), any(1_000_000)))
                 .lag(distribution(1_000))
                 .probe(distribution(1_000))
                 .health(new DroneHealthData(lies() ? Double.NaN : 0.5, 0, any(5)))

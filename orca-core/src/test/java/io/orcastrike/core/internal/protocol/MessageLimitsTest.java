@@ -11,6 +11,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.DroneMessageReader;
 import io.orcastrike.core.internal.ledger.Writes;
+import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -93,11 +94,11 @@ class MessageLimitsTest {
   }
 
   private static Message.Batch stopped(String workload, long micros) {
-    Message.FinalReport last =
-        FinalReportBuilder.builder(Slices.last(Slices.sums()))
+    MetricsSnapshot.DroneStats stats =
+        DroneStatsBuilder.builder(Slices.of(0, 1, 5).drone())
             .stoppedMicros(Map.of(workload, micros))
             .build();
-    return new Message.Batch(1, 1, null, false, last);
+    return batch(snapshot -> snapshot.drone(stats));
   }
 
   private static Message.Batch writes(Writes... parts) {

@@ -239,7 +239,6 @@ final class Slices {
         .asked(List.of("rate"))
         .startSkewMicros(12)
         .startSkewBoundMicros(3)
-        .stoppedMicros(Map.of("shoppers", 4_000_000L))
         .loadMicros(5_000_000)
         .build();
   }

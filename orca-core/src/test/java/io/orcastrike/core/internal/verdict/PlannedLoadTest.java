@@ -30,7 +30,7 @@ class PlannedLoadTest {
     RunReport report = paced(15);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(Validity.of(report)).isEqualTo(Validity.NOT_AS_PLANNED);
+    assertThat(report.validity()).isEqualTo(Validity.NOT_AS_PLANNED);
     assertThat(report.reasons())
         .singleElement()
         .asString()
@@ -42,7 +42,7 @@ class PlannedLoadTest {
   void showsPaceThatWasNearlyReachedWithoutWarning() {
     RunReport report = paced(17);
 
-    assertThat(Validity.of(report)).isEqualTo(Validity.AS_PLANNED);
+    assertThat(report.validity()).isEqualTo(Validity.AS_PLANNED);
     assertThat(report.warnings()).isEmpty();
     assertThat(report.rates().planned().orElseThrow()).isBetween(19.99, 20.01);
     assertThat(report.rates().started()).hasValue(17);

@@ -16,8 +16,8 @@ class RecordedNamesTest {
 
   @Test
   void suspectsNoTypoBecauseOfTheCountersOfTraffic() {
-    assertThat(counted("http requests").missing(counter("errors"))).isEmpty();
-    assertThat(counted("orders").missing(counter("http requests"))).isEmpty();
-    assertThat(counted("orders").missing(counter("order"))).isPresent();
+    assertThat(counted("http requests").unknown(counter("errors"))).isEmpty();
+    assertThat(counted("orders").unknown(counter("http requests"))).isEmpty();
+    assertThat(counted("orders").unknown(counter("order"))).isPresent();
   }
 }

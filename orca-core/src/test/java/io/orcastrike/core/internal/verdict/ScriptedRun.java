@@ -206,6 +206,6 @@ final class ScriptedRun {
             .apply(
                 RunEndBuilder.builder().verified(Verified.NOTHING).complete(true).workloads(totals))
             .build();
-    return results.report(RunInfoData.builder("run", "plan").build(), end, Map.of(), List.of());
+    return results.report(RunInfoData.builder("run", "plan").build(), end, List.of());
   }
 }

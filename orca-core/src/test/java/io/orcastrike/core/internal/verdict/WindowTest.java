@@ -23,24 +23,23 @@ class WindowTest {
     List<Sample> seconds = new ArrayList<>();
     for (int end = 1; end <= 100; end++) {
       Sample second = Sample.of(random.nextInt(3), random.nextInt(100));
-      second.delayMicros = random.nextInt(1_000);
+      second.idleSeconds = random.nextInt(1_000);
       random
           .longs(random.nextInt(3) * 50L, 0, 1L << random.nextInt(20))
           .forEach(second.values::record);
       seconds.add(second);
-      window.add(second, second, true);
+      window.add(second, true);
 
       int start = Math.max(0, end - length);
-      int middle = random.nextInt(start, end);
-      Sample expected = Sample.sum(seconds.subList(start, end).stream());
+      Sample expected = new Sample();
+      seconds.subList(start, end).forEach(expected::add);
       assertThat(window.sum())
           .usingRecursiveComparison()
           .ignoringFields("values")
           .isEqualTo(expected);
       assertThat(window.sum().values.build().buckets())
           .isEqualTo(expected.values.build().buckets());
-      assertThat(window.breachesBefore(middle).count)
-          .isEqualTo(Sample.sum(seconds.subList(start, middle).stream()).count);
+
       assertThat(window.isExact()).isEqualTo(end >= length);
     }
   }
@@ -49,7 +48,7 @@ class WindowTest {
   void leavesNoRoundingErrorBehind() {
     Window window = new Window(3);
     for (double total : new double[] {0.1, 1e12, 0.7, 0.3, 0, 0, 0}) {
-      window.add(Sample.of(0, total), new Sample(), true);
+      window.add(Sample.of(0, total, 0), true);
     }
 
     assertThat(window.sum().total).isZero();
@@ -61,13 +60,13 @@ class WindowTest {
     Threshold threshold = Metric.max().below(ofMillis(100));
     StatisticReader reader = new StatisticReader(threshold, Selector.ALL);
     Window window = new Window(day);
-    window.add(call(500_000, true), new Sample(), true);
+    window.add(call(500_000, true), true);
     for (int second = 1; second < day; second++) {
-      window.add(second % 1_000 == 0 ? call(2_000, false) : new Sample(), new Sample(), true);
+      window.add(second % 1_000 == 0 ? call(2_000, false) : new Sample(), true);
     }
     assertThat(reader.read(window.sum(), 0).orElseThrow().value()).isBetween(500.0, 501.0);
 
-    window.add(new Sample(), new Sample(), true);
+    window.add(new Sample(), true);
 
     assertThat(reader.read(window.sum(), 0).orElseThrow().value()).isEqualTo(2);
   }
@@ -75,8 +74,8 @@ class WindowTest {
   private static Sample call(long micros, boolean isSlow) {
     Sample sample = new Sample();
     sample.values.record(micros);
-    sample.size = 1;
-    sample.upper = isSlow ? 1 : 0;
+    sample.total = 1;
+    sample.badCases = isSlow ? 1 : 0;
     return sample;
   }
 }

@@ -111,7 +111,6 @@ final class SimulatedDrone {
         .results(Map.of())
         .warnings(List.of())
         .asked(List.of())
-        .stoppedMicros(Map.of("shoppers", seconds * 1_000_000L))
         .loadMicros(seconds * 1_000_000L)
         .build();
   }

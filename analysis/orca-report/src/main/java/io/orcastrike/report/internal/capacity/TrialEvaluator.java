@@ -12,6 +12,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -119,7 +120,12 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   private Optional<String> shortfall(RunReport report) {
     return report.warnings().stream()
         .filter(
-            warning -> warning.kind() == Notice.Kind.LOAD && searched().contains(warning.subject()))
+            warning ->
+                warning.faults().stream()
+                    .anyMatch(
+                        it ->
+                            it.kind() == Fault.Kind.PACE_MISSED
+                                && searched().contains(it.workload())))
         .map(Notice::text)
         .findFirst();
   }

@@ -153,7 +153,7 @@ public record Answer(RunReport report) {
   }
 
   private List<String> load() {
-    Validity validity = Validity.of(report);
+    Validity validity = report.validity();
     if (validity == Validity.NO_LOAD) {
       return List.of();
     }
@@ -167,10 +167,7 @@ public record Answer(RunReport report) {
     if (report.steering().stream().anyMatch(SteeringEvent::accepted)) {
       load.add("but it was changed by hand during the run");
     }
-    // Only the reason of a threshold that aborted the run has no subject.
-    boolean aborted =
-        report.reasons().stream().anyMatch(each -> each.isAbout(Notice.Kind.THRESHOLD, ""));
-    if (aborted || validity == Validity.PARTIAL || report.totals().notReached() > 0) {
+    if (validity == Validity.PARTIAL || report.totals().notReached() > 0) {
       load.add(
           "but it ended early, at %s, so the rest of that load was not tested"
               .formatted(Formats.clock(report.elapsed().toSeconds())));

@@ -175,7 +175,7 @@ public final class RunTables {
    * run did not pass.
    */
   public static boolean showsDrones(RunReport report) {
-    return Validity.of(report) != Validity.AS_PLANNED
+    return report.validity() != Validity.AS_PLANNED
         || (report.verdict() != Verdict.PASSED && report.drones().size() > 1);
   }
 

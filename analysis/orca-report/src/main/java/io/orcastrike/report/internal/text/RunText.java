@@ -11,9 +11,9 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** A run's result as text. */
@@ -101,7 +101,7 @@ public record RunText(RunReport report) implements Summary {
         && report.reasons().stream()
             .anyMatch(
                 reason ->
-                    reason.text().equals(threshold.explanation())
+                    !Collections.disjoint(reason.faults(), threshold.faults())
                         && !reason.subject().equals(threshold.expression()));
   }
 
@@ -129,8 +129,7 @@ public record RunText(RunReport report) implements Summary {
       return List.of();
     }
     List<String> texts =
-        new ArrayList<>(
-            List.of(Validity.of(report) + "; " + RunTables.generators(report.drones())));
+        new ArrayList<>(List.of(report.validity() + "; " + RunTables.generators(report.drones())));
     List<String> unfinished = RunTables.unfinished(report.totals());
     if (!unfinished.isEmpty()) {
       texts.add(

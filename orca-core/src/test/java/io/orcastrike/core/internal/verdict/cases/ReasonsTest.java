@@ -91,7 +91,7 @@ class ReasonsTest extends Cases {
     RunReport report = assertFails(drones, Kind.DROPPED);
 
     assertThat(reasons(report)).contains(report.totals().dropped().limit() + " of 450");
-    assertThat(Validity.of(report)).isEqualTo(Validity.NOT_AS_PLANNED);
+    assertThat(report.validity()).isEqualTo(Validity.NOT_AS_PLANNED);
   }
 
   @Case

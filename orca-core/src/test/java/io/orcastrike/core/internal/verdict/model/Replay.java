@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,10 +93,9 @@ final class Replay {
     results.aggregation().close();
 
     Map<String, Totals> workloads = new LinkedHashMap<>();
-    Map<String, Long> stopped = new HashMap<>();
+
     for (Load load : design.loads()) {
       workloads.put(load.name(), results.aggregation().whole().totals(load.name()::equals, true));
-      stopped.put(load.name(), nanos(load.end()) / 1_000);
     }
     RunEnd end =
         RunEndBuilder.builder()
@@ -121,7 +119,7 @@ final class Replay {
             .toList();
     RunInfo info =
         RunInfoData.builder("run", "model").planned(plan.duration()).drones(names).build();
-    return RunReportData.toBuilder(results.report(info, end, stopped, each))
+    return RunReportData.toBuilder(results.report(info, end, each))
         .elapsed(
             Duration.ofNanos(nanos(team.stream().mapToDouble(drone -> drone.end).max().orElse(0))))
         .build();

@@ -1,0 +1,219 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.PauseSums;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.StatsData;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads a metric that is a share, 0 to 1. */
+sealed interface ShareReader extends MetricReader {
+  /** Returns the part of the events whose outcome is known. */
+  default double known(Sample sample, long missing) {
+    return 1;
+  }
+
+  @Override
+  default Optional<MetricReading> read(Sample sample, long missing) {
+    // An arrival can be dropped in a later second than it was due.
+    double total = Math.max(sample.amount, sample.total);
+    if (total <= 0) {
+      return Optional.empty();
+    }
+    double share = Math.max(0, sample.amount / total);
+    double known = known(sample, missing);
+    return Optional.of(new MetricReading(share, share * known, share * known + (1 - known)));
+  }
+
+  /** Assumes that each missing iteration had one event. */
+  private static double reported(Sample sample, long missing) {
+    return missing == 0 ? 1 : sample.total / (sample.total + missing);
+  }
+
+  /**
+   * The requests, steps or iterations that failed.
+   *
+   * @param needsSuccess whether the threshold only asks for one success, so that calls that were
+   *     cut off or dropped must not keep the share below 100%
+   */
+  record Errors(Selector of, boolean needsSuccess) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      return sample(StatsData.select(second.measured(), of));
+    }
+
+    private Sample sample(Stats calls) {
+      return Sample.of(calls.failed(), calls.count() - (needsSuccess ? calls.interrupted() : 0));
+    }
+
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      return Optional.of(sample(run.select(of)));
+    }
+
+    @Override
+    public double known(Sample sample, long missing) {
+      return needsSuccess ? reported(sample, missing) : sample.known(missing);
+    }
+  }
+
+  /** The checks of a name that passed. */
+  record Checks(String name) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      return sample(second.counts().check(name));
+    }
+
+    private static Sample sample(CheckResult check) {
+      double passed = (double) check.passed();
+      return Sample.of(passed, passed + check.failed(), (double) check.failed());
+    }
+
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      return Optional.of(sample(run.whole().check(name)));
+    }
+
+    @Override
+    public double known(Sample sample, long missing) {
+      return reported(sample, missing);
+    }
+  }
+
+  /** The sockets and streams that were lost. */
+  record LostConnections(Selector of) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      return sample(second.counts());
+    }
+
+    private Sample sample(MetricsAggregator counts) {
+      Sample sum = new Sample();
+      counts.connections().stream()
+          .filter(each -> of.covers(each.scenario()))
+          .forEach(each -> sum.add(Sample.of(each.lost(), each.opened())));
+      return sum;
+    }
+
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      return Optional.of(sample(run.whole()));
+    }
+
+    @Override
+    public double known(Sample sample, long missing) {
+      return reported(sample, missing);
+    }
+  }
+
+  /** The planned iterations that were dropped. Only those at the in-flight limit are bad cases. */
+  record Dropped(Predicate<String> workloads) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      return sample(second.counts(), 0);
+    }
+
+    private Sample sample(MetricsAggregator counts, long minPlanned) {
+      Totals load = counts.totals(workloads, false);
+      return Sample.of(
+          (double) load.dropped().total(),
+          (double) Math.max(minPlanned, load.planned()),
+          (double) load.dropped().limit());
+    }
+
+    /** Users who stay in one iteration have none due after the warm-up. That is 0%, not no data. */
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      long measured = run.whole().count(key -> !key.warmUp() && workloads.test(key.workload()));
+      return Optional.of(sample(run.whole(), Math.min(1, measured)));
+    }
+  }
+
+  /** The time that a workload's users lost to failures. The drones add that up. */
+  record FailedTime(String workload) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      Schedule users = plan.schedule(workload);
+      double seconds =
+          second.end() > LoadPeriods.start(users) ? users.targetAt(second.number() + 0.5) : 0;
+      return sample(second.pauses(), seconds, second.counts());
+    }
+
+    private Sample sample(
+        List<Map<String, PauseSums>> drones, double userSeconds, MetricsAggregator counts) {
+      long millis =
+          drones.stream()
+              .mapToLong(each -> each.getOrDefault(workload, PauseSums.NONE).failedMillis())
+              .sum();
+      return Sample.of(millis / 1e3, userSeconds, (double) counts.count(this::isFailure));
+    }
+
+    boolean isFailure(SeriesKey key) {
+      return key.isRequest()
+          && key.outcome() == IterationOutcome.FAILED
+          && key.workload().equals(workload);
+    }
+
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      double seconds = run.periods().userSeconds(run.plan().schedule(workload));
+      return Optional.of(sample(run.pauses(), seconds, run.whole()));
+    }
+  }
+
+  /** What was cut off, warm-up included: the arrivals or the users' time, whichever is worse. */
+  record Interrupted(Selector of, Predicate<String> workloads) implements ShareReader {
+    @Override
+    public Sample sample(RunPlan plan, Second second) {
+      return new Sample();
+    }
+
+    @Override
+    public Optional<Sample> whole(Measurements run) {
+      Sample arrivals = new Sample();
+      Sample users = new Sample();
+      for (SeriesStats each :
+          run.whole().series(key -> key.isIteration() && covers(key.workload(), key.scenario()))) {
+        if (run.plan().schedule(each.key().workload()).hasArrivals()) {
+          arrivals.add(Sample.of(0, each.count()));
+        } else {
+          users.add(Sample.of(0, each.times().sum() + each.pausedMicros(), 0));
+        }
+      }
+      for (Unfinished each : unfinished(run).toList()) {
+        if (run.plan().schedule(each.workload()).hasArrivals()) {
+          arrivals.add(Sample.of(each.interrupted(), 0));
+        } else {
+          users.add(Sample.of((double) each.interruptedMicros(), 0, (double) each.interrupted()));
+        }
+      }
+      return Stream.of(arrivals, users)
+          .filter(each -> each.total > 0)
+          .max(Comparator.comparingDouble(each -> each.amount / each.total));
+    }
+
+    Stream<Unfinished> unfinished(Measurements run) {
+      return run.whole().unfinished().stream()
+          .filter(each -> each.interrupted() > 0 && covers(each.workload(), each.scenario()));
+    }
+
+    private boolean covers(String workload, String scenario) {
+      return workloads.test(workload) && of.covers(scenario);
+    }
+  }
+}

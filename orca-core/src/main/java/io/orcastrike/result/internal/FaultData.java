@@ -1,0 +1,57 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.Fault;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/** The implementation of {@link Fault}. */
+@RecordBuilder
+@RecordBuilder.Options(
+    addConcreteSettersForOptional = RecordBuilder.ConcreteSettersForOptionalMode.ENABLED,
+    prefixEnclosingClassNames = false,
+    enableWither = false,
+    enableGetters = false,
+    useUnmodifiableCollections = true)
+public record FaultData(
+    Fault.Kind kind,
+    String workload,
+    String scenario,
+    String step,
+    String subject,
+    List<String> names,
+    OptionalLong count,
+    OptionalLong total,
+    OptionalDouble share,
+    Optional<Duration> time,
+    Optional<Duration> earlierTime,
+    Optional<Duration> since,
+    OptionalLong status,
+    String cause,
+    OptionalLong causeCount)
+    implements Fault {
+
+  /** Copies the names. */
+  public FaultData {
+    names = List.copyOf(names);
+  }
+
+  /** Returns a builder with the kind set. The rest is empty. */
+  public static FaultDataBuilder fault(Kind kind) {
+    return FaultDataBuilder.builder()
+        .kind(kind)
+        .workload("")
+        .scenario("")
+        .step("")
+        .subject("")
+        .cause("");
+  }
+
+  /** Returns a builder of a fault that happened in some of a number of cases. */
+  public static FaultDataBuilder fault(Kind kind, long count, long total) {
+    return fault(kind).count(count).total(total);
+  }
+}
