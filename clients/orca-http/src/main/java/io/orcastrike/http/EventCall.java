@@ -62,7 +62,7 @@ final class EventCall {
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
     try {
-      response = new HttpStep(call.readBy(this), route, target).run();
+      response = new HttpStep(call.readBy(this).begin(), route, target).run();
       EventReader opened = reader;
       if (opened != null && phase.compareAndSet(Phase.CALLING, Phase.STREAM)) {
         state.opened();

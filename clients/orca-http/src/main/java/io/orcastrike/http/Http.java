@@ -17,16 +17,10 @@ import io.orcastrike.http.internal.wire.WireClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client of one drone. Open it in {@code prepare}; the drone closes it.
@@ -48,22 +42,14 @@ public final class Http implements AutoCloseable {
   private final HttpSettings settings;
   private final WireClient wire;
   private final ObjLongConsumer<String> counters;
-  private final Consumer<String> warnings;
+  private final Tokens tokens;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
-  private final AtomicBoolean renewalFailed = new AtomicBoolean();
-  private final Set<Thread> loggingIn = ConcurrentHashMap.newKeySet();
-  private final @Nullable UserKeys userKeys;
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
 
   private final BoundedCache<Route.Key, Route> routes;
-
-  /** The access tokens that all users share. */
-  private final BoundedCache<Object, TokenState> tokens = newTokens();
-
-  private LongSupplier tokenClock = System::nanoTime;
 
   /** Whether any user ever had cookies, headers or a cache: until then, no state is looked for. */
   private volatile boolean hasUserState;
@@ -90,10 +76,9 @@ public final class Http implements AutoCloseable {
             : null;
     this.settings = settings;
     this.counters = counters;
-    this.warnings = warnings;
+    this.tokens = new Tokens(this::user, warnings);
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
-    this.userKeys = settings.userKeys().orElse(null);
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
   }
 
@@ -109,7 +94,8 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
-    if (userKeys != null) { // now, so that the test's choice neither delays nor fails a request
+    // Now, so that the test's choice of a certificate neither delays nor fails a request.
+    if (settings.userKeys().isPresent()) {
       iteration.userState(this, () -> newUser(iteration));
     }
     return new HttpUser(this, iteration);
@@ -186,7 +172,7 @@ public final class Http implements AutoCloseable {
    */
   @Experimental
   public AccessToken token(String name, Login login) {
-    return new AccessToken(this, tokens.of(name), login);
+    return new AccessToken(this, tokens.shared(name), login);
   }
 
   /**
@@ -196,7 +182,7 @@ public final class Http implements AutoCloseable {
    */
   @Experimental
   public AccessToken token(Iteration iteration, String name, Login login) {
-    return new AccessToken(this, tokensOf(iteration).of(name), login);
+    return new AccessToken(this, tokens.ofUser(iteration, name), login);
   }
 
   /** Closes all connections. Waiting or reading threads get an exception. */
@@ -222,17 +208,6 @@ public final class Http implements AutoCloseable {
     counters.accept(traffic.counter(), amount);
   }
 
-  /** Warns only once, since the reasons vary and would crowd out other warnings. */
-  void warnOfRenewal(String reason) {
-    if (!renewalFailed.getAndSet(true)) {
-      warn("a token could not be renewed: " + reason);
-    }
-  }
-
-  void warn(String text) {
-    warnings.accept(text);
-  }
-
   HttpSettings settings() {
     return settings;
   }
@@ -250,37 +225,8 @@ public final class Http implements AutoCloseable {
     return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
-  /** Runs a login. All of its thread's calls on this client are part of it. */
-  Grant logIn(Login login, Iteration iteration, Optional<String> refreshToken) throws Exception {
-    boolean isOutermost = loggingIn.add(Thread.currentThread());
-    try {
-      return login.logIn(user(iteration), refreshToken);
-    } finally {
-      if (isOutermost) {
-        loggingIn.remove(Thread.currentThread());
-      }
-    }
-  }
-
-  boolean isLoggingIn() {
-    return !loggingIn.isEmpty() && loggingIn.contains(Thread.currentThread());
-  }
-
-  BoundedCache<Object, TokenState> tokens() {
+  Tokens tokens() {
     return tokens;
-  }
-
-  BoundedCache<Object, TokenState> tokensOf(Iteration iteration) {
-    return iteration.userState(tokens, this::newTokens); // a key that only this client has
-  }
-
-  private BoundedCache<Object, TokenState> newTokens() {
-    return new BoundedCache<>(key -> new TokenState(this, tokenClock));
-  }
-
-  /** Replaces the time by which tokens expire. For tests, before the first token. */
-  void tokenClock(LongSupplier nanos) {
-    tokenClock = nanos;
   }
 
   Connections connections() {
@@ -301,9 +247,9 @@ public final class Http implements AutoCloseable {
 
   UserState newUser(Iteration iteration) {
     String alias =
-        userKeys == null || iteration instanceof NoIteration
+        settings.userKeys().isEmpty() || iteration instanceof NoIteration
             ? TlsOptions.CLIENT_ALIAS
-            : userKeys.aliasOf(iteration);
+            : settings.userKeys().get().aliasOf(iteration);
     return new UserState(
         settings.owner() == Owner.USER ? wire.userConnections(settings.limit(), alias) : null,
         settings.headers());

@@ -66,6 +66,8 @@ public final class HttpCall {
   private @Nullable AccessToken token;
   private @Nullable Grant grant;
 
+  private boolean isLogin;
+
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
     this.step = step;
@@ -178,13 +180,23 @@ public final class HttpCall {
     }
   }
 
+  /** Notes that the current thread is about to send this call. */
+  HttpCall begin() {
+    isLogin = user.http().tokens().isLoggingIn();
+    return this;
+  }
+
+  /** Tells whether a {@link Login} sends this call. */
+  boolean isLogin() {
+    return isLogin;
+  }
+
   /** Returns what takes tokens out of the texts that describe this call's response. */
   UnaryOperator<String> mask() {
     Grant sent = grant;
     if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
-      return user.isLogin() ? Transcript::withoutTokens : UnaryOperator.identity();
+      return isLogin ? Transcript::withoutTokens : UnaryOperator.identity();
     }
-    boolean isLogin = user.isLogin();
     return text -> (isLogin ? Transcript.withoutTokens(text) : text).replace(sent.token(), "***");
   }
 
@@ -487,6 +499,7 @@ public final class HttpCall {
   }
 
   private Response run(Route route, String target) throws IOException, InterruptedException {
+    begin();
     if (hasClientChecks && takesClientSettings()) {
       hasClientChecks = false; // they are added once
       addClientChecks();
@@ -515,7 +528,7 @@ public final class HttpCall {
   /** Tells whether the call is measured and keeps its body, as the client's checks expect. */
   private boolean takesClientSettings() {
     return !discards
-        && !user.isLogin()
+        && !isLogin
         && reader == null
         && eventCall == null
         && !(user.iteration() instanceof NoIteration);
@@ -607,7 +620,7 @@ public final class HttpCall {
    */
   boolean continuesOnFailure() {
     return user.http().settings().continues()
-        && !user.isLogin()
+        && !isLogin
         && eventCall == null
         && !(reader instanceof Upgrade);
   }

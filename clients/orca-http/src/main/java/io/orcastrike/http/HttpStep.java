@@ -137,7 +137,7 @@ final class HttpStep {
   private void exchange() throws IOException, InterruptedException {
     Response received = send();
     response = received;
-    iteration.forClient().note(call.user().isLogin() ? received::toString : received::summary);
+    iteration.forClient().note(call.isLogin() ? received::toString : received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received, call.user().http().settings());
     }

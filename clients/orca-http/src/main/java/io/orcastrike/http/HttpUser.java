@@ -166,11 +166,6 @@ public final class HttpUser {
     connections().retire();
   }
 
-  /** Tells whether the calling thread is in a {@link Login}. */
-  boolean isLogin() {
-    return http.isLoggingIn();
-  }
-
   Http http() {
     return http;
   }

@@ -106,7 +106,7 @@ public final class OAuth {
    */
   public AccessToken token() {
     TokenRequest request = request(Map.of("grant_type", "client_credentials"));
-    return new AccessToken(http, http.tokens().of(request), request);
+    return new AccessToken(http, http.tokens().shared(request), request);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class OAuth {
   public AccessToken token(Iteration iteration, String name, String password) {
     TokenRequest request =
         request(Map.of("grant_type", "password", "username", name, "password", password));
-    return new AccessToken(http, http.tokensOf(iteration).of(request), request);
+    return new AccessToken(http, http.tokens().ofUser(iteration, request), request);
   }
 
   /** Like {@link #token(Iteration, String, String)}, with a secret password. */

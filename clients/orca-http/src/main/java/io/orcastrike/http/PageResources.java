@@ -187,7 +187,7 @@ final class PageResources {
         user.http().route("GET", new RequestAddress(address.origin(), "/{resource}").url());
     requests.incrementAndGet();
     call.built().sent();
-    RedirectingExchange exchange = new RedirectingExchange(call, route, address.target());
+    RedirectingExchange exchange = new RedirectingExchange(call.begin(), route, address.target());
     Response response;
     try {
       response = exchange.run();

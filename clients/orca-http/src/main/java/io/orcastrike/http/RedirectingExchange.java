@@ -34,7 +34,6 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final ClientIteration iteration;
   private final HttpSettings settings;
-  private final boolean isLogin;
   private final StepTimings parts = new StepTimings();
 
   /** From when the timeout of the call counts. */
@@ -43,6 +42,30 @@ final class RedirectingExchange {
   /** The trace header to add; null if the call is not traced or the test sets its own. */
   private @Nullable String trace;
 
+  private record Redirect(RedirectStep next, Optional<Obstacle> obstacle) {}
+
+  /** Why a redirect may not be followed. */
+  private enum Obstacle {
+    RESTRICTED,
+    TOO_MANY,
+    STREAMED_BODY,
+    BODY_WITHOUT_TLS,
+    BODY_TO_OTHER_ORIGIN;
+
+    String text(HttpCall call) {
+      return switch (this) {
+        case RESTRICTED -> "add that server to restrictTo(...) if it may get load";
+        case TOO_MANY ->
+            "too many redirects; the limit is redirects(%s)".formatted(call.redirects());
+        case STREAMED_BODY -> "a streamed body cannot be sent again; call that address directly";
+        case BODY_WITHOUT_TLS -> "the body would be sent without TLS; call that address directly";
+        case BODY_TO_OTHER_ORIGIN ->
+            "the body would go to another origin; call that address directly, or add"
+                + " redirectBody()";
+      };
+    }
+  }
+
   RedirectingExchange(HttpCall call, Route route, String target) {
     this.call = call;
     this.route = route;
@@ -50,7 +73,6 @@ final class RedirectingExchange {
     this.user = call.user();
     this.iteration = user.iteration().forClient();
     this.settings = user.http().settings();
-    this.isLogin = user.isLogin();
   }
 
   /** Returns the phase timings so far. */
@@ -94,42 +116,45 @@ final class RedirectingExchange {
         if (reply.head().first("Set-Cookie") != null) {
           user.keep(hop.address(), reply.head().all("Set-Cookie"), notes::add);
         }
-        RedirectStep next = next(hop, reply, followed);
+        Redirect redirect = redirect(hop, reply, followed);
         Response response =
             new Response(
                 route.call(),
                 hop,
                 reply.status(),
                 reply.head(),
-                next == null ? body(reply) : null,
+                redirect == null ? body(reply) : null,
                 settings.json(),
                 call.mask(),
                 null);
         iteration.exchange(
             () ->
-                isLogin
+                call.isLogin()
                     ? ofLogin(response)
                     : response.masked(
                         Transcript.of(request, origin, timings)
                             + response.transcript()
                             + Transcript.notes(notes)));
-        if (next == null) {
+        if (redirect == null) {
           return response;
         }
-        Optional<String> obstacle = obstacle(hop, next, followed);
-        if (obstacle.isPresent()) {
+        RedirectStep next = redirect.next();
+        if (redirect.obstacle().isPresent()) {
           throw new IOException(
               "redirect to %s not followed: %s (%s)"
                   .formatted(
                       new RequestAddress(next.origin(), next.address().plainPath()).url(),
-                      obstacle.get(),
+                      redirect.obstacle().get().text(call),
                       route.call()));
         }
         ContentDecoder.skip(reply.body());
         hop = next;
       } catch (IOException e) {
         iteration.exchange(
-            () -> isLogin ? ofLogin(e) : Transcript.of(request, origin, timings) + e);
+            () ->
+                call.isLogin()
+                    ? ofLogin(e)
+                    : call.mask().apply(Transcript.of(request, origin, timings) + e));
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings, received);
@@ -164,7 +189,7 @@ final class RedirectingExchange {
       } catch (InterruptedException | UsageException e) {
         throw e;
       } catch (Exception e) {
-        if (!Mistakes.isMistake(e)) {
+        if (!CallbackFailures.isMistake(e)) {
           throw new IOException("beforeRequest failed: " + e, e);
         }
         UsageException mistake = new UsageException("beforeRequest failed: " + e);
@@ -198,7 +223,7 @@ final class RedirectingExchange {
   }
 
   /** Returns where a redirect leads; null if the reply is the response to the call. */
-  private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply, int followed)
+  private @Nullable Redirect redirect(RedirectStep hop, WireResponse reply, int followed)
       throws IOException {
     String location = call.redirects() == 0 ? null : reply.head().first("Location");
     if (location != null && call.reader() instanceof Upgrade upgrade) {
@@ -213,36 +238,35 @@ final class RedirectingExchange {
       }
       throw e;
     }
+    if (next == null) {
+      return null;
+    }
+    Optional<Obstacle> obstacle = obstacle(hop, next, followed);
     boolean isResponse =
-        next == null
-            || (call.expectsRedirect(reply.status())
-                && (followed < call.redirects() || !settings.allows(next.origin())) // never a loop
-                && obstacle(hop, next, followed).isPresent());
-    return isResponse ? null : next;
+        call.expectsRedirect(reply.status())
+            && obstacle.filter(found -> found != Obstacle.TOO_MANY).isPresent(); // never a loop
+    return isResponse ? null : new Redirect(next, obstacle);
   }
 
-  /** Says why a redirect may not be followed, and what would allow it. */
-  private Optional<String> obstacle(RedirectStep hop, RedirectStep next, int followed) {
+  private Optional<Obstacle> obstacle(RedirectStep hop, RedirectStep next, int followed) {
     if (!settings.allows(next.origin())) {
-      return Optional.of("add that server to restrictTo(...) if it may get load");
+      return Optional.of(Obstacle.RESTRICTED);
     }
     if (followed == call.redirects()) {
-      return Optional.of("too many redirects; the limit is redirects(%s)".formatted(followed));
+      return Optional.of(Obstacle.TOO_MANY);
     }
     CallBody body = next.hasBody() ? call.body() : null;
     if (body == null) {
       return Optional.empty();
     }
     if (!body.isRepeatable()) {
-      return Optional.of("a streamed body cannot be sent again; call that address directly");
+      return Optional.of(Obstacle.STREAMED_BODY);
     }
     if (next.isCrossOrigin() && hop.origin().secure() && !next.origin().secure()) {
-      return Optional.of("the body would be sent without TLS; call that address directly");
+      return Optional.of(Obstacle.BODY_WITHOUT_TLS);
     }
     return next.isCrossOrigin() && !call.redirectsBody()
-        ? Optional.of(
-            "the body would go to another origin; call that address directly, or add"
-                + " redirectBody()")
+        ? Optional.of(Obstacle.BODY_TO_OTHER_ORIGIN)
         : Optional.empty();
   }
 

@@ -25,7 +25,7 @@ final class TokenState {
 
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
-  private final Http http;
+  private final Tokens tokens;
 
   private final LongSupplier nanos;
 
@@ -45,8 +45,8 @@ final class TokenState {
    *
    * @param nanos the time, as {@link System#nanoTime}
    */
-  TokenState(Http http, LongSupplier nanos) {
-    this.http = http;
+  TokenState(Tokens tokens, LongSupplier nanos) {
+    this.tokens = tokens;
     this.nanos = nanos;
     this.renewAt = nanos.getAsLong();
     this.ignoresRejectionsUntil = renewAt;
@@ -85,9 +85,7 @@ final class TokenState {
     long begin = nanos.getAsLong();
     boolean isTurn = loggingIn.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
     if (nanos.getAsLong() - begin > LONG_WAIT.toNanos()) {
-      http.warn(
-          "calls waited more than %s for the login of a shared token; their own times do not include that wait"
-              .formatted(Formats.duration(LONG_WAIT)));
+      tokens.warnOfWait(LONG_WAIT);
     }
     return isTurn;
   }
@@ -97,14 +95,15 @@ final class TokenState {
     refreshToken = Optional.empty(); // a server may accept it only once
     try {
       Grant granted =
-          Objects.requireNonNull(http.logIn(login, iteration, offered), "the login returned null");
+          Objects.requireNonNull(
+              tokens.logIn(login, iteration, offered), "the login returned null");
       refreshToken = granted.refreshToken().or(() -> offered); // RFC 6749, section 6
       take(granted);
     } catch (InterruptedException e) {
       throw e; // the next iteration that needs the token takes over
     } catch (Exception | AssertionError e) {
       fail(e);
-      if (Mistakes.isMistake(e)) {
+      if (CallbackFailures.isMistake(e)) {
         throw (RuntimeException) e; // even if the old token is still valid
       }
     }
@@ -121,7 +120,7 @@ final class TokenState {
 
   private synchronized void fail(Throwable thrown) {
     if (grant != null) { // if the next attempt succeeds, no call reports this failure
-      http.warnOfRenewal(reason(thrown));
+      tokens.warnOfRenewal(reason(thrown));
     }
     failure = thrown;
     renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();

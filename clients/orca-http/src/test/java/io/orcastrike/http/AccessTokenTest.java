@@ -41,7 +41,7 @@ class AccessTokenTest {
   AccessTokenTest() throws IOException {
     target = new Target();
     http = Protocol.to(target.url()).sharedConnections(5).withoutPhases().open();
-    http.tokenClock(nanos::get);
+    http.tokens().clock(nanos::get);
     user = http.user(it);
     login = http.oauth(target.url() + "/token", "load test", "se:cret");
     target.on(
@@ -177,7 +177,7 @@ class AccessTokenTest {
   void warnsOfARenewalThatFailsOutsideOfItsRequests() throws Exception {
     try (FakeDrone drone = new FakeDrone()) {
       Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
-      own.tokenClock(nanos::get);
+      own.tokens().clock(nanos::get);
       AccessToken token =
           own.token(
               "own",

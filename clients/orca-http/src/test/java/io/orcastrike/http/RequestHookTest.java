@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.UsageException;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -116,5 +118,28 @@ class RequestHookTest {
           }
         });
     user.get("/");
+  }
+
+  @Test
+  void masksACopiedTokenInTheLogOfAnUnansweredRequest() {
+    target.on("/drop", exchange -> exchange.close());
+    RequestHook copy =
+        request ->
+            request.header(
+                "X-Copy", request.headers().get("authorization").getFirst().replace("Bearer ", ""));
+    try (Http own = Protocol.to(target.url()).sharedConnections(1).beforeRequest(copy).open()) {
+      AccessToken token =
+          own.token("own", (me, refreshToken) -> Grant.of("abcdefgh", Duration.ofHours(1)));
+
+      assertThatThrownBy(() -> own.user(it).request().bearer(token).post("/drop"))
+          .isInstanceOf(IOException.class);
+    }
+    assertThat(it.events())
+        .filteredOn(IterationEvent.Exchange.class::isInstance)
+        .map(event -> ((IterationEvent.Exchange) event).text().get())
+        .singleElement()
+        .asString()
+        .contains("X-Copy: ***")
+        .doesNotContain("abcdefgh");
   }
 }

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.NoSuchElementException;
 
 /** Tells a bug in a test's login or hook from the failure of a server that it has called. */
-final class Mistakes {
-  private Mistakes() {}
+final class CallbackFailures {
+  private CallbackFailures() {}
 
   /** Tells whether an exception is unchecked, and not one by which Orca rejects a response. */
   static boolean isMistake(Throwable thrown) {
