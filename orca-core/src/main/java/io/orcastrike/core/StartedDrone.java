@@ -18,7 +18,7 @@ final class StartedDrone implements SwarmDrone {
   @Override
   public boolean await() throws InterruptedException {
     thread.join();
-    return drone.isUnfit();
+    return drone.needsRestart();
   }
 
   @Override

@@ -63,9 +63,12 @@ public final class Drone implements Runnable, AutoCloseable {
   private volatile String runId = "";
   private volatile @Nullable String abortReason;
 
+  /** The runs whose test may have executed code here, counted when their preparation ends. */
   private int runs;
+
   private volatile boolean closed;
   private volatile boolean unfit;
+  private volatile boolean isExpectedBack;
   private volatile boolean ranOutOfMemory;
   private volatile boolean draining;
   private volatile boolean busy;
@@ -102,7 +105,7 @@ public final class Drone implements Runnable, AutoCloseable {
         tick();
         busy = !isIdle();
       }
-      unfit |= needsNewJvm() && machine.mayBeInvitedBack(); // so that even a job replaces it
+      isExpectedBack = needsNewJvm() && machine.mayBeInvitedBack();
       if (abortReason == null) {
         perform(machine.exit(now()));
       }
@@ -185,9 +188,9 @@ public final class Drone implements Runnable, AutoCloseable {
     return busy;
   }
 
-  /** Tells whether its process must be restarted. */
-  public boolean isUnfit() {
-    return unfit || ranOutOfMemory;
+  /** Tells whether its process must be restarted: it is damaged, or a run waits for it. */
+  public boolean needsRestart() {
+    return unfit || ranOutOfMemory || isExpectedBack;
   }
 
   /** Handles a message. On the channel that reaches all drones, only roll calls count. */
@@ -311,7 +314,6 @@ public final class Drone implements Runnable, AutoCloseable {
     LOG.info("drone {} is preparing {} for run {}", settings.name(), invitation.test(), run);
     preparing = new Preparation(settings, run, invitation);
     latest = preparing;
-    runs++;
   }
 
   /** Subscribes to these runs and unsubscribes from all others. */
@@ -331,15 +333,15 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private void finishPreparing(Preparation preparation) throws InterruptedException {
+    if (preparation.hasOpenedTest()) {
+      runs++;
+    }
     try {
       DroneTestContext test = preparation.result();
       prepared = test;
       perform(machine.prepared(LimitRules.applied(settings.limits(), test.plan()), now()));
     } catch (Preparation.RefusedException e) {
       ranOutOfMemory |= preparation.ranOutOfMemory();
-      if (!preparation.hasOpenedTest()) {
-        runs--; // none of the test's code has run
-      }
       LOG.warn("drone {} cannot join run {}: {}", settings.name(), runId, e.getMessage());
       perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }
@@ -379,6 +381,7 @@ public final class Drone implements Runnable, AutoCloseable {
     Preparation preparation = preparing;
     preparing = null;
     if (preparation != null) {
+      runs++; // it may still open the test
       try {
         preparation.giveUp();
       } catch (InterruptedException e) {
