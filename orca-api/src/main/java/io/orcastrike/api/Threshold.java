@@ -22,13 +22,8 @@ public final class Threshold {
 
   /** At which times a threshold applies. */
   private record When(
-      Duration from,
-      Optional<Duration> until,
-      Optional<Duration> over,
-      Duration holdingFor,
-      boolean aborts) {
-    static final When ALWAYS =
-        new When(Duration.ZERO, Optional.empty(), Optional.empty(), Duration.ZERO, false);
+      Duration from, Optional<Duration> until, Optional<Duration> over, boolean aborts) {
+    static final When ALWAYS = new When(Duration.ZERO, Optional.empty(), Optional.empty(), false);
   }
 
   Threshold(Metric metric, Comparison comparison, double bound) {
@@ -92,7 +87,7 @@ public final class Threshold {
       return unit;
     }
 
-    /** Tells whether a period, {@code over}, {@code holdingFor} and {@code abort} are available. */
+    /** Tells whether a period, {@code over} and {@code abort} are available. */
     @Experimental
     public boolean hasWindows() {
       return switch (this) {
@@ -231,7 +226,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold from(Duration time) {
-    return with(new When(time, until(), over(), holdingFor(), aborts()));
+    return with(new When(time, until(), over(), aborts()));
   }
 
   /** Returns when its period begins, counted from the start of the run. */
@@ -242,7 +237,7 @@ public final class Threshold {
   /** Applies this threshold only to what ended before a time; otherwise as {@link #from}. */
   @CheckReturnValue
   public Threshold until(Duration time) {
-    return with(new When(from(), Optional.of(time), over(), holdingFor(), aborts()));
+    return with(new When(from(), Optional.of(time), over(), aborts()));
   }
 
   /** Returns when its period ends; empty: with the run. */
@@ -258,7 +253,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold over(Duration window) {
-    return with(new When(from(), until(), Optional.of(window), holdingFor(), aborts()));
+    return with(new When(from(), until(), Optional.of(window), aborts()));
   }
 
   /** Returns the length of the sliding window, if it has one. */
@@ -266,29 +261,10 @@ public final class Threshold {
     return when.over;
   }
 
-  /**
-   * Tolerates breaches for this long in total. That many of the worst seconds are left out, and the
-   * rest of the run is evaluated. A continuous breach that lasts longer fails in any case.
-   *
-   * @param time whole seconds
-   */
-  @CheckReturnValue
-  public Threshold holdingFor(Duration time) {
-    return with(new When(from(), until(), over(), time, aborts()));
-  }
-
-  /** Returns how many seconds of breaches are tolerated. */
-  public Duration holdingFor() {
-    return when.holdingFor;
-  }
-
-  /**
-   * Aborts the run as soon as this threshold is breached. With a window and {@link #holdingFor},
-   * that takes one continuous breach; shorter ones are added up at the end of the run.
-   */
+  /** Aborts the run as soon as this threshold is breached. */
   @CheckReturnValue
   public Threshold abort() {
-    return with(new When(from(), until(), over(), holdingFor(), true));
+    return with(new When(from(), until(), over(), true));
   }
 
   /** Tells whether the run ends as soon as it is breached. */
@@ -347,7 +323,6 @@ public final class Threshold {
         + (from().isZero() ? "" : " from " + Formats.duration(from()))
         + until().map(time -> " until " + Formats.duration(time)).orElse("")
         + over().map(window -> " over " + Formats.duration(window)).orElse("")
-        + (holdingFor().isZero() ? "" : " holding for " + Formats.duration(holdingFor()))
         + (aborts() ? " or abort" : "");
   }
 

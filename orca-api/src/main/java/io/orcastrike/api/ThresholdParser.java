@@ -28,7 +28,7 @@ final class ThresholdParser {
       Pattern.compile(
           "\\s*(-?\\d{1,400}(?:\\.\\d{1,400})?)\\s*([^\\s\\d]*)"
               + ("(?:\\s+from (TIME))?(?:\\s+until (TIME))?"
-                      + "(?:\\s+over (TIME))?(?:\\s+holding for (TIME))?(\\s+or abort)?\\s*")
+                      + "(?:\\s+over (TIME))?(\\s+or abort)?\\s*")
                   .replace("TIME", TIME));
   private static final Pattern PERCENTILE = Pattern.compile("p(\\d{1,3}(?:\\.\\d{1,9})?)");
   private static final Pattern SELECTOR =
@@ -89,8 +89,7 @@ final class ThresholdParser {
     threshold = with(threshold, 3, Threshold::from);
     threshold = with(threshold, 4, Threshold::until);
     threshold = with(threshold, 5, Threshold::over);
-    threshold = with(threshold, 6, Threshold::holdingFor);
-    return bound.group(7) == null ? threshold : threshold.abort();
+    return bound.group(6) == null ? threshold : threshold.abort();
   }
 
   private Threshold with(

@@ -39,8 +39,7 @@ final class ThresholdRules {
     }
     double bound = threshold.bound();
     mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
-    threshold.over().ifPresent(window -> checkTime("window", window, 1));
-    checkTime("holdingFor", threshold.holdingFor(), 0);
+    threshold.over().ifPresent(this::checkWindow);
     checkPeriod();
   }
 
@@ -106,20 +105,19 @@ final class ThresholdRules {
   private void checkWholeRun() {
     mistakes.rule(
         threshold.isOfWholeRun(),
-        "%s applies to the whole run; remove from, until, over, holdingFor and abort"
+        "%s applies to the whole run; remove from, until, over and abort"
             .formatted(threshold.metric()));
   }
 
-  private void checkTime(String what, Duration time, int minSeconds) {
-    checkSeconds(what, time, minSeconds);
+  private void checkWindow(Duration time) {
+    checkSeconds("window", time, 1);
     Duration run = plan.duration();
     Duration end = threshold.until().filter(until -> until.compareTo(run) < 0).orElse(run);
     Duration length = end.minus(threshold.from());
     mistakes.rule(
         time.compareTo(length) <= 0 || !length.isPositive(),
-        "%s must not be longer than the %s (%s), was %s"
+        "window must not be longer than the %s (%s), was %s"
             .formatted(
-                what,
                 length.equals(run) ? "run" : "period",
                 Formats.duration(length),
                 Formats.duration(time)));

@@ -94,8 +94,9 @@ class ThresholdParserTest {
             .over(Duration.ofSeconds(5))
             .abort(),
         threshold.over(Duration.ofSeconds(30)),
-        threshold.holdingFor(Duration.ofSeconds(5)).abort(),
-        threshold.over(Duration.ofSeconds(90)).holdingFor(Duration.ofMillis(2_500)));
+        threshold.abort(),
+        threshold.over(Duration.ofSeconds(90)),
+        threshold.over(Duration.ofMillis(2_500)));
   }
 
   @Test

@@ -67,7 +67,7 @@ class ThresholdRulesTest {
         counter("errors").below(-5),
         meanOf("size").above(-1),
         maxOf("size").below(0),
-        errorRate().below(0.1).over(ofSeconds(60)).holdingFor(ofSeconds(60)).abort(),
+        errorRate().below(0.1).over(ofSeconds(60)).abort(),
         errorRate().below(0.1).over(ofSeconds(1)));
   }
 
@@ -117,21 +117,15 @@ class ThresholdRulesTest {
             p95().below(TIME).from(ofSeconds(50)).over(ofSeconds(11)),
             "window must not be longer than the period (10 s), was 11 s"),
         arguments(
-            p95().below(TIME).until(ofSeconds(5)).holdingFor(ofSeconds(6)),
-            "holdingFor must not be longer than the period (5 s), was 6 s"),
-        arguments(
             p95().below(TIME).until(ofSeconds(90)).over(ofSeconds(61)),
             "window must not be longer than the run (60 s), was 61 s"),
         arguments(
             slowdown().below(2).from(ofSeconds(5)),
-            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
+            "slowdown applies to the whole run; remove from, until, over and abort"),
         arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
         arguments(
             slowdown().below(2).over(ofSeconds(5)),
-            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
-        arguments(
-            slowdown().below(2).holdingFor(ofSeconds(5)),
-            "slowdown applies to the whole run; remove from, until, over, holdingFor and abort"),
+            "slowdown applies to the whole run; remove from, until, over and abort"),
         arguments(
             errorRate().atMost(1.5),
             "limit of a ratio must be <= 1, was 1.5; write atMost(0.015) for 1.5%"),
@@ -193,16 +187,7 @@ class ThresholdRulesTest {
             "window must be a whole number of seconds >= 1 s, was 1.5 s"),
         arguments(
             p95().below(TIME).over(ofSeconds(61)),
-            "window must not be longer than the run (60 s), was 61 s"),
-        arguments(
-            p95().below(TIME).holdingFor(ofSeconds(-1)),
-            "holdingFor must be a whole number of seconds >= 0 s, was -1 s"),
-        arguments(
-            p95().below(TIME).holdingFor(ofMillis(500)),
-            "holdingFor must be a whole number of seconds >= 0 s, was 500 ms"),
-        arguments(
-            p95().below(TIME).holdingFor(ofSeconds(61)),
-            "holdingFor must not be longer than the run (60 s), was 61 s"));
+            "window must not be longer than the run (60 s), was 61 s"));
   }
 
   @ParameterizedTest
@@ -223,7 +208,7 @@ class ThresholdRulesTest {
 
     assertThat(Plans.mistakes(plan))
         .containsExactly(
-            "failedTime(shoppers) applies to the whole run; remove from, until, over, holdingFor"
+            "failedTime(shoppers) applies to the whole run; remove from, until, over"
                 + " and abort (threshold failedTime(shoppers) < 50% or abort)");
   }
 

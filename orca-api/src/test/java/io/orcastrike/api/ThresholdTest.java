@@ -88,12 +88,10 @@ class ThresholdTest {
         arguments(meanOf("size").above(-3), "mean(size) > -3"),
         arguments(maxOf("size").below(100), "max(size) < 100"),
         arguments(p95().below(ofMillis(800)).over(ofSeconds(30)), "p95 < 800 ms over 30 s"),
-        arguments(
-            p95().below(ofMillis(800)).holdingFor(ofSeconds(10)), "p95 < 800 ms holding for 10 s"),
         arguments(errorRate().below(0.5).abort(), "errorRate < 50% or abort"),
         arguments(
-            errorRate().below(0.01).over(ofMillis(1500)).holdingFor(ofSeconds(5)).abort(),
-            "errorRate < 1% over 1.5 s holding for 5 s or abort"));
+            errorRate().below(0.01).over(ofMillis(1500)).abort(),
+            "errorRate < 1% over 1.5 s or abort"));
   }
 
   @ParameterizedTest
@@ -124,7 +122,6 @@ class ThresholdTest {
     assertThat(threshold.from()).isZero();
     assertThat(threshold.until()).isEmpty();
     assertThat(threshold.over()).isEmpty();
-    assertThat(threshold.holdingFor()).isZero();
     assertThat(threshold.aborts()).isFalse();
   }
 

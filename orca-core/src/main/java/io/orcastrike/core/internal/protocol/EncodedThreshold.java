@@ -33,7 +33,6 @@ public record EncodedThreshold(
     Duration from,
     List<Duration> until,
     List<Duration> over,
-    Duration holdingFor,
     boolean aborts) {
   /** Encodes a threshold. */
   public static EncodedThreshold of(Threshold threshold) {
@@ -53,7 +52,6 @@ public record EncodedThreshold(
         .from(threshold.from())
         .until(threshold.until().stream().toList())
         .over(threshold.over().stream().toList())
-        .holdingFor(threshold.holdingFor())
         .aborts(threshold.aborts())
         .build();
   }
@@ -64,7 +62,7 @@ public record EncodedThreshold(
    * @throws IllegalArgumentException if the values do not describe one
    */
   Threshold decode() {
-    Threshold threshold = metric().compare(comparison, bound).from(from).holdingFor(holdingFor);
+    Threshold threshold = metric().compare(comparison, bound).from(from);
     threshold = until.isEmpty() ? threshold : threshold.until(until.getFirst());
     threshold = over.isEmpty() ? threshold : threshold.over(over.getFirst());
     return aborts ? threshold.abort() : threshold;

@@ -9,6 +9,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +69,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private BreachTracker breachTracker(ToDoubleFunction<MetricReading> value) {
     // Without windows, the tolerated seconds are already left out of what is evaluated.
-    long tolerated = window.isEmpty() ? 0 : threshold.holdingFor().toSeconds();
+    long tolerated = window.isEmpty() ? 0 : Duration.ZERO.toSeconds();
     return new BreachTracker(tolerated, from -> isBreachedFrom(from, value));
   }
 
@@ -324,6 +325,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
   }
 
   private boolean tolerates() {
-    return !threshold.holdingFor().isZero();
+    return !Duration.ZERO.isZero();
   }
 }

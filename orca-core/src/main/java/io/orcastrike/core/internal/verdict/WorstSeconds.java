@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class WorstSeconds {
   private final NavigableSet<Integer> worstFirst;
 
   WorstSeconds(Threshold threshold, boolean isTotal) {
-    this.tolerated = threshold.holdingFor().toSeconds();
+    this.tolerated = Duration.ZERO.toSeconds();
     Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count);
     boolean lowerIsWorse = isTotal && threshold.comparison().isMinimum();
     this.worstFirst =

@@ -72,7 +72,6 @@ class RunPlanTest {
     plans.put("bound", plan("plan", "load", RATE, "s", 1, p95().below(SECOND.plusMillis(1))));
     plans.put("metric", plan("plan", "load", RATE, "s", 1, errorRate().below(0.1)));
     plans.put("window", plan("plan", "load", RATE, "s", 1, p95().below(SECOND).over(SECOND)));
-    plans.put("hold", plan("plan", "load", RATE, "s", 1, p95().below(SECOND).holdingFor(SECOND)));
     plans.put("abort", plan("plan", "load", RATE, "s", 1, p95().below(SECOND).abort()));
 
     plans.put("target", Plans.to("a:1"));

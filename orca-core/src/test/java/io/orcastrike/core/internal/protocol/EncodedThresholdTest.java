@@ -54,13 +54,7 @@ class EncodedThresholdTest {
       Threshold plain =
           metric.compare(
               metric.kind() == Kind.CHECK_RATE ? Comparison.AT_LEAST : Comparison.BELOW, 1.0 / 3);
-      Threshold timed =
-          plain
-              .from(ofSeconds(1))
-              .until(ofSeconds(9))
-              .over(ofSeconds(3))
-              .holdingFor(ofSeconds(2))
-              .abort();
+      Threshold timed = plain.from(ofSeconds(1)).until(ofSeconds(9)).over(ofSeconds(3)).abort();
 
       assertThat(sent(plain)).isEqualTo(plain);
       assertThat(sent(timed)).isEqualTo(timed);

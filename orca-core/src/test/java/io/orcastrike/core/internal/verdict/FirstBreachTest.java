@@ -29,8 +29,7 @@ class FirstBreachTest {
   @Test
   void namesWhereARampBrokeAlthoughTheWholeRunCrossesLater() {
     Threshold median = Metric.p50().below(ofMillis(100));
-    for (Threshold threshold :
-        List.of(P95, median, median.abort(), median.holdingFor(ofSeconds(3)))) {
+    for (Threshold threshold : List.of(P95, median, median.abort())) {
       ThresholdResult result =
           ScriptedRun.of(RAMP, threshold).seconds(40, GOOD).seconds(60, SLOW).result();
 

@@ -295,16 +295,13 @@ class MetricValuesTest {
   void judgesWindowsOfAShare() {
     Threshold cached = Metric.share("cached").above(0.8);
     ScriptedRun run =
-        ScriptedRun.of(
-                cached,
-                cached.over(ofSeconds(2)),
-                cached.over(ofSeconds(2)).holdingFor(ofSeconds(2)))
+        ScriptedRun.of(cached, cached.over(ofSeconds(2)))
             .seconds(20, s -> s.share("cached", 10, 10))
             .seconds(2, s -> s.share("cached", 5, 10))
             .seconds(5, s -> s.share("cached", 10, 10));
     assertThat(run.report().thresholds())
         .extracting(ThresholdResult::state)
-        .containsExactly(State.PASSED, State.FAILED, State.PASSED);
+        .containsExactly(State.PASSED, State.FAILED);
     assertThat(run.report().thresholds().get(1).observed()).hasValue(0.5);
   }
 

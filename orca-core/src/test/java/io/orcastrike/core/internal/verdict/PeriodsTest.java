@@ -140,15 +140,6 @@ class PeriodsTest {
   }
 
   @Test
-  void spendsHoldingForOnlyOnItsOwnSeconds() {
-    for (Threshold threshold : List.of(MAX, MAX.over(ofSeconds(1)))) {
-      Threshold tolerant = threshold.from(ofSeconds(10)).holdingFor(ofSeconds(3));
-      assertThat(slow(0, 13, tolerant).state()).isEqualTo(State.PASSED);
-      assertThat(slow(0, 14, tolerant).state()).isEqualTo(State.FAILED);
-    }
-  }
-
-  @Test
   void abortsOnlyWithinIt() {
     for (Threshold threshold : List.of(P95, P95.over(ofSeconds(1)))) {
       Threshold aborting = during(10, 20, threshold).abort();
@@ -188,10 +179,6 @@ class PeriodsTest {
     assertThat(observed(rising.apply(rate.from(ofSeconds(20))))).isEqualTo(100);
     assertThat(rising.apply(rate.from(ofSeconds(20)).over(ofSeconds(3))).verdict())
         .isEqualTo(PASSED);
-    assertThat(rising.apply(rate.from(ofSeconds(18)).holdingFor(ofSeconds(2))).verdict())
-        .isEqualTo(PASSED);
-    assertThat(rising.apply(rate.from(ofSeconds(17)).holdingFor(ofSeconds(2))).verdict())
-        .isEqualTo(FAILED);
   }
 
   @Test

@@ -16,13 +16,10 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a threshold fails: for the whole run, in windows, with holdingFor and with abort. */
+/** When a threshold fails: for the whole run, in windows, and with abort. */
 class ThresholdsTest {
   private static final Threshold P95 = Metric.p95().below(ofMillis(100));
   private static final Threshold WINDOWED = P95.over(ofSeconds(3));
@@ -253,78 +250,5 @@ class ThresholdsTest {
     assertThat(orders.second(s -> s.counter("n", 2)).state()).isEqualTo(State.PASSED);
     assertThat(rate.seconds(5, GOOD).aborts()).isFalse();
     assertThat(errors.second(s -> s.counter("n", 101)).aborts()).isTrue();
-  }
-
-  @Test
-  void abortsOnceABreachOutlastsHoldingForWithoutAPause() {
-    ScriptedRun run = ScriptedRun.of(P95.over(ofSeconds(1)).holdingFor(ofSeconds(3)).abort());
-
-    assertThat(run.seconds(9, GOOD).seconds(3, SLOW).second(GOOD).seconds(3, SLOW).aborts())
-        .isFalse();
-    assertThat(run.second(SLOW).aborts()).isTrue();
-    assertThat(run.seconds(200, GOOD).state()).isEqualTo(State.FAILED);
-    assertThat(run.result().firstBreach()).hasValue(14);
-  }
-
-  @Test
-  void excludesBadSecondsUpToHoldingFor() {
-    Threshold threshold = P95.holdingFor(ofSeconds(3));
-    ScriptedRun run = ScriptedRun.of(threshold).seconds(16, GOOD).seconds(3, SLOW);
-
-    assertThat(run.state()).isEqualTo(State.PASSED);
-    assertThat(run.result().explanation())
-        .isEqualTo("without the worst seconds, which the threshold tolerates");
-    assertThat(run.second(SLOW).state()).as("100 of 1,700 are slow").isEqualTo(State.FAILED);
-    assertThat(ScriptedRun.of(threshold).seconds(2, SLOW).state())
-        .as("nothing is left")
-        .isEqualTo(State.FAILED);
-  }
-
-  @Test
-  void failsFlappingAlthoughEachBreachIsShort() {
-    ScriptedRun run = ScriptedRun.of(ERRORS.over(ofSeconds(1)).holdingFor(ofSeconds(3)));
-    for (int i = 0; i < 5; i++) {
-      run.seconds(2, DOWN).seconds(2, GOOD);
-    }
-
-    assertThat(run.state()).isEqualTo(State.FAILED);
-    assertThat(run.result().observed()).hasValue(700.0 / 1_700);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, 1, PASSED", "10, 2, PASSED", "10, 3, PASSED", "10, 4, FAILED"})
-  void toleratesABlipThatStaysInTheWindowLongerThanHoldingFor(
-      int window, int blip, State expected) {
-    ScriptedRun run =
-        ScriptedRun.of(P95.over(ofSeconds(window)).holdingFor(ofSeconds(3)))
-            .seconds(20, GOOD)
-            .seconds(blip, SLOW)
-            .seconds(80, GOOD);
-
-    assertThat(run.state()).isEqualTo(expected);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, PASSED", "10, FAILED"})
-  void countsEverySecondOfAStallWhoseCallsEndTogether(int stall, State expected) {
-    ScriptedRun run =
-        ScriptedRun.of(P95.holdingFor(ofSeconds(3))).seconds(20, GOOD).idle(stall - 1);
-    run.second(
-        s -> {
-          IntStream.range(0, stall).forEach(waited -> s.iterations(100, 0, waited * 1_000L + 500));
-          return s;
-        });
-
-    assertThat(run.seconds(20, GOOD).state()).isEqualTo(expected);
-  }
-
-  @Test
-  void valuesAtAnInclusiveBoundAreNoBreachesToTolerate() {
-    ScriptedRun run = ScriptedRun.of(Metric.maxOf("v").atMost(5).holdingFor(ofSeconds(1)));
-    for (int i = 0; i < 2; i++) {
-      run.seconds(2, s -> s.value("v", 5, 5, 5, 5)).second(s -> s.value("v", 9));
-    }
-
-    assertThat(run.state()).isEqualTo(State.FAILED);
   }
 }
