@@ -34,8 +34,9 @@ public final class $TYPE implements LoadTest {
             "visitors",
             arrivalRate(perSecond(0)).rampTo(perSecond(rate), ofSeconds(2)).hold(ofSeconds(8)))
         .scenario("visit", this::visit)
-        .threshold(p95().below(ofMillis(500)))
+        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(5)))
         .threshold(errorRate().below(0.01))
+        .threshold(errorRate().iterations().below(0.01))
         .build();
   }
 
