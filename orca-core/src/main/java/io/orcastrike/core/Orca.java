@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -142,6 +143,7 @@ public final class Orca {
     Duration maxLag = Duration.ZERO;
     Clock clock = Clock.system();
     JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
+    LongFunction<String> command = usedSeed -> "";
     String note = "";
     String traceUrl = "";
     double scale = 1;
@@ -322,6 +324,17 @@ public final class Orca {
       return this;
     }
 
+    /**
+     * Sets the command line that the result offers for repeating the run.
+     *
+     * @param ofSeed returns the command for the run's seed, without any credentials
+     */
+    @Experimental
+    public Builder command(LongFunction<String> ofSeed) {
+      command = ofSeed;
+      return this;
+    }
+
     /** Sets the note in the result. */
     public Builder note(String text) {
       note = text;
@@ -454,6 +467,7 @@ public final class Orca {
           .overrides(
               new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
           .tags(tags)
+          .command(command.apply(chosenSeed))
           .note(note)
           .traceUrl(traceUrl)
           .maxLag(maxLag)

@@ -51,22 +51,27 @@ public interface Run extends AutoCloseable {
    * Stops the load gracefully, without waiting. No new iterations start, and running ones get 5
    * seconds to finish, or up to 30 seconds for an open request. Does nothing if the run has ended.
    *
-   * <p>{@link Verdict#TERMINATED} means that the process is about to be killed, so the result is
-   * saved within 8 seconds. Running iterations get one second. Drones, probes, {@code tearDown} and
-   * sinks that do not finish in time are abandoned, and the report names them. Only a sink that
-   * saves the result is waited for as usual.
+   * <p>The verdict is {@link Verdict#INTERRUPTED}. If a run is asked to end more than once, the
+   * first request gives it its verdict and reason.
    *
-   * @param verdict the resulting verdict, such as {@link Verdict#INTERRUPTED}
    * @param reason in plain words, for the report
-   * @throws IllegalArgumentException if the verdict is {@link Verdict#PASSED}; the run goes on
    */
-  void stop(Verdict verdict, String reason);
+  void stop(String reason);
 
   /**
-   * Like {@link #stop}, but interrupts running iterations. A request that has hung for seconds, and
-   * far longer than its step has ever needed, counts as failed. May be called after {@code stop}.
+   * Like {@link #stop}, but interrupts running iterations, and the verdict is {@link
+   * Verdict#NOT_COMPLETED}. A request that has hung for seconds, and far longer than its step has
+   * ever needed, counts as failed. May be called after {@code stop}.
    */
-  void abort(Verdict verdict, String reason);
+  void abort(String reason);
+
+  /**
+   * Like {@link #stop}, for a process that is about to be killed: the result is saved within 8
+   * seconds, and the verdict is {@link Verdict#TERMINATED}. Running iterations get one second.
+   * Drones, probes, {@code tearDown} and sinks that do not finish in time are abandoned, and the
+   * report names them. Only a sink that saves the result is waited for as usual.
+   */
+  void terminate(String reason);
 
   /**
    * Changes the load, within 6 s in a swarm or 2 s in one process. All drones apply the change at
@@ -108,9 +113,9 @@ public interface Run extends AutoCloseable {
       while (report().isEmpty()) {
         try {
           if (interrupted) {
-            abort(Verdict.INTERRUPTED, "the run was closed");
+            abort("the run was closed");
           } else {
-            stop(Verdict.INTERRUPTED, "the run was closed");
+            stop("the run was closed");
           }
           await();
           return;

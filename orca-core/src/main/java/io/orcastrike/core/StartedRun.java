@@ -13,10 +13,8 @@ import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.verdict.StopReason;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -155,21 +153,21 @@ final class StartedRun implements Run {
   }
 
   @Override
-  public void stop(Verdict verdict, String reason) {
-    end(verdict, reason, false);
+  public void stop(String reason) {
+    end(StopReason.stopped(reason));
   }
 
   @Override
-  public void abort(Verdict verdict, String reason) {
-    end(verdict, reason, true);
+  public void abort(String reason) {
+    end(StopReason.aborted(reason));
   }
 
-  private void end(Verdict verdict, String reason, boolean interrupts) {
-    if (verdict == Verdict.PASSED) {
-      throw new IllegalArgumentException(
-          "verdict must not be PASSED, which only the thresholds decide; use INTERRUPTED");
-    }
-    StopReason ending = new StopReason(verdict, Notice.Kind.STEERING, reason, interrupts);
+  @Override
+  public void terminate(String reason) {
+    end(StopReason.terminated(reason));
+  }
+
+  private void end(StopReason ending) {
     leader.ifPresent(leading -> leading.end(ending));
   }
 

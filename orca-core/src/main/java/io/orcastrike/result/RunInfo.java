@@ -55,6 +55,10 @@ public interface RunInfo {
   /** Returns the tags as given, for finding runs again. */
   Map<String, String> tags();
 
+  /** Returns the command line that repeats the run, if it was started from one. */
+  @Experimental
+  Optional<String> command();
+
   /** Returns free text, as given. */
   String note();
 

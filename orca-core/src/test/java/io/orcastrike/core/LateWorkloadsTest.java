@@ -82,7 +82,7 @@ class LateWorkloadsTest {
 
     try (Run run = run(plan).start()) {
       begun.await();
-      run.stop(Verdict.INTERRUPTED, "enough");
+      run.stop("enough");
       RunReport report = run.await();
 
       assertThat(report.totals().balanced()).isTrue();

@@ -203,8 +203,8 @@ class LocalRunFailuresTest {
                 });
     Run run = script.run().drones(2).start();
     preparing.await();
-    run.abort(Verdict.INTERRUPTED, "Ctrl-C");
-    assertThat(run.await().verdict()).isEqualTo(Verdict.INTERRUPTED);
+    run.abort("Ctrl-C");
+    assertThat(run.await().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     Threads.assertGone("orca-");
     assertThat(script.calls("cleanup")).isEqualTo(2);
     assertThat(script.calls("tearDown")).isEqualTo(1);
@@ -234,7 +234,7 @@ class LocalRunFailuresTest {
             .cleanup(drone -> cleaned.countDown());
     Run run = script.run().start();
     preparing.await();
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
     assertThat(run.await().verdict()).isEqualTo(Verdict.INTERRUPTED);
     cleaned.await();
     Threads.assertGone("orca-");
@@ -278,5 +278,14 @@ class LocalRunFailuresTest {
       }
       clock.sleepUntil(nanos);
     }
+  }
+
+  @Test
+  void listsAWarningOfSeveralDronesOnce() throws Exception {
+    Script script = new Script().prepare(drone -> drone.forClient().warn("no cache"));
+    assertThat(script.run().drones(5).start().await().warnings())
+        .map(Notice::text)
+        .filteredOn(text -> text.contains("no cache"))
+        .containsExactly("drone-1, drone-2, drone-3 and 2 more drones: no cache");
   }
 }

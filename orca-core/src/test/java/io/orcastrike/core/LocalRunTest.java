@@ -397,9 +397,9 @@ class LocalRunTest {
       if (isStopped()) {
         begun.await();
         if (verdict == Verdict.INTERRUPTED) {
-          run.stop(verdict, "by seed");
+          run.stop("by seed");
         } else {
-          run.abort(verdict, "by seed");
+          run.abort("by seed");
         }
         stopped.countDown();
       }

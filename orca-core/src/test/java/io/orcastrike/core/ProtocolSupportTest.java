@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +73,7 @@ class ProtocolSupportTest {
 
     Run run = script.run().start();
     counted.await();
-    run.stop(Verdict.INTERRUPTED, "counted");
+    run.stop("counted");
 
     assertThat(run.await().counters()).isEmpty();
   }

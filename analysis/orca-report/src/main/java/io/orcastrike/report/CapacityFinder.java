@@ -4,6 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
@@ -182,13 +183,18 @@ public final class CapacityFinder {
   }
 
   /** Ends the search without waiting, and stops the current trial as {@link Run#stop} does. */
-  public void stop(Verdict verdict, String reason) {
-    trials.stop(verdict, reason);
+  public void stop(String reason) {
+    trials.end(StopReason.stopped(reason), run -> run.stop(reason));
   }
 
-  /** Like {@link #stop}, but interrupts running iterations. */
-  public void abort(Verdict verdict, String reason) {
-    trials.abort(verdict, reason);
+  /** Like {@link #stop}, but ends the current trial as {@link Run#abort} does. */
+  public void abort(String reason) {
+    trials.end(StopReason.aborted(reason), run -> run.abort(reason));
+  }
+
+  /** Like {@link #stop}, but ends the current trial as {@link Run#terminate} does. */
+  public void terminate(String reason) {
+    trials.end(StopReason.terminated(reason), run -> run.terminate(reason));
   }
 
   /**

@@ -1,13 +1,13 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.verdict.SinkFailures;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.internal.SinkFailures;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.RunReport;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,9 @@ final class TrialRunner {
   private Optional<RunReport> failed = Optional.empty();
   private volatile SearchSettings settings;
   private volatile @Nullable Run current;
-  private volatile @Nullable Verdict end;
+  private volatile @Nullable Ending end;
+
+  private record Ending(StopReason reason, Consumer<Run> action) {}
 
   TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
     this.settings = settings;
@@ -75,9 +79,9 @@ final class TrialRunner {
     try (Run run = builder.start()) {
       current = run;
       listener.started(run);
-      Verdict asked = end;
+      Ending asked = end;
       if (asked != null) {
-        run.stop(asked, "stopped before it started");
+        asked.action().accept(run);
       }
       return run.await();
     }
@@ -137,23 +141,18 @@ final class TrialRunner {
 
   /** What ended the search from outside. */
   Optional<Verdict> ended() {
-    return Optional.ofNullable(end);
+    return Optional.ofNullable(end).map(ending -> ending.reason().verdict());
   }
 
-  void stop(Verdict verdict, String reason) {
-    end = verdict;
+  /** Ends the search, and its current trial with the action. The first reason wins, as in a run. */
+  synchronized void end(StopReason reason, Consumer<Run> action) {
+    if (end == null) {
+      end = new Ending(reason, action);
+    }
     stopped.countDown();
     Run run = current;
     if (run != null) {
-      run.stop(verdict, reason);
-    }
-  }
-
-  void abort(Verdict verdict, String reason) {
-    stop(verdict, reason);
-    Run run = current;
-    if (run != null) {
-      run.abort(verdict, reason);
+      action.accept(run);
     }
   }
 }

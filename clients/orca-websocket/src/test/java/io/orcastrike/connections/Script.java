@@ -13,7 +13,6 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +141,7 @@ final class Script implements LoadTest {
       case "RESET" -> relay.cut(true);
       case "MUTE" -> relay.mute();
       case "FREEZE" -> relay.freeze();
-      case "STOP", "STOP_NOW" -> run.join().stop(Verdict.INTERRUPTED, "enough");
+      case "STOP", "STOP_NOW" -> run.join().stop("enough");
       default -> peer.end(Ending.valueOf(event));
     }
   }

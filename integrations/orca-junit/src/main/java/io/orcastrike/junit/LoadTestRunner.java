@@ -36,7 +36,7 @@ public final class LoadTestRunner {
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
     try (ShutdownGuard guard = new ShutdownGuard()) {
       Run run = start(asked);
-      guard.abortWith(run::abort);
+      guard.endWith(run::terminate, run::abort);
       return await(run);
     }
   }
@@ -45,7 +45,7 @@ public final class LoadTestRunner {
     try {
       return run.await();
     } catch (InterruptedException e) {
-      run.abort(Verdict.NOT_COMPLETED, "the JUnit test was interrupted");
+      run.abort("the JUnit test was interrupted");
       run.await();
       throw e;
     }

@@ -191,7 +191,7 @@ public final class OrcaRunner {
     CapacityFinder.Result result;
     try (ShutdownGuard guard = new ShutdownGuard()) {
       CapacityFinder finder = search.folder(folder).build();
-      guard.abortWith(finder::abort);
+      guard.endWith(finder::terminate, finder::abort);
       result =
           finder.find(
               new CapacityFinder.Listener() {

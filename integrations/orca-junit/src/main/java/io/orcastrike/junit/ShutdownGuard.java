@@ -1,10 +1,9 @@
 package io.orcastrike.junit;
 
-import io.orcastrike.result.Verdict;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Terminates a run when the tests' JVM shuts down, as it does when a build is cancelled, and keeps
@@ -14,7 +13,7 @@ final class ShutdownGuard implements AutoCloseable {
   /** A terminated run needs less, unless the machine is very slow. */
   private static final long MAX_WAIT_SECONDS = 20;
 
-  private final CompletableFuture<BiConsumer<Verdict, String>> abort = new CompletableFuture<>();
+  private final CompletableFuture<Consumer<String>> end = new CompletableFuture<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread hook = new Thread(this::terminate, "orca-shutdown");
 
@@ -27,18 +26,14 @@ final class ShutdownGuard implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /**
-   * Sets how the run is aborted. Iterations get no grace, since Maven does not wait for this JVM.
-   */
-  void abortWith(BiConsumer<Verdict, String> action) {
-    abort.complete(action);
+  /** Sets how the run is ended. Iterations get no grace, since Maven does not wait for this JVM. */
+  void endWith(Consumer<String> terminate, Consumer<String> abort) {
+    end.complete(terminate.andThen(abort));
   }
 
   private void terminate() {
     var unused =
-        abort.thenAccept(
-            action ->
-                action.accept(Verdict.TERMINATED, "the JVM that runs the tests was shut down"));
+        end.thenAccept(action -> action.accept("the JVM that runs the tests was shut down"));
     try {
       closed.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

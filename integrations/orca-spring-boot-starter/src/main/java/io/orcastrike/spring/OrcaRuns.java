@@ -105,7 +105,8 @@ public final class OrcaRuns implements AutoCloseable {
     }
     if (!register(run)) {
       // close() does not know this run, which must end before Spring destroys its sinks.
-      run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN);
+      run.stop(SHUTTING_DOWN);
+      run.abort(SHUTTING_DOWN);
       await(List.of(run), AFTER_ABORT);
       throw new RejectedExecutionException(SHUTTING_DOWN);
     }
@@ -186,9 +187,9 @@ public final class OrcaRuns implements AutoCloseable {
       }
       closed = true;
     }
-    runs.active().forEach(run -> run.stop(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    runs.active().forEach(run -> run.stop(SHUTTING_DOWN));
     await(runs.active(), properties.shutdownTimeout());
-    runs.active().forEach(run -> run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    runs.active().forEach(run -> run.abort(SHUTTING_DOWN));
     await(runs.active(), AFTER_ABORT);
     runs.active()
         .forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));

@@ -25,6 +25,7 @@ public record RunInfoData(
     double pauseScale,
     Map<String, String> parameters,
     Map<String, String> tags,
+    Optional<String> command,
     String note,
     Optional<String> traceUrl,
     Duration maxLag,

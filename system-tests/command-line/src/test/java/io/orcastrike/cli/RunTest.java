@@ -114,6 +114,28 @@ class RunTest {
   }
 
   @Test
+  void showsTheSameCommandInAllOutputs() throws Exception {
+    run(
+        "run",
+        "Small.java",
+        "--out",
+        "out",
+        "--max-duration",
+        "3s",
+        "--param",
+        "db=https://ann:hunter2@db");
+    JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
+    String command = result.at("/info/command").asText();
+    assertThat(command)
+        .startsWith("orca run Small.java --param ")
+        .contains("--max-duration 3s")
+        .endsWith("--seed " + result.at("/info/seed").asText())
+        .doesNotContain("hunter2");
+    assertThat(console.out()).containsIgnoringWhitespaces(command);
+    assertThat(folder.resolve("out/report.html")).content().contains(command.replace("'", "&#39;"));
+  }
+
+  @Test
   void readsAndLocksFeederFileNextToSource() throws Exception {
     Files.writeString(folder.resolve("Rows.java"), Sources.feeding("Rows", "rows.csv"));
     Files.writeString(folder.resolve("rows.csv"), "name\nann\nbob\n");

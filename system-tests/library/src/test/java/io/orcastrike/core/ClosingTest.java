@@ -82,7 +82,7 @@ class ClosingTest {
         });
     Run run = script.run().start();
     running.await();
-    run.abort(Verdict.INTERRUPTED, "Ctrl-C");
+    run.abort("Ctrl-C");
     run.await();
 
     assertClosedInOrder(3);

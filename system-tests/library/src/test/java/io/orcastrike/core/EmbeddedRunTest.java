@@ -57,7 +57,7 @@ class EmbeddedRunTest {
   @AfterEach
   void abort() throws InterruptedException {
     for (Run run : started) {
-      run.abort(Verdict.INTERRUPTED, "the test is over");
+      run.abort("the test is over");
       run.await();
     }
   }
@@ -86,7 +86,7 @@ class EmbeddedRunTest {
     Run run = running(arrivalRate(perSecond(100)).hold(LONG));
     Progress first = await(run, Duration.ZERO);
     Progress later = await(run, first.elapsed().plusSeconds(1));
-    run.stop(Verdict.INTERRUPTED, "seen enough");
+    run.stop("seen enough");
     RunReport report = run.await();
 
     assertThat(later.totals().started()).isGreaterThan(first.totals().started());
@@ -125,8 +125,8 @@ class EmbeddedRunTest {
         .allMatch(Thread::isDaemon)
         .extracting(Thread::getName)
         .contains("orca-leader", "orca-drone", "orca-arrivals-load", "orca-users-load");
-    open.abort(Verdict.INTERRUPTED, "seen enough");
-    closed.abort(Verdict.INTERRUPTED, "seen enough");
+    open.abort("seen enough");
+    closed.abort("seen enough");
     open.await();
     closed.await();
     Threads.assertGoneToo("orca-", folder, others);

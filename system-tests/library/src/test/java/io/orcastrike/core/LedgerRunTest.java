@@ -362,7 +362,7 @@ class LedgerRunTest {
     Run run = script.plan(parameters -> plan).run().start();
     reading.await();
     assertThat(run.progress().orElseThrow().state()).isEqualTo(Progress.State.VERIFYING);
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
     RunReport report = run.await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);

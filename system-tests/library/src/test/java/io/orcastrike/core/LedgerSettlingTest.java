@@ -145,7 +145,7 @@ class LedgerSettlingTest {
     Run run = run(ENDLESS, Duration.ZERO, oneLess).sink(sink).start();
     assertThat(shown.get()).isBetween(Duration.ofDays(29), Duration.ofDays(30));
 
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
     RunReport report = run.await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
@@ -165,7 +165,7 @@ class LedgerSettlingTest {
     Run run = new Script().plan(parameters -> plan).run().start();
     written.get();
 
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
 
     LedgerResult orders = run.await().ledgers().getFirst();
     assertThat(orders.lost().orElseThrow().ids()).contains(written.get());

@@ -39,7 +39,7 @@ class LocalRunEndingTest {
                 });
     Run run = script.run().drones(2).start();
     running.await();
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
     finish.countDown();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
@@ -66,9 +66,9 @@ class LocalRunEndingTest {
                 });
     Run run = script.run().drones(2).start();
     running.await();
-    run.abort(Verdict.INTERRUPTED, "SIGINT");
+    run.abort("SIGINT");
     RunReport report = run.await();
-    assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.complete()).isTrue();
     assertThat(report.totals().interrupted()).isEqualTo(4);
     assertThat(report.totals().balanced()).isTrue();
@@ -90,13 +90,13 @@ class LocalRunEndingTest {
                 });
     Run run = script.run().start();
     running.await();
-    run.stop(Verdict.NOT_COMPLETED, "by hand");
-    run.abort(Verdict.INTERRUPTED, "at last");
+    run.stop("by hand");
+    run.abort("at last");
     RunReport report = run.await();
-    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.reasons()).startsWith(Notice.of(Notice.Kind.STEERING, "by hand"));
     assertThat(report.totals().interrupted()).isEqualTo(1);
-    run.abort(Verdict.INTERRUPTED, "too late");
+    run.abort("too late");
     assertThat(run.await()).isEqualTo(report);
   }
 
@@ -104,7 +104,7 @@ class LocalRunEndingTest {
   void generatesNoLoadWhenStoppedImmediately() throws Exception {
     Script script = new Script().load(users(1).hold(LONG), it -> it.pause(Duration.ofMillis(1)));
     Run run = script.run().drones(3).start();
-    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    run.stop("Ctrl-C");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.totals().balanced()).isTrue();

@@ -7,7 +7,6 @@ import static io.orcastrike.api.Metric.counter;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orcastrike.api.DroneContext;
@@ -295,16 +294,5 @@ class MistakesTest {
         .asString()
         .contains("12 resources were opened during the load");
     assertThat(DebugRun.of(script.run()).warnings()).isEmpty();
-  }
-
-  @Test
-  void rejectsPassedAsVerdictOfStopAndAbort() throws Exception {
-    Run run = endless(Script::step).start();
-    try (run) {
-      assertThatIllegalArgumentException().isThrownBy(() -> run.stop(Verdict.PASSED, "enough"));
-      assertThatIllegalArgumentException().isThrownBy(() -> run.abort(Verdict.PASSED, "enough"));
-    }
-
-    assertThat(run.await().verdict()).isEqualTo(Verdict.INTERRUPTED);
   }
 }

@@ -64,7 +64,7 @@ class PauseScaleTest {
     Run run = run(users(users).hold(ofHours(1)), loop).pauseScale(0).start();
 
     began.await();
-    run.abort(Verdict.INTERRUPTED, "all users have begun");
+    run.abort("all users have begun");
 
     ended.await();
     run.await();

@@ -17,7 +17,6 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.util.Comparator;
@@ -189,7 +188,7 @@ class RepeatedIterationTest {
                 });
     try (Run run = script.run().start()) {
       hanging.acquire();
-      run.stop(Verdict.FAILED, "enough");
+      run.stop("enough");
 
       assertThat(run.await().errors())
           .flatExtracting(ErrorGroup::examples)

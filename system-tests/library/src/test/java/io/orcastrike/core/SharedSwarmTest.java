@@ -157,7 +157,7 @@ class SharedSwarmTest {
     Await.until(() -> run.state() == RunState.RUNNING);
     assertThat(run.waitingReason()).isEmpty();
 
-    run.abort(Verdict.INTERRUPTED, "cancelled");
+    run.abort("cancelled");
     Await.until(stuck::hasQueuedThreads);
     assertThat(run.state()).isEqualTo(RunState.FINISHING);
 
@@ -230,7 +230,7 @@ class SharedSwarmTest {
         .containsExactly(
             tuple("a", State.RUNNING, Optional.of(first.id()), Optional.of(loader.name())));
 
-    first.abort(Verdict.INTERRUPTED, "cancelled");
+    first.abort("cancelled");
     first.await();
     assertThat(second.await().verdict()).isEqualTo(Verdict.PASSED);
   }
@@ -280,7 +280,7 @@ class SharedSwarmTest {
     link.cutOff();
 
     assertThat(lead().start().await().verdict()).isEqualTo(Verdict.PASSED);
-    first.abort(Verdict.INTERRUPTED, "cancelled");
+    first.abort("cancelled");
     first.await();
   }
 
@@ -290,7 +290,7 @@ class SharedSwarmTest {
     Run run = lead().parameter("hang", "prepare").start();
     hanging.await();
 
-    run.abort(Verdict.INTERRUPTED, "cancelled");
+    run.abort("cancelled");
     run.await();
 
     assertBecomesUnfit(drone);

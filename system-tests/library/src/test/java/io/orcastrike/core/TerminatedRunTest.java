@@ -85,7 +85,7 @@ class TerminatedRunTest {
   private RunReport terminate(Orca.Builder builder) throws Exception {
     Run run = builder.start();
     hanging.await();
-    run.stop(Verdict.TERMINATED, "SIGTERM");
+    run.terminate("SIGTERM");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.TERMINATED);
     return report;

@@ -56,7 +56,7 @@ class EndingTest {
       Run run = Truth.runAnywhere(Truth.calls(Truth.rate(200, LONG), client).build()).start();
       server.awaitRequests(200);
 
-      run.stop(Verdict.INTERRUPTED, "enough");
+      run.stop("enough");
       RunReport report = run.await();
 
       assertThat(report).hasVerdict(Verdict.INTERRUPTED).hasReason("enough");
@@ -75,8 +75,8 @@ class EndingTest {
       Run run = Truth.runAnywhere(Truth.calls(Truth.rate(100, LONG), client).build()).start();
       server.awaitRequests(50);
 
-      run.stop(Verdict.TERMINATED, "the machine goes down");
-      run.abort(Verdict.TERMINATED, "now");
+      run.terminate("the machine goes down");
+      run.abort("now");
       RunReport report = run.await();
 
       assertThat(report).hasVerdict(Verdict.TERMINATED).hasReason("the machine goes down");

@@ -8,7 +8,6 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.fixtures.ManualClock;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -98,7 +97,7 @@ final class Lockstep {
       }
       return run.await();
     } finally {
-      run.abort(Verdict.INTERRUPTED, "the test is over");
+      run.abort("the test is over");
     }
   }
 

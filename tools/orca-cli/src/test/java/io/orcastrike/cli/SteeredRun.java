@@ -6,7 +6,6 @@ import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +31,13 @@ public record SteeredRun(List<String> asked) implements Run {
   }
 
   @Override
-  public void stop(Verdict verdict, String reason) {}
+  public void stop(String reason) {}
 
   @Override
-  public void abort(Verdict verdict, String reason) {}
+  public void abort(String reason) {}
+
+  @Override
+  public void terminate(String reason) {}
 
   @Override
   public RunState state() {

@@ -5,9 +5,6 @@ import static io.orcastrike.report.internal.format.Commands.quote;
 import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
 
 /** The section with the command that repeats the run. */
 final class RerunSection {
@@ -17,37 +14,26 @@ final class RerunSection {
     html.section("again", "Run it again");
     html.element(
         "p",
-        "The same test, parameters and seed produce the same iterations in the same order."
-            + (hasAddress(info) ? "" : " Replace TEST with the test's file, folder or coordinates.")
-            + " For a swarm, pass the same options to orca lead, with --on ADDRESS and --quorum N.",
+        "The same test, parameters and seed produce the same iterations in the same order.",
         "class",
         "quiet");
-    html.element("pre", "orca run " + command(info), "dir", "ltr");
+    info.command()
+        .ifPresentOrElse(
+            command -> html.element("pre", command, "dir", "ltr"),
+            () ->
+                html.element(
+                    "p",
+                    "Start the run in the same way, with the seed %s.".formatted(info.seed())));
     html.element(
         "p",
         "To repeat one iteration after the run, expand it under Slowest iterations or Errors."
-            + " --from takes the run's folder.",
+            + " --from takes the run's folder."
+            + (hasAddress(info)
+                ? ""
+                : " Replace TEST with the test's file, folder or coordinates."),
         "class",
         "quiet");
     html.end();
-  }
-
-  static String command(RunInfo info) {
-    List<String> words = new ArrayList<>();
-    words.add(test(info));
-    new TreeMap<>(info.parameters())
-        .forEach((name, value) -> words.add("--param " + quote(name + "=" + value)));
-    if (info.scale() != 1) {
-      words.add("--scale " + info.scale());
-    }
-    if (info.pauseScale() != 1) {
-      words.add("--pause-scale " + info.pauseScale());
-    }
-    words.add("--seed " + info.seed());
-    if (info.drones().size() > 1) {
-      words.add("--drones " + info.drones().size());
-    }
-    return String.join(" \\\n  ", words);
   }
 
   /** Returns the command that repeats one iteration. */

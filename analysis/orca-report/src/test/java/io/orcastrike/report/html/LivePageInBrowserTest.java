@@ -61,7 +61,7 @@ class LivePageInBrowserTest {
     page.close();
     assertThat(browser.text("#verdict")).contains("FAILED");
     assertThat(browser.text("#range")).isEqualTo("Whole run, 00:00 to 01:00");
-    assertThat(browser.text("#again")).contains("orca run");
+    assertThat(browser.text("#again")).contains("with the seed");
     assertThat(browser.isShown("#steering")).isFalse();
     assertThat((long) browser.run("return document.querySelectorAll('figure canvas').length"))
         .isEqualTo(8);

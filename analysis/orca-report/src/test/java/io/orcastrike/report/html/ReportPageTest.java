@@ -24,6 +24,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -132,6 +133,7 @@ class ReportPageTest {
             .info(
                 RunInfoData.toBuilder(REPORT.info())
                     .test("my tests/Shop.java")
+                    .command(Optional.of("orca run 'my tests/Shop.java'"))
                     .lock(List.of(new LockedFile("Shop.java", "0".repeat(64))))
                     .build())
             .build();

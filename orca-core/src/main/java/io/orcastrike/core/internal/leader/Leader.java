@@ -25,7 +25,6 @@ import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
@@ -155,7 +154,7 @@ public final class Leader {
     try (probes) {
       Optional<String> refusal = sinks.check(control::hasEnding);
       if (refusal.isPresent()) {
-        reports.fail(Verdict.NOT_PREPARED, refusal.get());
+        reports.fail(StopReason.notPrepared(refusal.get()));
       } else {
         Map<String, String> values = test.setUp(control::hasEnding);
         probes.start(control::hasEnding);
@@ -165,7 +164,7 @@ public final class Leader {
       }
     } catch (TestLifecycle.SetUpException e) {
       control.reportEndings();
-      reports.fail(Verdict.NOT_PREPARED, e.getMessage());
+      reports.fail(StopReason.notPrepared(e.getMessage()));
       if (reports.isEnding()) { // the ending is then the reason
         reports.warn(Notice.Kind.TEST, e.getMessage());
       }
@@ -188,7 +187,7 @@ public final class Leader {
     Header header = new Header(Header.VERSION, runId, process, process, 0, clock.wallNanos());
     Optional<String> refusal = outbox.refusal(new Envelope(header, invitation));
     if (refusal.isPresent()) {
-      reports.fail(Verdict.USAGE, refusal.get());
+      reports.fail(StopReason.wrongSettings(refusal.get()));
       return;
     }
     log.append(new JournalEntry.RunStarted(runId, test.settings().masked()));
@@ -343,12 +342,12 @@ public final class Leader {
     Optional<Threshold> failed = running.results().abortDemanded();
     if (failed.isPresent() && !reports.isEnding()) {
       String reason = "threshold %s ended the run early".formatted(failed.get());
-      control.endLoad(new StopReason(Verdict.FAILED, Notice.Kind.THRESHOLD, reason, true));
+      control.endLoad(StopReason.thresholdFailed(reason));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.
       String reason = "the run did not end in time";
-      control.endLoad(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
+      control.endLoad(StopReason.cutShort(reason));
     }
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;

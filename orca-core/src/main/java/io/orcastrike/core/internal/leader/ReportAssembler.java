@@ -23,7 +23,6 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReportAssembler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportAssembler.class);
+  private static final int MAX_NAMED_DRONES = 3;
 
   private final String runId;
   private final TestLifecycle test;
@@ -76,8 +77,8 @@ final class ReportAssembler {
   }
 
   /** Records a failure that prevents the run from proceeding. */
-  StopReason fail(Verdict verdict, String reason) {
-    failure = new StopReason(verdict, Kind.RUN, reason, true);
+  StopReason fail(StopReason reason) {
+    failure = reason;
     return failure;
   }
 
@@ -85,13 +86,13 @@ final class ReportAssembler {
   StopReason fail(Exception thrown) {
     if (thrown instanceof FileSystemException unwritable) {
       return fail(
-          Verdict.NOT_COMPLETED,
-          "partial result: the run was stopped because writing to %s failed: %s"
-              .formatted(unwritable.getFile(), unwritable.getReason()));
+          StopReason.cutShort(
+              "partial result: the run was stopped because writing to %s failed: %s"
+                  .formatted(unwritable.getFile(), unwritable.getReason())));
     }
     Throwable masked = test.mask().exception(thrown);
     LOG.error("the run failed unexpectedly", masked);
-    return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + masked);
+    return fail(StopReason.crashed("the run failed unexpectedly: " + masked));
   }
 
   /** Records why a drone does not take part. The first reason wins. */
@@ -110,19 +111,19 @@ final class ReportAssembler {
       return;
     }
     if (isLocal) {
-      fail(Verdict.NOT_PREPARED, refusal.or(machine::failure).orElse(""));
+      fail(StopReason.notPrepared(refusal.or(machine::failure).orElse("")));
     } else if (machine.prepareFailed()) {
-      fail(Verdict.NOT_PREPARED, machine.failure().orElse(""));
+      fail(StopReason.notPrepared(machine.failure().orElse("")));
     } else if (unsent.isPresent() && !isEnding()) {
       unreachable(unsent.get());
     } else {
-      fail(Verdict.NO_QUORUM, machine.failure().orElse(""));
+      fail(StopReason.tooFewDrones(machine.failure().orElse("")));
     }
   }
 
   /** Records that no load started because the transport does not work. */
   void unreachable(IOException cause) {
-    fail(Verdict.NO_QUORUM, test.mask().apply(cannotReachDrones(cause)));
+    fail(StopReason.tooFewDrones(test.mask().apply(cannotReachDrones(cause))));
   }
 
   static String cannotReachDrones(IOException cause) {
@@ -167,6 +168,7 @@ final class ReportAssembler {
         .pauseScale(settings.overrides().pauseScale())
         .parameters(settings.masked().parameters())
         .tags(settings.tags())
+        .command(Optional.of(settings.command()).filter(line -> !line.isEmpty()).map(test.mask()))
         .note(settings.note())
         .traceUrl(Optional.of(settings.traceUrl()).filter(url -> !url.isEmpty()))
         .maxLag(settings.maxLag())
@@ -221,6 +223,7 @@ final class ReportAssembler {
       }
       drones.add(drone(load, i, balance.drone(i), intact));
     }
+    addDroneWarnings(drones);
     Map<String, Totals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()
@@ -274,8 +277,28 @@ final class ReportAssembler {
           .setup(last.setup())
           .results(last.results());
     }
-    its.forEach(warning -> warn(Kind.DRONE, member.name() + ": " + warning));
     return drone.warnings(its).build();
+  }
+
+  /** Adds each of the drones' warnings once, with the names of the drones that gave it. */
+  private void addDroneWarnings(List<DroneResult> drones) {
+    Map<String, List<String>> givenBy = new LinkedHashMap<>();
+    for (DroneResult drone : drones) {
+      for (String text : new LinkedHashSet<>(drone.warnings())) {
+        givenBy.computeIfAbsent(text, unused -> new ArrayList<>()).add(drone.name());
+      }
+    }
+    givenBy.forEach((text, names) -> warn(Kind.DRONE, listed(names) + ": " + text));
+  }
+
+  private static String listed(List<String> names) {
+    int more = names.size() - MAX_NAMED_DRONES;
+    return more <= 0
+        ? String.join(", ", names)
+        : "%s and %s"
+            .formatted(
+                String.join(", ", names.subList(0, MAX_NAMED_DRONES)),
+                Formats.plural(more, "more drone"));
   }
 
   /** Returns why the run, or the load of a drone, could not go on. */

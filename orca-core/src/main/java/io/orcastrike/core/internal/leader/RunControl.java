@@ -9,8 +9,6 @@ import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.verdict.StopReason;
-import io.orcastrike.result.Notice;
-import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +43,11 @@ final class RunControl {
 
   /** Ends the run at somebody's request. Thread-safe. */
   void end(StopReason ending) {
-    if (ending.interrupts() || ending.verdict() == Verdict.TERMINATED) {
+    if (ending.interrupts() || ending.isTermination()) {
       skipsVerification = true;
     }
     endings.add(ending);
-    termination.asked(ending.verdict());
+    termination.asked(ending);
   }
 
   /** Ends the load by the leader's own decision. The load is still verified. */
@@ -153,9 +151,7 @@ final class RunControl {
     if (interrupts) {
       skipsVerification = true;
     }
-    StopReason ending =
-        new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, interrupts);
-    effects.addAll(order(machine, ending, now));
+    effects.addAll(order(machine, StopReason.steered(reason, interrupts), now));
     return SteeringResponse.yes(
         interrupts
             ? "aborting: interrupting running iterations"

@@ -15,9 +15,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.verdict.StopReason;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -104,7 +102,7 @@ public final class RunRecovery implements AutoCloseable {
     }
     String reason =
         "recovered from the journal: the leader died, or could not save the whole result";
-    reports.ending(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
+    reports.ending(StopReason.cutShort(reason));
     if (load.isPresent()) {
       reports.verified(load.get().verify(started.run(), clock, true, () -> true, left -> {}));
     }

@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.verdict.SinkFailures;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.SinkFailures;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Path;

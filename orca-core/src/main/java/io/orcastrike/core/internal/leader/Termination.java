@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
-import io.orcastrike.result.Verdict;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.spi.Clock;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -42,11 +42,11 @@ public final class Termination {
   }
 
   /** Notes a request to end the run. */
-  synchronized void asked(Verdict verdict) {
+  synchronized void asked(StopReason ending) {
     if (askedAt.isEmpty()) {
       askedAt = OptionalLong.of(clock.nanos());
     }
-    if (terminatedAt.isEmpty() && verdict == Verdict.TERMINATED) {
+    if (terminatedAt.isEmpty() && ending.isTermination()) {
       terminatedAt = OptionalLong.of(clock.nanos());
     }
   }

@@ -17,6 +17,7 @@ import java.util.Map;
  *
  * @param test the address at which drones find the test
  * @param lock its exact files
+ * @param command the command line that repeats the run; empty if none
  * @param traceUrl the template of links to traces; empty if none
  * @param min how many drones must join
  * @param max how many may
@@ -28,6 +29,7 @@ public record RunSettings(
     Map<String, String> parameters,
     PlanOverrides overrides,
     Map<String, String> tags,
+    String command,
     String note,
     String traceUrl,
     Duration maxLag,

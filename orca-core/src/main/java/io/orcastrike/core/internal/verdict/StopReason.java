@@ -4,7 +4,10 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +19,56 @@ import java.util.Optional;
  * @param interrupts whether running iterations are interrupted
  */
 public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boolean interrupts) {
+  /** Returns the reason of a run that a caller has stopped. */
+  public static StopReason stopped(String reason) {
+    return new StopReason(Verdict.INTERRUPTED, Notice.Kind.STEERING, reason, false);
+  }
+
+  /** Returns the reason of a run that a caller has aborted. */
+  public static StopReason aborted(String reason) {
+    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, true);
+  }
+
+  /** Returns the reason of a run that ends because its process is about to be killed. */
+  public static StopReason terminated(String reason) {
+    return new StopReason(Verdict.TERMINATED, Notice.Kind.STEERING, reason, false);
+  }
+
+  /** Returns the reason of a run that a steering command has ended. */
+  public static StopReason steered(String reason, boolean interrupts) {
+    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, interrupts);
+  }
+
+  /** Returns the reason of a run that a failed threshold has aborted. */
+  public static StopReason thresholdFailed(String reason) {
+    return new StopReason(Verdict.FAILED, Notice.Kind.THRESHOLD, reason, true);
+  }
+
+  /** Returns the reason of a run that its leader could not bring to its planned end. */
+  public static StopReason cutShort(String reason) {
+    return new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true);
+  }
+
+  /** Returns the reason of a run that could not be set up or prepared. */
+  public static StopReason notPrepared(String reason) {
+    return new StopReason(Verdict.NOT_PREPARED, Notice.Kind.RUN, reason, true);
+  }
+
+  /** Returns the reason of a run that found or reached too few drones. */
+  public static StopReason tooFewDrones(String reason) {
+    return new StopReason(Verdict.NO_QUORUM, Notice.Kind.RUN, reason, true);
+  }
+
+  /** Returns the reason of a run that cannot start with its settings. */
+  public static StopReason wrongSettings(String reason) {
+    return new StopReason(Verdict.USAGE, Notice.Kind.RUN, reason, true);
+  }
+
+  /** Returns the reason of a run that a bug in Orca has ended. */
+  public static StopReason crashed(String reason) {
+    return new StopReason(Verdict.INTERNAL_ERROR, Notice.Kind.RUN, reason, true);
+  }
+
   /** Returns the reason to end a run whose snapshot has a {@link UsageException}. */
   public static Optional<StopReason> ofMistake(MetricsSnapshot snapshot) {
     return snapshot.errors().stream()
@@ -35,6 +88,25 @@ public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boole
         .formatted(
             place.isEmpty() ? "" : " at " + place,
             errors.samples().stream().findFirst().orElse("see the errors"));
+  }
+
+  /** Returns the report of a capacity trial whose journeys outlasted the wait for them. */
+  public static RunReport withJourneysCutOff(RunReport report) {
+    Notice reason =
+        new Notice(
+            Notice.Kind.TEST,
+            "",
+            "journeys were cut off, so their length is unknown",
+            "set grace(...) to the length of the longest journey");
+    return RunReportData.toBuilder(report)
+        .verdict(Verdict.NOT_COMPLETED)
+        .reasons(List.of(reason))
+        .build();
+  }
+
+  /** Tells whether the process is about to be killed. */
+  public boolean isTermination() {
+    return verdict == Verdict.TERMINATED;
   }
 
   /** Returns the reason as the report lists it. */

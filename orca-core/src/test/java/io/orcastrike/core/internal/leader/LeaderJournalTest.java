@@ -188,6 +188,7 @@ class LeaderJournalTest {
     ClassPathLoader loader = new ClassPathLoader(Tiny::new);
     RunSettings options =
         RunSettingsBuilder.builder()
+            .command("orca run shop.jar")
             .test(loader.name())
             .parameters(Map.of("rate", "5"))
             .overrides(new PlanOverrides(7, 1, Optional.empty()))

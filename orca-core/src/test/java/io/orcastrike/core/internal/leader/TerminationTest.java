@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.leader.Termination.Stage;
-import io.orcastrike.result.Verdict;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.spi.Clock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -32,28 +32,28 @@ class TerminationTest {
 
   @Test
   void leavesTearDownTheTimeThatEarlierStagesDidNotNeed() {
-    termination.asked(Verdict.TERMINATED);
+    termination.asked(StopReason.terminated("SIGTERM"));
     assertThat(hang(Stage.TEAR_DOWN)).isEqualTo(5_500);
   }
 
   @Test
   void leavesTimeForTheResultIfEverythingHangs() {
-    termination.asked(Verdict.TERMINATED);
+    termination.asked(StopReason.terminated("SIGTERM"));
     assertThat(Stream.of(Stage.values()).map(this::hang))
         .containsExactly(1_000L, 3_500L, 4_000L, 5_500L, 6_000L);
   }
 
   @Test
   void setsNoLimitAfterCtrlC() {
-    termination.asked(Verdict.INTERRUPTED);
+    termination.asked(StopReason.stopped("SIGINT"));
     assertThat(hang(Stage.TEAR_DOWN)).isEqualTo(60_000);
   }
 
   @Test
   void countsFromTheFirstOfGitHubsSignals() {
-    termination.asked(Verdict.INTERRUPTED);
+    termination.asked(StopReason.stopped("SIGINT"));
     millis = 7_500;
-    termination.asked(Verdict.TERMINATED);
+    termination.asked(StopReason.terminated("SIGTERM"));
     assertThat(hang(Stage.TEAR_DOWN)).isEqualTo(8_500);
   }
 

@@ -35,6 +35,7 @@ final class Messages {
         new JournalEntry.RunStarted(
             "run",
             RunSettingsBuilder.builder()
+                .command("orca run shop.jar")
                 .test(HOSTILE)
                 .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
                 .parameters(Map.of("a", HOSTILE))

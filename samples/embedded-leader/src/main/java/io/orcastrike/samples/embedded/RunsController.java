@@ -6,7 +6,6 @@ import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spring.OrcaRuns;
 import java.io.IOException;
@@ -100,7 +99,7 @@ final class RunsController {
   @PostMapping("/{id}/stop")
   ResponseEntity<RunView> stop(@PathVariable String id) {
     Run run = run(id);
-    run.stop(Verdict.INTERRUPTED, "stopped by " + BY);
+    run.stop("stopped by " + BY);
     return ResponseEntity.accepted().body(RunView.of(run));
   }
 

@@ -11,7 +11,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import io.orcastrike.testkit.ProgressWatch;
@@ -112,7 +111,7 @@ class JmsOrdersTest {
     SHOP.disconnectClients();
     long sent = SHOP.orders() - earlier;
     watch.await(progress -> progress.totals().succeeded() > sent + 20);
-    run.stop(Verdict.INTERRUPTED, "the test has seen enough");
+    run.stop("the test has seen enough");
 
     assertThat(run.await()).isBalanced();
   }
@@ -124,7 +123,7 @@ class JmsOrdersTest {
     Run run = startLongRun(watch);
     SHOP.stop();
     watch.await(progress -> progress.totals().failed() > 20);
-    run.stop(Verdict.INTERRUPTED, "the test has seen enough");
+    run.stop("the test has seen enough");
 
     assertThat(run.await()).isBalanced().hasError("lost the connection to " + broker);
   }

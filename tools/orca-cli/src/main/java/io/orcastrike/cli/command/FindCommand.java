@@ -258,13 +258,18 @@ public final class FindCommand implements Callable<Integer> {
     }
 
     @Override
-    public void stop(Verdict verdict, String reason) {
-      finder.stop(verdict, reason);
+    public void stop(String reason) {
+      finder.stop(reason);
     }
 
     @Override
-    public void abort(Verdict verdict, String reason) {
-      finder.abort(verdict, reason);
+    public void abort(String reason) {
+      finder.abort(reason);
+    }
+
+    @Override
+    public void terminate(String reason) {
+      finder.terminate(reason);
     }
   }
 

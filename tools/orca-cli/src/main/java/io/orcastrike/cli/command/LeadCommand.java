@@ -22,7 +22,6 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.PublishedBuild;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
@@ -173,7 +172,7 @@ public final class LeadCommand implements Callable<Integer> {
     int exitCode =
         new Runner(console.whole(common.verbose), output, baseline)
             .repeatableWith((lock == null ? given() : "TEST") + maven.flags())
-            .run(builder, given, report -> next(given(), report), report -> "");
+            .run(builder.command(this::command), given);
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);
     }
@@ -187,15 +186,15 @@ public final class LeadCommand implements Callable<Integer> {
         : "--lock " + ShellQuoting.quote(lock + "");
   }
 
-  private String next(String given, RunReport report) {
+  private String command(long seed) {
     return "orca lead "
-        + given
+        + given()
         + swarms.flags()
         + maven.flags()
         + probes.flags()
         + output.sinks.flags()
         + baseline.flags()
         + team.flags()
-        + load.flags(report.info().seed());
+        + load.flags(seed);
   }
 }

@@ -115,19 +115,18 @@ public final class RunCommand implements Callable<Integer> {
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console.whole(common.verbose), output, baseline)
           .repeatableWith(ShellQuoting.quote(test) + maven.flags())
-          .run(
-              builder,
-              test,
-              report ->
-                  "orca run "
-                      + ShellQuoting.quote(test)
-                      + drones.flags()
-                      + maven.flags()
-                      + probes.flags()
-                      + output.sinks.flags()
-                      + baseline.flags()
-                      + load.flags(report.info().seed()),
-              report -> "");
+          .run(builder.command(this::command), test);
     }
+  }
+
+  private String command(long seed) {
+    return "orca run "
+        + ShellQuoting.quote(test)
+        + drones.flags()
+        + maven.flags()
+        + probes.flags()
+        + output.sinks.flags()
+        + baseline.flags()
+        + load.flags(seed);
   }
 }

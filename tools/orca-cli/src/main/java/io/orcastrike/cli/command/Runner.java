@@ -63,6 +63,11 @@ final class Runner {
     return this;
   }
 
+  /** Runs a test, suggests the command that repeats it, and returns the exit code. */
+  int run(Orca.Builder builder, String test) throws CliException, InterruptedException {
+    return run(builder, test, report -> report.info().command().orElse(""), report -> "");
+  }
+
   /**
    * Runs a test.
    *

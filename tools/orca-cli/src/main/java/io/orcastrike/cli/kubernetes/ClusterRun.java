@@ -175,21 +175,25 @@ public final class ClusterRun implements AutoCloseable {
     return SignalHandler.end(
         new SignalHandler.Target() {
           @Override
-          public void stop(Verdict verdict, String reason) {
-            Thread.ofVirtual().start(() -> signal(pod, verdict));
+          public void stop(String reason) {
+            Thread.ofVirtual().start(() -> signal(pod, "INT"));
           }
 
           @Override
-          public void abort(Verdict verdict, String reason) {
-            stop(verdict, reason); // the leader counts signals, too
+          public void terminate(String reason) {
+            Thread.ofVirtual().start(() -> signal(pod, "TERM"));
+          }
+
+          @Override
+          public void abort(String reason) {
+            // The leader counts signals too, and aborts at the second.
           }
         },
         console.screen());
   }
 
   /** Spares a leader whose run has ended, because it would exit with the results. */
-  private void signal(String pod, Verdict verdict) {
-    String signal = verdict == Verdict.INTERRUPTED ? "INT" : "TERM";
+  private void signal(String pod, String signal) {
     String script = "[ -e %s ] || kill -%s 1".formatted(UNFETCHED, signal);
     try {
       kubectl.call("", "exec", pod, "--", "/bin/bash", "-c", script);

@@ -55,7 +55,7 @@ public final class ExitGuard implements AutoCloseable {
       exitingWithoutRun();
       return;
     }
-    begun.abort(Verdict.NOT_COMPLETED, EXIT);
+    begun.abort(EXIT);
     try {
       reported.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

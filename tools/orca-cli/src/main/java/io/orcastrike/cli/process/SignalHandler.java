@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
- * SIGTERM and SIGHUP also {@linkplain Run#stop limit the time} that is left.
+ * SIGTERM and SIGHUP also {@linkplain Run#terminate limit the time} that is left.
  */
 public final class SignalHandler implements AutoCloseable {
 
@@ -20,10 +20,13 @@ public final class SignalHandler implements AutoCloseable {
   /** What is ended. */
   public interface Target {
     /** Stops gracefully, without waiting. */
-    void stop(Verdict verdict, String reason);
+    void stop(String reason);
 
-    /** Ends it at once, and does not wait. */
-    void abort(Verdict verdict, String reason);
+    /** Stops in the little time that the process has left, without waiting. */
+    void terminate(String reason);
+
+    /** Interrupts what is already stopping, without waiting. */
+    void abort(String reason);
   }
 
   private final Target target;
@@ -42,13 +45,18 @@ public final class SignalHandler implements AutoCloseable {
     return end(
         new Target() {
           @Override
-          public void stop(Verdict verdict, String reason) {
-            run.stop(verdict, reason);
+          public void stop(String reason) {
+            run.stop(reason);
           }
 
           @Override
-          public void abort(Verdict verdict, String reason) {
-            run.abort(verdict, reason);
+          public void abort(String reason) {
+            run.abort(reason);
+          }
+
+          @Override
+          public void terminate(String reason) {
+            run.terminate(reason);
           }
         },
         screen);
@@ -78,18 +86,28 @@ public final class SignalHandler implements AutoCloseable {
             verdict == Verdict.TERMINATED
                 ? "stopping: received SIG%s".formatted(name)
                 : "stopping: waiting for running iterations; press Ctrl-C again to abort");
-        target.stop(verdict, "stopped by SIG" + name);
+        stop(name, verdict);
       }
       case 2 -> {
         screen.line(
             "aborting: interrupting running iterations; press Ctrl-C again to exit without a"
                 + " result");
-        target.abort(verdict, "aborted by SIG" + name);
+        stop(name, verdict);
+        target.abort("aborted by SIG" + name);
       }
       default -> {
         screen.leaving();
         Runtime.getRuntime().halt(verdict.exitCode());
       }
+    }
+  }
+
+  private void stop(String name, Verdict verdict) {
+    String reason = "stopped by SIG" + name;
+    if (verdict == Verdict.TERMINATED) {
+      target.terminate(reason);
+    } else {
+      target.stop(reason);
     }
   }
 }

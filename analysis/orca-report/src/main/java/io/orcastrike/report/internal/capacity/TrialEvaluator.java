@@ -8,6 +8,7 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.SteadyLoad;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
@@ -17,7 +18,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -102,17 +102,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         || !journeyOf(report).isCutOff()) {
       return Optional.empty();
     }
-    Notice reason =
-        new Notice(
-            Notice.Kind.TEST,
-            "",
-            "journeys were cut off, so their length is unknown",
-            "set grace(...) to the length of the longest journey");
-    return Optional.of(
-        RunReportData.toBuilder(report)
-            .verdict(Verdict.NOT_COMPLETED)
-            .reasons(List.of(reason))
-            .build());
+    return Optional.of(StopReason.withJourneysCutOff(report));
   }
 
   /** Users who fall behind their pace have not passed at that load. */

@@ -1,8 +1,9 @@
-package io.orcastrike.result.internal;
+package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
