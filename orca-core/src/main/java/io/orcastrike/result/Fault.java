@@ -87,7 +87,10 @@ public interface Fault {
     STARTED_EARLY,
     /** Count of total failed iterations ran on the drone that is the subject. */
     ONE_DRONE_FAILED,
-    /** The named drones were lost, with count of their iterations interrupted or undelivered. */
+    /**
+     * The named drones were lost. Count of their total unfinished iterations were interrupted, and
+     * the others are undelivered. The subject is one whose last results are missing, if any.
+     */
     DRONES_LOST,
     /** The run's maximum duration was over before a workload could start. */
     WORKLOAD_NOT_STARTED,

@@ -15,6 +15,7 @@ import io.orcastrike.result.Notice.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 
 /**
  * Puts faults into words. It decides nothing, and no rule reads what it writes.
@@ -232,15 +233,7 @@ public record FaultWording(Measurements run) {
               "%s failed iterations ran on %s; check its network and configuration",
               counts,
               subject);
-      case DRONES_LOST ->
-          say(
-              Kind.RUN,
-              "the run continued without %s%s",
-              list(fault.names(), ", ", MAX_NAMED),
-              count == 0
-                  ? ""
-                  : ", which left %s interrupted or undelivered"
-                      .formatted(plural(count, "iteration")));
+      case DRONES_LOST -> lostDrones(fault);
       case WORKLOAD_NOT_STARTED ->
           say(Kind.RUN, "%s did not start within the run's maximum duration", workload);
       case OUT_OF_TIME ->
@@ -296,6 +289,26 @@ public record FaultWording(Measurements run) {
         advice);
   }
 
+  private static Notice lostDrones(Fault fault) {
+    long interrupted = fault.count().orElseThrow();
+    long undelivered = fault.total().orElseThrow() - interrupted;
+    StringJoiner ended = new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
+    if (interrupted > 0) {
+      ended.add(plural(interrupted, "iteration") + " interrupted");
+    }
+    if (undelivered > 0) {
+      ended.add(plural(undelivered, "iteration") + " undelivered");
+    }
+    String rest =
+        fault.subject().isEmpty() ? "" : "; what happened after the last report is unknown";
+    return say(
+        Kind.RUN,
+        "the run continued without %s%s%s",
+        list(fault.names(), ", ", MAX_NAMED),
+        ended,
+        rest);
+  }
+
   private Notice dropped(Fault fault) {
     long atLimit = fault.causeCount().orElseThrow();
     long late = fault.count().orElseThrow() - atLimit;
@@ -308,7 +321,7 @@ public record FaultWording(Measurements run) {
         !schedule(fault).hasDefaultLimit() || atLimit == 0
             ? ""
             : ("; Orca's default limit is %s in flight on a drone (%s with those that pause), so"
-                   + " set maxInFlight(...), or add drones")
+                    + " set maxInFlight(...), or add drones")
                 .formatted(
                     count(Schedule.DEFAULT_LIMIT), count(Schedule.DEFAULT_LIMIT_WITH_PAUSES));
     return say(

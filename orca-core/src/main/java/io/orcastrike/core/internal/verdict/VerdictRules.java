@@ -167,15 +167,21 @@ final class VerdictRules {
 
   /** Returns the lost drones that the run continued without. */
   Optional<Fault> lostDrones() {
-    long unfinished =
+    Totals its = end.lost().stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
+    String silent =
         end.lost().stream()
-            .map(DroneResult::totals)
-            .mapToLong(its -> its.interrupted() + its.undelivered())
-            .sum();
+            .filter(each -> each.state() != DroneResult.State.COMPLETE)
+            .map(DroneResult::name)
+            .findFirst()
+            .orElse("");
     List<String> names = end.lost().stream().map(DroneResult::name).toList();
     return names.isEmpty() || end.failure().isPresent()
         ? Optional.empty()
-        : Optional.of(fault(Kind.DRONES_LOST).names(names).count(unfinished).build());
+        : Optional.of(
+            fault(Kind.DRONES_LOST, its.interrupted(), its.interrupted() + its.undelivered())
+                .names(names)
+                .subject(silent)
+                .build());
   }
 
   boolean hasFailed(Predicate<ThresholdResult> selected) {

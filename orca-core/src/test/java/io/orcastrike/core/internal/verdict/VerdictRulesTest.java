@@ -1,11 +1,18 @@
 package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.Plans;
+import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -14,14 +21,20 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.TotalsBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VerdictRulesTest {
+  private static final String NO_FILES =
+      "north ran out of open files 8 times: raise the limit (ulimit -n)";
+
   private Optional<StopReason> ending = Optional.empty();
   private Optional<String> failure = Optional.empty();
   private boolean complete = true;
@@ -38,11 +51,13 @@ class VerdictRulesTest {
   private long measured = 8;
   private boolean targetFailed;
   private Map<String, Long> endless = Map.of();
-  private List<String> invalid = List.of();
+  private boolean lacksFiles;
 
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
-  private VerdictRules judgement() {
+  private record Outcome(Verdict verdict, List<Notice> reasons) {}
+
+  private Outcome judgement() {
     RunEnd end =
         RunEndBuilder.builder()
             .ending(ending)
@@ -53,7 +68,35 @@ class VerdictRulesTest {
             .endless(endless)
             .verified(Verified.NOTHING)
             .build();
-    return new VerdictRules(end, List.of(), measured, targetFailed, invalid, List.of(), thresholds);
+    Measurements run = measurements();
+    VerdictRules rules =
+        new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds, 0);
+    Notices notices = new Notices(run, rules);
+    notices.addReasons(end, thresholds, Optional.empty());
+    return new Outcome(rules.verdict(), notices.reasons());
+  }
+
+  private Measurements measurements() {
+    List<Stats> seconds = new ArrayList<>();
+    RunAggregator sums =
+        new RunAggregator(1, Set.of(), (second, interval) -> seconds.add(second.measured()));
+    long failed = targetFailed ? measured : 0;
+    sums.add(
+        0,
+        Slices.second(0)
+            .iterations(measured - failed, failed, 1)
+            .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of())
+            .build(),
+        true);
+    return new Measurements(
+        new LoadPeriods(Plans.runPlan(Slices.plan()), workload -> 1),
+        seconds.getFirst(),
+        sums.whole(),
+        sums.drones(),
+        List.of("north"),
+        sums::usersIn,
+        new TargetHistory(Set.of(), 0),
+        List.of());
   }
 
   private static ThresholdResult threshold(State state) {
@@ -74,7 +117,7 @@ class VerdictRulesTest {
     failure = Optional.of("drone north was lost");
     complete = false;
     endless = Map.of("shoppers", 3L);
-    invalid = List.of("north was late");
+    lacksFiles = true;
     thresholds(State.FAILED, State.NO_DATA, State.INCONCLUSIVE);
   }
 
@@ -86,7 +129,7 @@ class VerdictRulesTest {
 
   @Test
   void failsOnLostWriteAlthoughTheGeneratorLagged() {
-    invalid = List.of("north was late");
+    lacksFiles = true;
     thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
 
@@ -100,7 +143,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
         .map(Notice::toString)
-        .contains("north was late")
+        .contains(NO_FILES)
         .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
   }
 
@@ -217,12 +260,12 @@ class VerdictRulesTest {
 
   @Test
   void ranksInvalidAboveFailed() {
-    invalid = List.of("north was late");
+    lacksFiles = true;
     thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(judgement().reasons()).map(Notice::toString).contains("north was late");
+    assertThat(judgement().reasons()).map(Notice::toString).contains(NO_FILES);
   }
 
   /** Missing samples do not excuse what failed for certain. */
@@ -259,7 +302,7 @@ class VerdictRulesTest {
 
   @Test
   void failsMostlyFailingTargetDespiteDroneProblems() {
-    invalid = List.of("north was late");
+    lacksFiles = true;
     targetFailed = true;
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     thresholds(State.FAILED);
@@ -294,18 +337,15 @@ class VerdictRulesTest {
   void givesEachReasonItsKind() {
     ends(Verdict.INTERRUPTED);
     complete = false;
-    invalid = List.of("north was late");
+    lacksFiles = true;
     thresholds(State.FAILED);
 
     assertThat(judgement().reasons())
+        .extracting(Notice::kind, Notice::subject, Notice::toString)
         .containsExactly(
-            Notice.of(Kind.STEERING, "why it ended"),
-            Notice.of(Kind.RUN, "data from a drone is missing"),
-            Notice.of(Kind.DRONE, "north was late"),
-            new Notice(
-                Kind.THRESHOLD,
-                "p95 < 5 ms",
-                "responses were too slow",
-                "threshold failed: p95 (limit 5 ms); because"));
+            tuple(Kind.STEERING, "", "why it ended"),
+            tuple(Kind.RUN, "", "data from a drone is missing"),
+            tuple(Kind.DRONE, "", NO_FILES),
+            tuple(Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms); because"));
   }
 }
