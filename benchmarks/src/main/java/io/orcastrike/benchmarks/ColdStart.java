@@ -92,7 +92,7 @@ public final class ColdStart {
 
   private static Distribution orca(LoadTest test) throws Exception {
     RunReport report = Orca.test(() -> test).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start().await();
-    return report.measured().iterations().times();
+    return report.measured().iterations().timesMicros();
   }
 
   private static Distribution unwarmed(int rate, Iteration.Action call) throws Exception {

@@ -83,9 +83,9 @@ public final class Lateness {
             .build();
     CpuOverTime cpu = new CpuOverTime(WARM_UP, WARM_UP.plus(LENGTH));
     RunReport report = Orca.test(() -> parameters -> plan).sink(cpu).start().await();
-    if (report.totals().dropped().total() > 0) {
-      System.out.println("dropped: " + report.totals().dropped());
+    if (report.iterationTotals().dropped().total() > 0) {
+      System.out.println("dropped: " + report.iterationTotals().dropped());
     }
-    return new Outcome(report.drones().get(0).lag(), cpu.microsPerSecond() / rate);
+    return new Outcome(report.drones().get(0).lagMicros(), cpu.microsPerSecond() / rate);
   }
 }

@@ -13,8 +13,9 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.WorkloadResult;
 import io.orcastrike.spi.TestBundle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,7 +111,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
 
   /** A result has counts and not every number, so this excludes only what the counts exclude. */
   private boolean mayHaveRun(Schedule schedule) {
-    Totals totals = totals();
+    IterationTotals totals = totals();
     if (totals.started() + totals.undelivered() == 0) {
       return false;
     }
@@ -122,8 +123,10 @@ record EarlierIteration(RunReport run, String workload, long number) {
         : number < totals.planned() && wasReached;
   }
 
-  private Totals totals() {
-    return run.workloads().getOrDefault(workload, Totals.ZERO);
+  private IterationTotals totals() {
+    return Optional.ofNullable(run.workloads().get(workload))
+        .map(WorkloadResult::iterationTotals)
+        .orElse(IterationTotals.ZERO);
   }
 
   /** Returns the iteration if the result lists it. */

@@ -31,7 +31,7 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   Stats warmUp();
 
   /** Returns the iterations that were due, begun, dropped and ended. */
-  Totals totals();
+  IterationTotals iterationTotals();
 
   /** Tells whether it is the last part of an interval with very many steps. */
   boolean closes();
@@ -42,10 +42,10 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   /** A drone's own statistics. */
   interface DroneStats {
     /** Returns the microseconds that iterations started late, excluding warm-up. */
-    Distribution lag();
+    Distribution lagMicros();
 
     /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
-    Distribution probe();
+    Distribution probeMicros();
 
     /** Returns the worst per-second values; empty if it reported none. */
     Optional<DroneHealth> health();

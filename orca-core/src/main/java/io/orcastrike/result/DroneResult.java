@@ -1,9 +1,10 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.internal.Durations;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
@@ -25,7 +26,7 @@ public interface DroneResult {
   State state();
 
   /** Returns its iteration counts. */
-  Totals totals();
+  IterationTotals iterationTotals();
 
   /**
    * Returns how many requests it made after the warm-up. Those of all drones add up to the {@link
@@ -38,29 +39,29 @@ public interface DroneResult {
 
   /**
    * Returns the times of its successful {@link #requests}, in microseconds. Those of all drones add
-   * up to the {@link Stats#times times} of {@link RunReport#measured}.
+   * up to the {@link Stats#timesMicros times} of {@link RunReport#measured}.
    */
-  Distribution requestTimes();
+  Distribution requestTimesMicros();
 
   /**
    * Returns the microseconds that iterations started late because of the drone, excluding warm-up.
    */
-  Distribution lag();
+  Distribution lagMicros();
 
   /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
-  Distribution probe();
+  Distribution probeMicros();
 
   /**
    * Returns how long after the agreed time its load started, by the leader's clock; negative if
    * early. It is empty if its final report did not arrive.
    */
-  OptionalLong startSkewMicros();
+  Optional<Duration> startSkew();
 
   /**
    * Returns the skew's error bound, either way: half the shortest round trip used to compare the
    * clocks.
    */
-  OptionalLong startSkewBoundMicros();
+  Optional<Duration> startSkewBound();
 
   /** Returns the worst per-second values; empty if it reported none. */
   Optional<DroneHealth> health();
@@ -85,10 +86,12 @@ public interface DroneResult {
     INCOMPLETE
   }
 
-  /** Returns how late the drone was at a percentile, in microseconds: starts or wake-ups. */
-  default OptionalLong lagMicros(double percent) {
-    return LongStream.concat(
-            lag().percentile(percent).stream(), probe().percentile(percent).stream())
-        .max();
+  /** Returns how late the drone was at a percentile: starts or wake-ups. */
+  default Optional<Duration> lag(double percent) {
+    return Durations.ofMicros(
+        LongStream.concat(
+                lagMicros().percentile(percent).stream(),
+                probeMicros().percentile(percent).stream())
+            .max());
   }
 }

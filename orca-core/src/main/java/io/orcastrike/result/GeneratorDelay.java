@@ -16,11 +16,11 @@ import java.util.Optional;
  *
  * <p>Immutable.
  *
- * @param lag microseconds that iterations started late because of the drone
- * @param wakeUps microseconds that a thread woke late
+ * @param lagMicros microseconds that iterations started late because of the drone
+ * @param wakeUpsMicros microseconds that a thread woke late
  */
 @Experimental
-public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
+public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros) {
   /** A 99th percentile of the delays up to this is normal on an idle machine. */
   private static final Duration NORMAL = Duration.ofMillis(5);
 
@@ -35,21 +35,21 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     DistributionBuilder lag = new DistributionBuilder();
     DistributionBuilder wakeUps = new DistributionBuilder();
     for (DroneResult drone : drones) {
-      lag.add(drone.lag());
-      wakeUps.add(drone.probe());
+      lag.add(drone.lagMicros());
+      wakeUps.add(drone.probeMicros());
     }
     return new GeneratorDelay(lag.build(), wakeUps.build());
   }
 
   /** Tells whether the 99th percentiles of both delays are within the limit. */
   public boolean isWithin(Duration max) {
-    return Math.max(lag.percentile(99).orElse(0), wakeUps.percentile(99).orElse(0))
+    return Math.max(lagMicros.percentile(99).orElse(0), wakeUpsMicros.percentile(99).orElse(0))
         <= max.toNanos() / 1_000;
   }
 
   /** Returns how many microseconds of a percentile of requests may be the drones' delay. */
   public long micros(double percent) {
-    return lag.percentile(percent).orElse(0) + wakeUps.percentile(percent).orElse(0);
+    return lagMicros.percentile(percent).orElse(0) + wakeUpsMicros.percentile(percent).orElse(0);
   }
 
   /**
@@ -63,8 +63,8 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
       return Optional.empty();
     }
     for (Stats scenario : run.children()) {
-      long p95 = scenario.times().percentile(95).orElse(0);
-      long own = Math.min(p95 - scenario.times().min().orElse(0), micros(95));
+      long p95 = scenario.timesMicros().percentile(95).orElse(0);
+      long own = Math.min(p95 - scenario.timesMicros().min().orElse(0), micros(95));
       if (own > MAX_SILENT_MICROS && own > p95 / 10) {
         return Optional.of(
             ("the machine that generated the load was busy, so the p95 of \"%s\" (%s ms) may be up"

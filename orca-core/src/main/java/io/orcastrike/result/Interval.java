@@ -16,19 +16,19 @@ public interface Interval {
   int toSecond();
 
   /** Returns how many iterations were due. */
-  long due();
+  long dueIterations();
 
   /** Returns how many iterations began. */
-  long started();
+  long startedIterations();
 
   /** Returns how many iterations succeeded. */
-  long succeeded();
+  long succeededIterations();
 
   /** Returns how many iterations failed. */
-  long failed();
+  long failedIterations();
 
   /** Returns how many iterations were dropped, whatever the cause. */
-  long dropped();
+  long droppedIterations();
 
   /**
    * Returns how many users there were at the end of the interval, including those who were between
@@ -37,10 +37,10 @@ public interface Interval {
   long users();
 
   /** Returns the times of the iterations that succeeded, in microseconds. */
-  Distribution iterationTimes();
+  Distribution iterationTimesMicros();
 
   /** Returns the times of the requests that succeeded, in microseconds. */
-  Distribution requestTimes();
+  Distribution requestTimesMicros();
 
   /**
    * Returns how many requests succeeded, as a {@linkplain Stats#throughput throughput} counts them.

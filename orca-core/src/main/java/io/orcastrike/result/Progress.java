@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The current status of a run, updated once a second.
@@ -50,7 +49,7 @@ public interface Progress {
   double rateFactor();
 
   /** Returns the iteration counts up to now. */
-  Totals totals();
+  IterationTotals iterationTotals();
 
   /** Returns the averages up to now. */
   Rates rates();
@@ -121,7 +120,7 @@ public interface Progress {
     Optional<DroneHealth> health();
 
     /** Returns the 99th percentile of its delays up to now. */
-    OptionalLong lagP99Micros();
+    Optional<Duration> lagP99();
   }
 
   /** Tells whether the figures are up to date: drones are reporting, and none is behind. */

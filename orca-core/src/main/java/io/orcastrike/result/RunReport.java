@@ -10,9 +10,9 @@ import java.util.TreeMap;
 /**
  * The final result of a run.
  *
- * <p>Spring Boot's default mapper, with Jackson 2 or 3, writes it as JSON with the names and units
- * of this interface, so latencies are in microseconds. That JSON cannot be read back; {@code
- * ResultJson} in orca-report writes and reads the stable format of {@code result.json}.
+ * <p>Spring Boot's default mapper, with Jackson 2 or 3, writes it as JSON, with latencies in
+ * microseconds. That JSON cannot be read back; {@code ResultJson} in orca-report writes and reads
+ * the stable format of {@code result.json}.
  *
  * <p>Immutable.
  */
@@ -36,10 +36,10 @@ public interface RunReport {
   boolean complete();
 
   /** Returns the iteration counts of the whole run. */
-  Totals totals();
+  IterationTotals iterationTotals();
 
-  /** Returns the iteration counts by workload. */
-  Map<String, Totals> workloads();
+  /** Returns the load of each workload, by name. */
+  Map<String, WorkloadResult> workloads();
 
   /** Returns the averages of the measured load. */
   Rates rates();

@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -28,10 +29,10 @@ public interface SlowIteration {
   int drone();
 
   /** Returns when it began, or was due if it is an arrival, since the start of the run. */
-  long beganMicros();
+  Duration began();
 
   /** Returns its time without pauses; for an arrival, from when it was due. */
-  long tookMicros();
+  Duration took();
 
   /** Returns how it ended. */
   IterationOutcome outcome();
@@ -56,7 +57,7 @@ public interface SlowIteration {
 
   /** The slowest first. */
   Comparator<SlowIteration> ORDER =
-      Comparator.comparingLong(SlowIteration::tookMicros)
+      Comparator.comparing(SlowIteration::took)
           .reversed()
           .thenComparing(SlowIteration::workload)
           .thenComparing(SlowIteration::scenario)
@@ -75,10 +76,10 @@ public interface SlowIteration {
     IterationOutcome outcome();
 
     /** Returns when it began, since the iteration began, pauses included. */
-    long beganMicros();
+    Duration began();
 
     /** Returns the time from its start to its end. */
-    long tookMicros();
+    Duration took();
   }
 
   /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */

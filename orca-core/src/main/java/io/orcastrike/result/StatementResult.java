@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalDouble;
 
@@ -30,8 +31,8 @@ public interface StatementResult {
   /** Returns the blocks, usually of 8 kB, that it read from the cache or the disk. */
   long blocks();
 
-  /** Returns for how many milliseconds it ran, including waits for locks but not planning. */
-  double millis();
+  /** Returns how long it ran, including waits for locks but not planning. */
+  Duration time();
 
   /** Returns the iterations that these amounts belong to; empty if that is unknown. */
   OptionalDouble iterations();

@@ -1,23 +1,24 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 /**
  * The figures of a run, or of a part of it, for either the measured load or the warm-up. They form
  * a tree: a run has scenarios, a scenario has its iterations, groups and requests, and a request
- * has phases. A run or a scenario has the figures of all its requests together.
+ * has phases. A run or a scenario has the figures of all its requests together. A {@linkplain
+ * #workload workload} is a run of its own, with its part of each scenario.
  *
  * <p>Narrow it as you would a {@link io.orcastrike.api.Metric}. A threshold judges the same figure:
  *
  * <pre>{@code
  * report.measured().p95();
  * report.measured().step("pay").p95();
+ * report.measured().workload("rush").scenario("buy").p95();
  * report.measured().scenario("buy").iterations().errorRate();
  * }</pre>
  *
@@ -54,15 +55,17 @@ public interface Stats {
      */
     UNNAMED,
     /** A detail of a request, such as connecting or the gap between two messages. */
-    PHASE
+    PHASE,
+    /** All requests of a workload. Its parts are its scenarios. */
+    WORKLOAD
   }
 
   /** Returns what the figures are about. */
   Kind kind();
 
   /**
-   * Returns the name of the scenario or step, as thresholds know it; otherwise it is empty. That of
-   * a phase begins with its request's, as in {@code catalog > first byte}.
+   * Returns the name of the workload, scenario or step, as thresholds know it; otherwise it is
+   * empty. That of a phase begins with its request's, as in {@code catalog > first byte}.
    */
   String name();
 
@@ -86,16 +89,23 @@ public interface Stats {
 
   /**
    * Returns the successes per second that ended between the end of the warm-up and the end of the
-   * load, whenever they began; for the warm-up, those that ended in it. The throughputs of
-   * workloads are added. It is empty if nothing was recorded, or no time has passed.
+   * load, whenever they began; for the warm-up, those that ended in it. They are divided by the
+   * {@link #loadTime}, or by one second if that is longer. It is empty if nothing was recorded, or
+   * no time has passed.
    */
   OptionalDouble throughput();
 
+  /**
+   * Returns how long any workload that recorded these figures had measured load; for the warm-up,
+   * how long any warmed up.
+   */
+  Duration loadTime();
+
   /** Returns the times of the successes, in microseconds. */
-  Distribution times();
+  Distribution timesMicros();
 
   /** Returns the times of the failures, in microseconds. */
-  Distribution failureTimes();
+  Distribution failureTimesMicros();
 
   /** Returns the sum of the pauses of iterations; zero for any other kind. */
   Duration paused();
@@ -126,16 +136,23 @@ public interface Stats {
    *
    * @param toSecond exclusive
    * @param succeeded as a {@linkplain Stats#throughput throughput} counts them
-   * @param times of the successes, in microseconds. They are packed, and decoded on each use
+   * @param timesMicros of the successes, in microseconds. They are packed, and decoded on each use
    */
-  record Point(int fromSecond, int toSecond, long succeeded, long failed, Distribution times) {
+  record Point(
+      int fromSecond, int toSecond, long succeeded, long failed, Distribution timesMicros) {
     /** Packs the times. */
     public Point {
-      times = times.packed();
+      timesMicros = timesMicros.packed();
     }
   }
 
-  /** Returns the requests of a scenario of the run. */
+  /** Returns the part of the run or the scenario that a workload recorded. */
+  Stats workload(String name);
+
+  /** Returns each {@linkplain #workload workload} of the run or the scenario, sorted by name. */
+  List<Stats> workloads();
+
+  /** Returns the requests of a scenario of the run or the workload. */
   Stats scenario(String name);
 
   /**
@@ -144,13 +161,13 @@ public interface Stats {
    */
   Stats step(String name);
 
-  /** Returns the whole iterations of the run or the scenario. */
+  /** Returns the whole iterations of the run, the workload or the scenario. */
   Stats iterations();
 
   /** Returns the sum of the requests of each name, at any depth, in the order of the journeys. */
   List<Stats> requests();
 
-  /** Returns the same figures, with the times of the failures among the {@link #times}. */
+  /** Returns the same figures, with the times of the failures among the {@link #timesMicros}. */
   Stats includingFailures();
 
   /** Returns how many ended, with any outcome. */
@@ -189,27 +206,23 @@ public interface Stats {
    * @param percent above 0, at most 100
    */
   default Optional<Duration> percentile(double percent) {
-    return duration(times().percentile(percent));
+    return Durations.ofMicros(timesMicros().percentile(percent));
   }
 
   /** Returns the shortest time. */
   default Optional<Duration> min() {
-    return duration(times().min());
+    return Durations.ofMicros(timesMicros().min());
   }
 
   /** Returns the longest time. */
   default Optional<Duration> max() {
-    return duration(times().max());
+    return Durations.ofMicros(timesMicros().max());
   }
 
   /** Returns the mean time. */
   default Optional<Duration> mean() {
-    return times().mean().stream()
+    return timesMicros().mean().stream()
         .mapToObj(micros -> Duration.ofNanos(Math.round(micros * 1e3)))
         .findAny();
-  }
-
-  private static Optional<Duration> duration(OptionalLong micros) {
-    return micros.stream().mapToObj(each -> Duration.of(each, ChronoUnit.MICROS)).findAny();
   }
 }

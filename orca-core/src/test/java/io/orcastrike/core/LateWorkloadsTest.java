@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -60,10 +61,13 @@ class LateWorkloadsTest {
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(turns).isSorted().contains(1, 2, 3, 4);
-    assertThat(report.workloads().get("arrivals").succeeded()).isEqualTo(3);
-    assertThat(report.workloads().get("last").succeeded()).isEqualTo(7);
-    assertThat(report.rates().workloadSeconds().get("arrivals")).isCloseTo(0.2, within(1e-3));
-    assertThat(report.rates().workloadStarts()).containsOnlyKeys("arrivals", "users", "last");
+    assertThat(report.workloads().get("arrivals").iterationTotals().succeeded()).isEqualTo(3);
+    assertThat(report.workloads().get("last").iterationTotals().succeeded()).isEqualTo(7);
+    assertThat(Durations.seconds(report.workloads().get("arrivals").loadTime()))
+        .isCloseTo(0.2, within(1e-3));
+    assertThat(report.workloads().keySet())
+        .filteredOn(name -> report.workloads().get(name).lateStart().isPresent())
+        .containsOnly("arrivals", "users", "last");
   }
 
   @Test
@@ -85,10 +89,10 @@ class LateWorkloadsTest {
       run.stop(Verdict.INTERRUPTED, "enough");
       RunReport report = run.await();
 
-      assertThat(report.totals().balanced()).isTrue();
-      assertThat(report.totals().undelivered()).isZero();
-      assertThat(report.workloads().get("after").notReached()).isEqualTo(100);
-      assertThat(report.workloads().get("delayed").notReached()).isEqualTo(7);
+      assertThat(report.iterationTotals().balanced()).isTrue();
+      assertThat(report.iterationTotals().undelivered()).isZero();
+      assertThat(report.workloads().get("after").iterationTotals().notReached()).isEqualTo(100);
+      assertThat(report.workloads().get("delayed").iterationTotals().notReached()).isEqualTo(7);
     }
   }
 
@@ -113,6 +117,6 @@ class LateWorkloadsTest {
         .containsExactly(
             "workload \"late\" did not start within the run's maximum duration",
             "workload \"later\" did not start within the run's maximum duration");
-    assertThat(report.workloads().get("later").notReached()).isEqualTo(5);
+    assertThat(report.workloads().get("later").iterationTotals().notReached()).isEqualTo(5);
   }
 }

@@ -6,9 +6,9 @@ import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class LocalRunFailuresTest {
         .singleElement()
         .asString()
         .isEqualTo("setUp failed: IllegalStateException: no target");
-    assertThat(report.totals()).isEqualTo(Totals.ZERO);
+    assertThat(report.iterationTotals()).isEqualTo(IterationTotals.ZERO);
     assertThat(script.calls()).containsExactly("setUp", "tearDown");
     assertThat(values).containsExactly(Map.of());
   }
@@ -252,8 +252,9 @@ class LocalRunFailuresTest {
         .singleElement()
         .asString()
         .containsPattern("drone drone-1 [^;]*: IllegalStateException: the clock broke");
-    assertThat(report.totals().balanced()).isTrue();
-    assertThat(report.totals().notReached() + report.totals().undelivered()).isEqualTo(10);
+    assertThat(report.iterationTotals().balanced()).isTrue();
+    assertThat(report.iterationTotals().notReached() + report.iterationTotals().undelivered())
+        .isEqualTo(10);
     assertThat(script.calls("cleanup")).isEqualTo(1);
   }
 

@@ -15,11 +15,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,13 +55,13 @@ class LocalRunTest {
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.complete()).isTrue();
-    assertThat(report.totals())
+    assertThat(report.iterationTotals())
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(19)
                 .started(19)
                 .succeeded(19)
-                .dropped(Totals.Dropped.ZERO)
+                .dropped(IterationTotals.Dropped.ZERO)
                 .build());
     assertThat(numbers)
         .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 19).boxed().toList());
@@ -70,7 +70,7 @@ class LocalRunTest {
         .extracting(DroneResult::state)
         .containsOnly(DroneResult.State.COMPLETE);
     assertThat(report.drones())
-        .extracting(drone -> drone.totals().started())
+        .extracting(drone -> drone.iterationTotals().started())
         .containsExactly(7L, 6L, 6L);
     assertThat(report.drones())
         .extracting(DroneResult::name)
@@ -78,8 +78,11 @@ class LocalRunTest {
     assertThat(report.drones()).extracting(DroneResult::process).doesNotHaveDuplicates();
     assertThat(report.measured().step("ask").succeeded()).isEqualTo(19);
     assertThat(report.drones()).extracting(DroneResult::requests).containsExactly(7L, 6L, 6L);
-    assertThat(report.drones().stream().map(DroneResult::requestTimes).reduce(Distribution::plus))
-        .contains(report.measured().times());
+    assertThat(
+            report.drones().stream()
+                .map(DroneResult::requestTimesMicros)
+                .reduce(Distribution::plus))
+        .contains(report.measured().timesMicros());
     assertThat(report.checks())
         .singleElement()
         .matches(check -> check.passed() == 10 && check.failed() == 9);
@@ -103,7 +106,7 @@ class LocalRunTest {
   void supportsMoreDronesThanIterations() throws Exception {
     RunReport report = new Script().load(iterations(2), it -> {}).run().drones(4).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.totals().succeeded()).isEqualTo(2);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(2);
     assertThat(report.drones())
         .hasSize(4)
         .extracting(DroneResult::state)
@@ -132,7 +135,7 @@ class LocalRunTest {
             .prepare(context -> context.result("colour", context.parameters().text("colour")));
     RunReport report =
         script.run().parameter("total", "5").parameter("colour", "blue").drones(2).start().await();
-    assertThat(report.totals().succeeded()).isEqualTo(5);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(5);
     assertThat(report.drones()).allMatch(drone -> drone.results().equals(Map.of("colour", "blue")));
     assertThat(report.warnings()).isEmpty();
   }
@@ -281,7 +284,7 @@ class LocalRunTest {
             .secrets(name -> Optional.of(name.equals("token") ? "sesame-open-sesame" : "sesame"))
             .start()
             .await();
-    assertThat(report.totals().failed()).isEqualTo(3);
+    assertThat(report.iterationTotals().failed()).isEqualTo(3);
     assertThat(report.errors().getFirst().samples()).isNotEmpty();
     assertThat(report.errors().getFirst().message()).contains("denied for ");
     assertThat(report.drones().getFirst().results()).containsKey("session");
@@ -356,17 +359,21 @@ class LocalRunTest {
     }
     for (int seed = 0; seed < runs.size(); seed++) {
       RunReport report = runs.get(seed).run.await();
-      assertThat(report.totals().balanced()).as("seed %d: %s", seed, report.totals()).isTrue();
-      assertThat(report.totals().started()).as("seed %d", seed).isPositive();
+      assertThat(report.iterationTotals().balanced())
+          .as("seed %d: %s", seed, report.iterationTotals())
+          .isTrue();
+      assertThat(report.iterationTotals().started()).as("seed %d", seed).isPositive();
       assertThat(report.verdict())
           .as("seed %d: %s", seed, report.reasons())
           .isEqualTo(runs.get(seed).verdict);
       if (!runs.get(seed).isStopped()) {
         assertThat(report.complete()).isTrue();
       }
-      Totals drones =
-          report.drones().stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
-      assertThat(drones).as("seed %d", seed).isEqualTo(report.totals());
+      IterationTotals drones =
+          report.drones().stream()
+              .map(DroneResult::iterationTotals)
+              .reduce(IterationTotals.ZERO, IterationTotals::plus);
+      assertThat(drones).as("seed %d", seed).isEqualTo(report.iterationTotals());
     }
   }
 

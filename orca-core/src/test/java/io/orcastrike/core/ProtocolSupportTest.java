@@ -92,10 +92,10 @@ class ProtocolSupportTest {
 
     RunReport report = script.run().start().await();
 
-    assertThat(report.totals().succeeded()).isEqualTo(1);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(1);
     Stats reply = report.measured().step("reply");
     assertThat(reply.max().orElseThrow().toMillis()).isEqualTo(40);
-    assertThat(reply.failureTimes().max().orElseThrow() / 1_000).isEqualTo(70);
+    assertThat(reply.failureTimesMicros().max().orElseThrow() / 1_000).isEqualTo(70);
     assertThat(report.errors()).extracting(group -> group.key().step()).containsExactly("reply");
   }
 
@@ -112,7 +112,7 @@ class ProtocolSupportTest {
     RunReport report = script.run().start().await();
 
     assertThat(calls).containsExactly("newer", "older");
-    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.iterationTotals().failed()).isEqualTo(1);
   }
 
   @Test
@@ -128,7 +128,7 @@ class ProtocolSupportTest {
 
     RunReport report = script.run().start().await();
 
-    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(report.errors()).extracting(group -> group.key().step()).containsExactly("reply");
   }
 }

@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * @param planned how many iterations there were, of all drones
  * @param drones what became of them, by place in the team
  */
-public record SimulatedBalance(long planned, List<Totals> drones) {
+public record SimulatedBalance(long planned, List<IterationTotals> drones) {
 
   /** Draws the balance as a report does. */
   public static SimulatedBalance of(

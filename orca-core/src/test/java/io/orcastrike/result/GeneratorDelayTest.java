@@ -12,7 +12,7 @@ class GeneratorDelayTest {
       StatsData.run(
           List.of(
               StatsData.builder(Stats.Kind.SCENARIO, "checkout")
-                  .times(micros(5_000).plus(micros(23_900)))
+                  .timesMicros(micros(5_000).plus(micros(23_900)))
                   .build()));
   private final GeneratorDelay delay = new GeneratorDelay(micros(11_900), Distribution.EMPTY);
 

@@ -4,9 +4,9 @@ import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.SwarmInterval;
-import io.orcastrike.result.Totals;
 import java.util.List;
 
 /** Creates the documents of intervals. */
@@ -47,9 +47,9 @@ final class IntervalDocuments {
                     .put(Fields.GC_SHARE, health.gcShare())
                     .put(Fields.HEAP_MB, health.heapMegabytes()));
     body.put(Fields.USERS, generator.users())
-        .putFigures(Fields.DRONE_LAG, generator.lag())
-        .putFigures(Fields.DRONE_PROBE, generator.probe());
-    Totals totals = drone.totals();
+        .putFigures(Fields.DRONE_LAG, generator.lagMicros())
+        .putFigures(Fields.DRONE_PROBE, generator.probeMicros());
+    IterationTotals totals = drone.iterationTotals();
     body.put(Fields.ITERATIONS_PLANNED, totals.planned())
         .put(Fields.ITERATIONS_STARTED, totals.started())
         .put(Fields.ITERATIONS_SUCCEEDED, totals.succeeded())
@@ -63,24 +63,24 @@ final class IntervalDocuments {
     double seconds = Math.max(1, interval.seconds());
     DocumentBuilder body =
         begin(Dataset.SWARM, swarm)
-            .put(Fields.RATE_TARGET, interval.due() / seconds)
-            .put(Fields.RATE_ACHIEVED, interval.started() / seconds)
+            .put(Fields.RATE_TARGET, interval.dueIterations() / seconds)
+            .put(Fields.RATE_ACHIEVED, interval.startedIterations() / seconds)
             .put(
                 Fields.RATE_REQUESTS,
                 (interval.succeededRequests() + interval.failedRequests()) / seconds)
             .put(Fields.RATE_ERRORS, interval.failedRequests() / seconds)
             .put(Fields.REQUESTS_SUCCEEDED, interval.succeededRequests())
             .put(Fields.REQUESTS_FAILED, interval.failedRequests())
-            .putFigures(Fields.REQUESTS_TIME, interval.requestTimes())
+            .putFigures(Fields.REQUESTS_TIME, interval.requestTimesMicros())
             .put(Fields.USERS, interval.users())
-            .put(Fields.ITERATIONS_PLANNED, interval.due())
-            .put(Fields.ITERATIONS_STARTED, interval.started())
-            .put(Fields.ITERATIONS_SUCCEEDED, interval.succeeded())
-            .put(Fields.ITERATIONS_FAILED, interval.failed())
-            .put(Fields.ITERATIONS_DROPPED, interval.dropped())
+            .put(Fields.ITERATIONS_PLANNED, interval.dueIterations())
+            .put(Fields.ITERATIONS_STARTED, interval.startedIterations())
+            .put(Fields.ITERATIONS_SUCCEEDED, interval.succeededIterations())
+            .put(Fields.ITERATIONS_FAILED, interval.failedIterations())
+            .put(Fields.ITERATIONS_DROPPED, interval.droppedIterations())
             .put(Fields.DRONES_TEAM, swarm.team())
             .put(Fields.DRONES_LOST, swarm.lost())
-            .putFigures(Fields.ITERATIONS_TIME, interval.iterationTimes());
+            .putFigures(Fields.ITERATIONS_TIME, interval.iterationTimesMicros());
     return run.end(Dataset.SWARM, body, interval.fromSecond());
   }
 

@@ -63,8 +63,8 @@ final class SeriesDocuments {
     record Ended(long count, Distribution times, String eventOutcome) {}
     Ended ended =
         switch (outcome) {
-          case SUCCEEDED -> new Ended(node.succeeded(), node.times(), "success");
-          case FAILED -> new Ended(node.failed(), node.failureTimes(), "failure");
+          case SUCCEEDED -> new Ended(node.succeeded(), node.timesMicros(), "success");
+          case FAILED -> new Ended(node.failed(), node.failureTimesMicros(), "failure");
           case INTERRUPTED -> new Ended(node.interrupted(), Distribution.EMPTY, "unknown");
         };
     if (ended.count == 0) {

@@ -8,12 +8,12 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class SummaryDocuments {
   }
 
   private Document whole() {
-    Totals totals = report.totals();
+    IterationTotals totals = report.iterationTotals();
     DocumentBuilder body =
         putRequests(begin(Datasets.SUMMARY_OF_RUN), report.measured())
             .put(Fields.EXIT_CODE, report.verdict().exitCode())
@@ -91,7 +91,7 @@ final class SummaryDocuments {
 
   private Distribution lag() {
     DistributionBuilder lag = new DistributionBuilder();
-    report.drones().stream().map(DroneResult::lag).forEach(lag::add);
+    report.drones().stream().map(DroneResult::lagMicros).forEach(lag::add);
     return lag.build();
   }
 
@@ -105,7 +105,7 @@ final class SummaryDocuments {
   private static DocumentBuilder putRequests(DocumentBuilder body, Stats requests) {
     requests.errorRate().ifPresent(rate -> body.put(Fields.REQUESTS_ERROR_RATE, rate));
     requests.throughput().ifPresent(rate -> body.put(Fields.REQUESTS_THROUGHPUT, rate));
-    return body.putFigures(Fields.REQUESTS_TIME, requests.times());
+    return body.putFigures(Fields.REQUESTS_TIME, requests.timesMicros());
   }
 
   private Document of(ConnectionResult result) {

@@ -103,11 +103,14 @@ final class Deliveries {
         .toSecond(from + 10)
         .measured(report.measured())
         .warmUp(report.warmUp())
-        .totals(drone.totals())
+        .iterationTotals(drone.iterationTotals())
         .closes(true)
         .stats(
             new DroneStatsData(
-                drone.lag(), drone.probe(), Optional.of(new DroneHealthData(0.5, 0, 64)), 2))
+                drone.lagMicros(),
+                drone.probeMicros(),
+                Optional.of(new DroneHealthData(0.5, 0, 64)),
+                2))
         .build();
   }
 

@@ -52,7 +52,8 @@ class ElasticsearchSinkContractTest extends ResultSinkContract {
     JsonNode run = runs.get(0);
     assertThat(run.at("/orca/run/id").asText()).isEqualTo(report.info().runId());
     assertThat(run.at("/orca/verdict").asText()).isEqualToIgnoringCase(report.verdict().name());
-    assertThat(run.at("/orca/iterations/planned").asLong()).isEqualTo(report.totals().planned());
+    assertThat(run.at("/orca/iterations/planned").asLong())
+        .isEqualTo(report.iterationTotals().planned());
     assertThat(of(all, "/orca/summary/kind", "series")).hasSize(Series.documents(report));
     assertThat(of(all, "/orca/summary/kind", "threshold")).hasSize(report.thresholds().size());
     List<JsonNode> events = api.documents("logs-orca.event-" + namespace);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
@@ -93,7 +93,8 @@ class HostileNamesTest {
     Distribution one = times.build();
     List<Stats> scenarios = new ArrayList<>();
     for (String name : NAMES) {
-      Stats request = StatsData.builder(Stats.Kind.REQUEST, name).succeeded(1).times(one).build();
+      Stats request =
+          StatsData.builder(Stats.Kind.REQUEST, name).succeeded(1).timesMicros(one).build();
       scenarios.add(StatsData.scenario(name, List.of(request)));
     }
     return List.of(
@@ -103,7 +104,7 @@ class HostileNamesTest {
             .toSecond(10)
             .measured(StatsData.run(scenarios))
             .warmUp(StatsData.NONE)
-            .totals(Totals.ZERO)
+            .iterationTotals(IterationTotals.ZERO)
             .closes(true)
             .stats(new DroneStatsData(one, one, Optional.of(new DroneHealthData(0.1, 0, 1)), 0))
             .build());

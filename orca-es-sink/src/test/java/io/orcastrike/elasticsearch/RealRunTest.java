@@ -8,9 +8,9 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +123,8 @@ class RealRunTest {
         .hasSize(3)
         .isEqualTo(
             report.drones().stream()
-                .collect(Collectors.toMap(DroneResult::name, one -> one.totals().ended())));
+                .collect(
+                    Collectors.toMap(DroneResult::name, one -> one.iterationTotals().ended())));
   }
 
   @Test
@@ -185,7 +186,7 @@ class RealRunTest {
     assertThat(swarm.stream().mapToLong(one -> one.at("/orca/requests/succeeded").asLong()).sum())
         .isEqualTo(succeeded);
     assertThat(swarm.stream().mapToLong(one -> one.at("/orca/requests/failed").asLong()).sum())
-        .isEqualTo(report.totals().failed());
+        .isEqualTo(report.iterationTotals().failed());
   }
 
   @Test
@@ -194,7 +195,7 @@ class RealRunTest {
   }
 
   private static void assertTotals(List<JsonNode> documents) {
-    Totals totals = report.totals();
+    IterationTotals totals = report.iterationTotals();
     assertThat(documents.size()).isGreaterThan(1);
     assertThat(sum(documents, "planned")).isEqualTo(totals.planned()).isPositive();
     assertThat(sum(documents, "started")).isEqualTo(totals.started());
@@ -218,7 +219,8 @@ class RealRunTest {
             .orElseThrow();
     assertThat(run.at("/orca/verdict").asText()).isEqualTo("failed");
     assertThat(run.at("/orca/exit_code").asInt()).isEqualTo(99);
-    assertThat(run.at("/orca/iterations/started").asLong()).isEqualTo(report.totals().started());
+    assertThat(run.at("/orca/iterations/started").asLong())
+        .isEqualTo(report.iterationTotals().started());
     assertThat(run.at("/orca/duration/s").asDouble()).isEqualTo(report.elapsed().toNanos() / 1e9);
     assertThat(run.at("/orca/thresholds/failed").asInt()).isEqualTo(1);
     assertThat(run.at("/labels/team_name").asText()).isEqualTo("checkout");

@@ -45,10 +45,24 @@ public record Series(
       String step = node.name();
       all.add(
           new Series(
-              scenario, kind, parent, step, "succeeded", warmUp, node.succeeded(), node.times()));
+              scenario,
+              kind,
+              parent,
+              step,
+              "succeeded",
+              warmUp,
+              node.succeeded(),
+              node.timesMicros()));
       all.add(
           new Series(
-              scenario, kind, parent, step, "failed", warmUp, node.failed(), node.failureTimes()));
+              scenario,
+              kind,
+              parent,
+              step,
+              "failed",
+              warmUp,
+              node.failed(),
+              node.failureTimesMicros()));
       all.add(
           new Series(
               scenario,

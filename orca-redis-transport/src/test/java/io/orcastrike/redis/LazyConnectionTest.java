@@ -87,7 +87,7 @@ class LazyConnectionTest {
 
         server.restart();
 
-        assertThat(run.await().totals().succeeded()).isEqualTo(5);
+        assertThat(run.await().iterationTotals().succeeded()).isEqualTo(5);
       }
     }
   }

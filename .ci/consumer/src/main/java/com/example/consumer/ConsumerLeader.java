@@ -1,8 +1,8 @@
 package com.example.consumer;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 
 /** An application with a leader in it: says what came of a run, and on which path Orca was. */
 public final class ConsumerLeader {
@@ -12,7 +12,7 @@ public final class ConsumerLeader {
   public static void main(String[] arguments) throws Exception {
     try (PingServer server = new PingServer()) {
       RunReport report = Orca.test(PingTest::new).drones(2).start().await();
-      Totals totals = report.totals();
+      IterationTotals totals = report.iterationTotals();
       if (totals.planned() != 40 || !totals.balanced()) {
         throw new IllegalStateException("40 iterations must be accounted for, were " + totals);
       }

@@ -8,10 +8,10 @@ import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -274,13 +274,13 @@ final class SimulatedTeam {
             Verdict.PASSED)
         .elapsed(Duration.ofSeconds(60))
         .complete(true)
-        .workloads(Map.of("all", Totals.ZERO))
+        .workloadTotals(Map.of("all", IterationTotals.ZERO))
         .rates(
             RatesDataBuilder.builder()
                 .seconds(60)
                 .workloadSeconds(Map.of("all", 60.0))
-                .planned(OptionalDouble.of(5))
-                .started(OptionalDouble.of(5))
+                .plannedIterations(OptionalDouble.of(5))
+                .startedIterations(OptionalDouble.of(5))
                 .build())
         .measured(StatsData.run(List.of(StatsData.scenario("visit", parts))))
         .probes(List.of(new ProbeResult("JvmProbe", true)))
@@ -293,7 +293,7 @@ final class SimulatedTeam {
   }
 
   private static Stats node(Stats.Kind kind, String name, Distribution times) {
-    return StatsData.builder(kind, name).succeeded(times.count()).times(times).build();
+    return StatsData.builder(kind, name).succeeded(times.count()).timesMicros(times).build();
   }
 
   /** Returns 0, or rarely 4 to 10 standard deviations; two in three outliers are low. */

@@ -66,7 +66,10 @@ class GrpcRunTest {
         waiting.add(server.held.take());
       }
       waiting.forEach(EchoServer::answer);
-      OrcaAssertions.assertThat(run.await()).hasNoErrors().succeeded().isEqualTo(EchoLoad.USERS);
+      OrcaAssertions.assertThat(run.await())
+          .hasNoErrors()
+          .succeededIterations()
+          .isEqualTo(EchoLoad.USERS);
     }
   }
 
@@ -79,7 +82,7 @@ class GrpcRunTest {
       OrcaAssertions.assertThat(report)
           .doesNotHaveVerdict(Verdict.PASSED)
           .hasError("UNAVAILABLE: no")
-          .failed()
+          .failedIterations()
           .isEqualTo(EchoLoad.USERS);
       assertThat(report.errors())
           .extracting(group -> group.key().status(), ErrorGroup::count)
@@ -235,7 +238,10 @@ class GrpcRunTest {
       for (int runs = 1; runs <= 2; runs++) {
         try (Run run = start(swarm.test(), server, "a OK")) {
           RunReport report = run.await();
-          OrcaAssertions.assertThat(report).hasNoErrors().succeeded().isEqualTo(EchoLoad.USERS);
+          OrcaAssertions.assertThat(report)
+              .hasNoErrors()
+              .succeededIterations()
+              .isEqualTo(EchoLoad.USERS);
           OrcaAssertions.assertThat(report).step("t.Echo/One").count().isEqualTo(EchoLoad.USERS);
           assertThat(server.peers).hasSize(runs * EchoLoad.USERS);
           assertThat(server.peers.stream().distinct()).hasSize(runs * 2);

@@ -75,7 +75,7 @@ class ChatRecipeTest {
     totals();
     RunReport report = run("good");
     Response totals = totals();
-    long calls = report.totals().succeeded();
+    long calls = report.iterationTotals().succeeded();
     RunReportAssert result = OrcaAssertions.assertThat(report).hasNoErrors();
     result.counter("sse messages received").isEqualTo(totals.json("/events", Long.class));
     result.counter("output tokens").isEqualTo(totals.json("/tokens", Long.class));
@@ -98,7 +98,7 @@ class ChatRecipeTest {
   void failsAResponseWithoutAToken() throws Exception {
     RunReport report = run("mute");
     OrcaAssertions.assertThat(report).doesNotHaveVerdict(Verdict.PASSED).hasError("has a token");
-    assertThat(report.totals().succeeded()).isZero();
+    assertThat(report.iterationTotals().succeeded()).isZero();
     assertThat(report.measured().step("chat > TTFT").count()).isZero();
   }
 
@@ -118,7 +118,7 @@ class ChatRecipeTest {
   }
 
   private static double mean(RunReport report, String step) {
-    return report.measured().step(step).times().mean().orElseThrow();
+    return report.measured().step(step).timesMicros().mean().orElseThrow();
   }
 
   private static RunReport run(String model) throws Exception {

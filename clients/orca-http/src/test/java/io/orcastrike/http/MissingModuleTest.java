@@ -34,7 +34,7 @@ class MissingModuleTest {
 
     RunReport report = Orca.test(() -> test).clock(new FreezeProofClock()).start().await();
 
-    assertThat(report.totals().started()).isZero();
+    assertThat(report.iterationTotals().started()).isZero();
     assertThat(report.reasons().toString()).contains("io.orcastrike:orca-http2");
   }
 }

@@ -98,7 +98,7 @@ public class Http2RunsTest {
         for (int i = 0; i < 50; i++) {
           RunReport report =
               Orca.test(loader, test).on(swarm).parameter("target", server.url()).start().await();
-          assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
+          assertThat(report.iterationTotals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
           assertThat(report.setup()).containsEntry("protocol", "HTTP/2");
         }
         for (int i = 0; i < 50 && LOADERS.stream().anyMatch(each -> !each.refersTo(null)); i++) {

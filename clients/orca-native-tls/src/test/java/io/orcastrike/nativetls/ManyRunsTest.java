@@ -69,7 +69,7 @@ class ManyRunsTest {
             .maxLag(Duration.ofHours(1))
             .start()
             .await();
-    assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
+    assertThat(report.iterationTotals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
     assertThat(report.setup()).isEqualTo(Map.of("TLS", "BoringSSL, JDK", "protocol", "HTTP/1.1"));
   }
 

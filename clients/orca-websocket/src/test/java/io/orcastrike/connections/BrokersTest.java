@@ -137,7 +137,7 @@ class BrokersTest {
     OrcaAssertions.assertThat(report)
         .hasVerdict(Verdict.FAILED)
         .hasReason("lostConnections")
-        .failed()
+        .failedIterations()
         .isEqualTo(USERS);
     assertConnections(report, USERS, USERS);
   }

@@ -3,8 +3,8 @@ package io.orcastrike.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -151,7 +151,7 @@ class EndingsTest {
   }
 
   private static String outcome(Script script, RunReport report) {
-    Totals totals = report.totals();
+    IterationTotals totals = report.iterationTotals();
     List<String> all = new ArrayList<>(script.thrown);
     report.errors().stream()
         .filter(group -> group.key().type().endsWith("StuckException"))

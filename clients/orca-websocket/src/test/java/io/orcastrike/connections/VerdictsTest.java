@@ -63,7 +63,7 @@ class VerdictsTest {
             users(4).hold(ofSeconds(3)),
             (caller, it) -> caller.open(it).hold());
 
-    OrcaAssertions.assertThat(report).passed().hasNoErrors().succeeded().isEqualTo(20);
+    OrcaAssertions.assertThat(report).passed().hasNoErrors().succeededIterations().isEqualTo(20);
     assertThat(report.connections())
         .extracting(ConnectionResult::opened, ConnectionResult::ended, ConnectionResult::lost)
         .hasSize(5)
@@ -104,7 +104,7 @@ class VerdictsTest {
               }
             });
 
-    OrcaAssertions.assertThat(report).hasVerdict(verdict).succeeded().isEqualTo(opened);
+    OrcaAssertions.assertThat(report).hasVerdict(verdict).succeededIterations().isEqualTo(opened);
     assertThat(report.connections())
         .extracting(ConnectionResult::opened, ConnectionResult::lost)
         .containsExactly(tuple(opened, lost));

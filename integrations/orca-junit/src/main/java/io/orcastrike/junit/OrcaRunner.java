@@ -281,8 +281,8 @@ public final class OrcaRunner {
         String.format(
             Locale.ROOT,
             "iterations: %,d succeeded, %,d failed",
-            report.totals().succeeded(),
-            report.totals().failed()));
+            report.iterationTotals().succeeded(),
+            report.iterationTotals().failed()));
     return lines(
         "smoke run of %s: thresholds are not checked".formatted(report.info().plan()), lines);
   }

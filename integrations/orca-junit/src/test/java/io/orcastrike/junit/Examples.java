@@ -107,7 +107,7 @@ final class Examples {
         parameters = {"visits=30"})
     void paysQuickly(RunReport report) {
       assertThat(report).step("pay").p99().isLessThan(ofMillis(60_000));
-      assertThat(report).succeeded().isEqualTo(30);
+      assertThat(report).succeededIterations().isEqualTo(30);
       Assertions.assertThat(report.drones()).hasSize(2);
     }
 
@@ -154,7 +154,7 @@ final class Examples {
   static class Outside {
     @OrcaTest(Guarded.class)
     void hasSevenVisits(RunReport report) {
-      assertThat(report).succeeded().isEqualTo(7);
+      assertThat(report).succeededIterations().isEqualTo(7);
     }
 
     @Test
@@ -261,7 +261,9 @@ final class Examples {
 
     @RepeatedTest(2)
     void runsAgain(OrcaRunner orca) throws Exception {
-      assertThat(orca.run(Orca.test(Shop::new))).succeeded().isEqualTo(orca.isSmoke() ? 2 : 20);
+      assertThat(orca.run(Orca.test(Shop::new)))
+          .succeededIterations()
+          .isEqualTo(orca.isSmoke() ? 2 : 20);
     }
   }
 }

@@ -30,15 +30,19 @@ class LoadTestRunnerTest {
     RunReport lenient = LoadTestRunner.run(Orca.test(() -> test).maxLag(Duration.ofHours(1)));
 
     // By default, the verdict also depends on the machine.
-    assertThat(byDefault).isComplete().isBalanced().succeeded().isEqualTo(5);
-    assertThat(lenient).passed().isBalanced().succeeded().isEqualTo(5);
+    assertThat(byDefault).isComplete().isBalanced().succeededIterations().isEqualTo(5);
+    assertThat(lenient).passed().isBalanced().succeededIterations().isEqualTo(5);
   }
 
   /** In real time. Needs an otherwise idle machine. */
   @Test
   @Tag("long")
   void passesWithTheDefaults() throws Exception {
-    assertThat(LoadTestRunner.run(() -> test)).passed().isBalanced().succeeded().isEqualTo(5);
+    assertThat(LoadTestRunner.run(() -> test))
+        .passed()
+        .isBalanced()
+        .succeededIterations()
+        .isEqualTo(5);
   }
 
   @Test

@@ -57,7 +57,7 @@ class TestSwarmTest {
       RunReport report = LoadTestRunner.run(swarm.test());
 
       assertThat(report).passed().isBalanced().isComplete().hasNoWarnings();
-      assertThat(report).succeeded().isEqualTo(60);
+      assertThat(report).succeededIterations().isEqualTo(60);
     }
   }
 
@@ -72,7 +72,7 @@ class TestSwarmTest {
       assertThat(report).hasVerdict(Verdict.NOT_COMPLETED).hasReason("drone-2 was lost");
       assertThat(report).isBalanced();
       assertThat(report.losses()).extracting(DroneLoss::drone).containsExactly("drone-2");
-      assertThat(report).planned().isEqualTo(1_800);
+      assertThat(report).plannedIterations().isEqualTo(1_800);
       assertThat(numbers).doesNotHaveDuplicates();
     }
   }
@@ -87,9 +87,9 @@ class TestSwarmTest {
 
       assertThat(report).doesNotHaveVerdict(Verdict.NOT_COMPLETED).hasWarning("drone-3 was lost");
       assertThat(report).isBalanced();
-      assertThat(report).planned().isEqualTo(240);
-      assertThat(report).succeeded().isGreaterThanOrEqualTo(160); // of the two, all
-      assertThat(report.totals().undelivered()).isPositive();
+      assertThat(report).plannedIterations().isEqualTo(240);
+      assertThat(report).succeededIterations().isGreaterThanOrEqualTo(160); // of the two, all
+      assertThat(report.iterationTotals().undelivered()).isPositive();
     }
   }
 
@@ -125,14 +125,14 @@ class TestSwarmTest {
             .build();
     try (TestSwarm swarm = TestSwarm.of(3, () -> parameters -> plan)) {
       Run run = swarm.test().onLoss(LossPolicy.carryOn(0.5)).sink(watch).start();
-      watch.await(progress -> progress.totals().started() == 18);
+      watch.await(progress -> progress.iterationTotals().started() == 18);
       lose.accept(swarm.drone(3));
       watch.await(progress -> !progress.losses().isEmpty());
       isLost.set(true);
       RunReport report = run.await();
 
       assertThat(report).hasVerdict(Verdict.INCONCLUSIVE).isBalanced();
-      assertThat(report).succeeded().isEqualTo(12);
+      assertThat(report).succeededIterations().isEqualTo(12);
       return report;
     }
   }
@@ -148,7 +148,7 @@ class TestSwarmTest {
       RunReport report = run.await();
 
       assertThat(report).passed().isBalanced().isComplete();
-      assertThat(report).succeeded().isEqualTo(180);
+      assertThat(report).succeededIterations().isEqualTo(180);
       assertThat(report.losses()).isEmpty();
     }
   }
@@ -162,7 +162,7 @@ class TestSwarmTest {
       RunReport report = LoadTestRunner.run(swarm.test());
 
       assertThat(report).isBalanced().isComplete();
-      assertThat(report).succeeded().isEqualTo(120);
+      assertThat(report).succeededIterations().isEqualTo(120);
     }
   }
 
@@ -171,7 +171,7 @@ class TestSwarmTest {
     ProgressWatch watch = new ProgressWatch();
     try (TestSwarm swarm = swarm(2, ofSeconds(30))) {
       Run run = swarm.test().sink(watch).start();
-      assertThat(watch.await(now -> now.totals().succeeded() > 0).drones()).hasSize(2);
+      assertThat(watch.await(now -> now.iterationTotals().succeeded() > 0).drones()).hasSize(2);
       swarm.drone(1).stop();
       RunReport report = run.await();
 

@@ -11,6 +11,7 @@ import io.orcastrike.result.TargetSeries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Updates the meters of a run. */
@@ -48,7 +49,8 @@ final class MeterUpdater {
     meters.seconds("iterations.oldest", NONE, progress.oldestRunning().toNanos() / 1e3);
     drones(meters, drones, progress.losses());
     drones.stream()
-        .flatMapToLong(drone -> drone.lagP99Micros().stream())
+        .flatMap(drone -> drone.lagP99().stream())
+        .mapToLong(TimeUnit.MICROSECONDS::convert)
         .max()
         .ifPresent(micros -> meters.seconds("drones.lag", NONE, (double) micros));
     drones.stream()

@@ -60,9 +60,10 @@ class MicrometerSinkTest extends ResultSinkContract {
     assertThat(gauge("orca.running", sink)).isZero();
     assertThat(gauge("orca.verdict", sink.and("verdict", CommonMetrics.word(report.verdict()))))
         .isEqualTo(1);
-    assertThat(count("orca.iterations.started", sink)).isEqualTo(report.totals().started());
+    assertThat(count("orca.iterations.started", sink))
+        .isEqualTo(report.iterationTotals().started());
     assertThat(count("orca.iterations.dropped", sink.and("cause", "limit")))
-        .isEqualTo(report.totals().dropped().limit());
+        .isEqualTo(report.iterationTotals().dropped().limit());
     for (ThresholdResult threshold : report.thresholds()) {
       Tags its =
           sink.and("threshold", threshold.expression())
@@ -97,7 +98,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   private void assertReported(String what, Tags its, Stats stats) {
     assertThat(count(what, its)).isEqualTo(stats.count());
     assertThat(count(what, its.and("outcome", "succeeded"))).isEqualTo(stats.succeeded());
-    Distribution times = stats.times();
+    Distribution times = stats.timesMicros();
     String name = what + ".duration";
     assertThat(gauge(name, its.and("quantile", "0.99")))
         .isEqualTo(times.percentile(99).orElseThrow() / 1e6);
@@ -294,7 +295,8 @@ class MicrometerSinkTest extends ResultSinkContract {
     MicrometerSink.to(registry).ended(report);
     System.gc();
 
-    assertThat(count("orca.iterations.started", Tags.empty())).isEqualTo(report.totals().started());
+    assertThat(count("orca.iterations.started", Tags.empty()))
+        .isEqualTo(report.iterationTotals().started());
   }
 
   private long count(String name, Tags tags) {

@@ -76,7 +76,7 @@ class RegistriesTest {
     MicrometerSink.to(registry).ended(report);
 
     assertThat(registry.get("orca.iterations.started").functionCounter().count())
-        .isEqualTo((double) report.totals().started());
+        .isEqualTo((double) report.iterationTotals().started());
     assertThat(registry.get("orca.running").gauge().value()).isZero();
     registry.close();
   }

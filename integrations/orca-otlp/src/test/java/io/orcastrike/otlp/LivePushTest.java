@@ -237,7 +237,7 @@ class LivePushTest {
     Stats iterations =
         StatsData.builder(Stats.Kind.ITERATIONS, "")
             .succeeded(seconds)
-            .times(times.build())
+            .timesMicros(times.build())
             .build();
     return RunReportData.toBuilder(REPORT)
         .elapsed(Duration.ofSeconds(seconds))

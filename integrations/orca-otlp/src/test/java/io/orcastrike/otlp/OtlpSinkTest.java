@@ -75,7 +75,7 @@ class OtlpSinkTest extends ResultSinkContract {
     assertThat(request.values("orca.verdict", Map.of("verdict", word(report.verdict()))))
         .containsExactly(1.0);
     assertThat(request.values("orca.iterations.started", Map.of()))
-        .containsExactly((double) report.totals().started());
+        .containsExactly((double) report.iterationTotals().started());
     long steps =
         StatsData.nodes(report.measured())
             .filter(node -> node.kind() != Stats.Kind.SCENARIO && !node.name().isEmpty())
@@ -320,7 +320,10 @@ class OtlpSinkTest extends ResultSinkContract {
 
   private static Stats buy(Distribution times) {
     Stats iterations =
-        StatsData.builder(Stats.Kind.ITERATIONS, "").succeeded(times.count()).times(times).build();
+        StatsData.builder(Stats.Kind.ITERATIONS, "")
+            .succeeded(times.count())
+            .timesMicros(times)
+            .build();
     return StatsData.run(List.of(StatsData.scenario("buy", List.of(iterations))));
   }
 

@@ -80,7 +80,8 @@ class LibrariesTest {
       assertThat(server.documents()).isNotEmpty();
     }
     assertThat(meters.getMeters()).isNotEmpty();
-    assertThat(ResultJson.read(folder.resolve("result.json")).totals().succeeded()).isEqualTo(3);
+    assertThat(ResultJson.read(folder.resolve("result.json")).iterationTotals().succeeded())
+        .isEqualTo(3);
   }
 
   @Test

@@ -113,7 +113,7 @@ class HowToTest {
 
         assertThat(report.info().drones()).containsExactly("remote");
         assertThat(folder.resolve("downloads/com/example/shop-load")).isNotEmptyDirectory();
-        assertThat(report.totals().succeeded()).isEqualTo(1);
+        assertThat(report.iterationTotals().succeeded()).isEqualTo(1);
         assertThat(output).contains("Verdict: " + report.verdict()).doesNotContain(PASSWORD);
       }
     }

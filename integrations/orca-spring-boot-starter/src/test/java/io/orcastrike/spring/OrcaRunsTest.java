@@ -124,7 +124,7 @@ class OrcaRunsTest {
                     .hasMessageContaining("orca.max-runs");
               }
 
-              assertThat(runs.start(once()).await().totals().succeeded()).isEqualTo(1);
+              assertThat(runs.start(once()).await().iterationTotals().succeeded()).isEqualTo(1);
             });
   }
 
@@ -190,7 +190,7 @@ class OrcaRunsTest {
 
               context.close();
 
-              assertThat(run.report().orElseThrow().totals().interrupted()).isEqualTo(1);
+              assertThat(run.report().orElseThrow().iterationTotals().interrupted()).isEqualTo(1);
             });
   }
 

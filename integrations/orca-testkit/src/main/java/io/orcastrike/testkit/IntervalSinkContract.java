@@ -132,9 +132,9 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
         .toSecond(from + 10)
         .measured(report.measured())
         .warmUp(report.warmUp())
-        .totals(drone.totals())
+        .iterationTotals(drone.iterationTotals())
         .closes(true)
-        .stats(new DroneStatsData(drone.lag(), drone.probe(), drone.health(), 2))
+        .stats(new DroneStatsData(drone.lagMicros(), drone.probeMicros(), drone.health(), 2))
         .build();
   }
 }

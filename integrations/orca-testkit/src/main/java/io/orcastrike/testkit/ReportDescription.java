@@ -4,10 +4,10 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Locale;
@@ -27,12 +27,12 @@ final class ReportDescription {
     text.append("run %s of plan \"%s\": ".formatted(report.info().runId(), report.info().plan()));
     text.append(report.verdict());
     report.reasons().stream().limit(MAX_LINES).forEach(r -> line(text, "because", r.toString()));
-    line(text, "totals", totals(report.totals()));
+    line(text, "totals", totals(report.iterationTotals()));
     report.thresholds().forEach(threshold -> line(text, "threshold", threshold(threshold)));
     List<String> times =
         byName(report).entrySet().stream()
             .filter(each -> each.getValue().kind() != Stats.Kind.PHASE)
-            .filter(each -> !each.getValue().times().isEmpty())
+            .filter(each -> !each.getValue().timesMicros().isEmpty())
             .map(each -> times(each.getKey(), each.getValue()))
             .toList();
     times.stream().limit(MAX_TIMES).forEach(t -> line(text, "times", t));
@@ -78,7 +78,7 @@ final class ReportDescription {
     text.append("\n  ").append(what).append(": ").append(line);
   }
 
-  private static String totals(Totals totals) {
+  private static String totals(IterationTotals totals) {
     return "%s planned, %s started, %s succeeded, %s failed, %s interrupted, %s dropped, %s not reached, %s undelivered"
         .formatted(
             Formats.count(totals.planned()),
@@ -109,7 +109,7 @@ final class ReportDescription {
   }
 
   private static String times(String name, Stats stats) {
-    Distribution times = stats.times();
+    Distribution times = stats.timesMicros();
     return "%s: %s succeeded, p50 %s ms, p95 %s ms, p99 %s ms, max %s ms"
         .formatted(
             name,

@@ -1,11 +1,11 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -63,7 +63,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               false;
         };
     rule(ended, "the run to start and finish normally").isComplete();
-    Totals totals = nonNullReport().totals();
+    IterationTotals totals = nonNullReport().iterationTotals();
     long requests = withWarmUp(Stats::succeeded);
     // An endless loop ends no iteration.
     rule(
@@ -102,8 +102,9 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies that an iteration started, and that no iteration or step failed. */
   public RunReportAssert hasNoErrors() {
-    rule(nonNullReport().totals().started() > 0, "at least one iteration");
-    boolean none = nonNullReport().errors().isEmpty() && nonNullReport().totals().failed() == 0;
+    rule(nonNullReport().iterationTotals().started() > 0, "at least one iteration");
+    boolean none =
+        nonNullReport().errors().isEmpty() && nonNullReport().iterationTotals().failed() == 0;
     return rule(none, "no errors");
   }
 
@@ -119,9 +120,11 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   /** Verifies that every planned iteration is accounted for, in all and by workload and drone. */
   public RunReportAssert isBalanced() {
     boolean balanced =
-        nonNullReport().totals().balanced()
-            && nonNullReport().workloads().values().stream().allMatch(totals -> totals.balanced())
-            && nonNullReport().drones().stream().allMatch(drone -> drone.totals().balanced());
+        nonNullReport().iterationTotals().balanced()
+            && nonNullReport().workloads().values().stream()
+                .allMatch(each -> each.iterationTotals().balanced())
+            && nonNullReport().drones().stream()
+                .allMatch(drone -> drone.iterationTotals().balanced());
     return rule(balanced, "the counts to balance");
   }
 
@@ -138,29 +141,39 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return rule(found, "the threshold %s to be %s".formatted(expression, expected));
   }
 
+  /** Begins assertions on how many requests succeeded after the warm-up. */
+  public AbstractLongAssert<?> succeededRequests() {
+    return number(nonNullReport().measured().succeeded(), "succeeded requests");
+  }
+
+  /** Begins assertions on how many requests failed after the warm-up. */
+  public AbstractLongAssert<?> failedRequests() {
+    return number(nonNullReport().measured().failed(), "failed requests");
+  }
+
   /** Begins assertions on how many iterations were due. */
-  public AbstractLongAssert<?> planned() {
-    return number(nonNullReport().totals().planned(), "planned iterations");
+  public AbstractLongAssert<?> plannedIterations() {
+    return number(nonNullReport().iterationTotals().planned(), "planned iterations");
   }
 
   /** Begins assertions on how many iterations began. */
-  public AbstractLongAssert<?> started() {
-    return number(nonNullReport().totals().started(), "started iterations");
+  public AbstractLongAssert<?> startedIterations() {
+    return number(nonNullReport().iterationTotals().started(), "started iterations");
   }
 
   /** Begins assertions on how many iterations succeeded. */
-  public AbstractLongAssert<?> succeeded() {
-    return number(nonNullReport().totals().succeeded(), "succeeded iterations");
+  public AbstractLongAssert<?> succeededIterations() {
+    return number(nonNullReport().iterationTotals().succeeded(), "succeeded iterations");
   }
 
   /** Begins assertions on how many iterations failed. */
-  public AbstractLongAssert<?> failed() {
-    return number(nonNullReport().totals().failed(), "failed iterations");
+  public AbstractLongAssert<?> failedIterations() {
+    return number(nonNullReport().iterationTotals().failed(), "failed iterations");
   }
 
   /** Begins assertions on how many iterations were dropped, whatever the cause. */
-  public AbstractLongAssert<?> dropped() {
-    return number(nonNullReport().totals().dropped().total(), "dropped iterations");
+  public AbstractLongAssert<?> droppedIterations() {
+    return number(nonNullReport().iterationTotals().dropped().total(), "dropped iterations");
   }
 
   /** Begins assertions on the total of a custom counter; 0 where it never counted. */
@@ -188,6 +201,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   /** Begins assertions on all requests together. */
   public StatsAssert requests() {
     return new StatsAssert(nonNullReport(), actual.measured(), "all scenarios", "requests");
+  }
+
+  /** Begins assertions on the requests of a workload. */
+  public StatsAssert workload(String name) {
+    Stats workload = nonNullReport().measured().workload(name);
+    return new StatsAssert(actual, workload, "workload \"%s\"".formatted(name), "requests");
   }
 
   /** Begins assertions on the requests of a scenario. */

@@ -9,6 +9,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -16,14 +17,13 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -160,22 +160,22 @@ public final class SampleReportBuilder {
             .planned(Duration.ofSeconds(SECONDS))
             .tags(tags)
             .build();
-    Stats measured = new StatsTree(series()).measured(workload -> SECONDS);
-    Totals totals = totals(measured.iterations());
+    Stats measured = new StatsTree(series()).measured(SECONDS);
+    IterationTotals totals = totals(measured.iterations());
     double seconds = SECONDS;
     OptionalDouble rate = OptionalDouble.of(totals.started() / seconds);
     return RunReportData.builder(info, verdict)
         .reasons(reasons)
         .elapsed(info.planned())
         .complete(true)
-        .totals(totals)
-        .workloads(Map.of(WORKLOAD, totals))
+        .iterationTotals(totals)
+        .workloadTotals(Map.of(WORKLOAD, totals))
         .rates(
             RatesDataBuilder.builder()
                 .seconds(seconds)
                 .workloadSeconds(Map.of(WORKLOAD, seconds))
-                .planned(rate)
-                .started(rate)
+                .plannedIterations(rate)
+                .startedIterations(rate)
                 .build())
         .measured(measured)
         .thresholds(thresholds)
@@ -219,8 +219,8 @@ public final class SampleReportBuilder {
         .anyMatch(key -> key.scenario().equals(scenario) && key.isRequestOrGroup());
   }
 
-  private static Totals totals(Stats iterations) {
-    return TotalsBuilder.builder(Totals.ZERO)
+  private static IterationTotals totals(Stats iterations) {
+    return IterationTotalsBuilder.builder(IterationTotals.ZERO)
         .planned(iterations.count())
         .started(iterations.count())
         .succeeded(iterations.succeeded())

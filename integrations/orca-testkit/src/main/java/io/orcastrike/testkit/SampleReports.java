@@ -11,6 +11,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -24,7 +25,6 @@ import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
@@ -32,6 +32,8 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -42,7 +44,6 @@ import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.StatsDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class SampleReports {
                 ? Progress.State.RUNNING
                 : Progress.State.FINISHING)
         .rateFactor(1)
-        .totals(report.totals())
+        .iterationTotals(report.iterationTotals())
         .rates(report.rates())
         .measured(report.measured())
         .recent(recent.subList(Math.max(0, recent.size() - 60), recent.size()))
@@ -151,13 +152,13 @@ public final class SampleReports {
     private static final int POINTS = 20;
 
     private Rates rates() {
-      Totals totals = totals(1);
+      IterationTotals totals = totals(1);
       double time = seconds;
       return RatesDataBuilder.builder()
           .seconds(time)
           .workloadSeconds(Map.of(name, time))
-          .planned(OptionalDouble.of(totals.planned() / time))
-          .started(OptionalDouble.of(totals.started() / time))
+          .plannedIterations(OptionalDouble.of(totals.planned() / time))
+          .startedIterations(OptionalDouble.of(totals.started() / time))
           .build();
     }
 
@@ -173,8 +174,8 @@ public final class SampleReports {
           .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
           .complete(began)
           .rates(began ? rates() : RatesData.NONE)
-          .totals(totals(1))
-          .workloads(began ? Map.of(name, totals(1)) : Map.of())
+          .iterationTotals(totals(1))
+          .workloadTotals(began ? Map.of(name, totals(1)) : Map.of())
           .measured(StatsData.run(IntStream.range(0, scenarios).mapToObj(this::scenario).toList()))
           .thresholds(began ? thresholds(verdict) : List.of())
           .errors(IntStream.range(0, errors).mapToObj(this::error).toList())
@@ -211,16 +212,17 @@ public final class SampleReports {
           .build();
     }
 
-    private Totals totals(int of) {
+    private IterationTotals totals(int of) {
       long succeeded = (long) scenarios * EACH / Math.max(1, of);
       long failed = errors / Math.max(1, of);
       long started = succeeded + failed;
-      return TotalsBuilder.builder()
+      return IterationTotalsBuilder.builder()
           .planned(started + (drones == 0 ? 0 : 3))
           .started(started)
           .succeeded(succeeded)
           .failed(failed)
-          .dropped(drones == 0 ? Totals.Dropped.ZERO : new Totals.Dropped(2, 1, 0))
+          .dropped(
+              drones == 0 ? IterationTotals.Dropped.ZERO : new IterationTotals.Dropped(2, 1, 0))
           .build();
     }
 
@@ -258,9 +260,10 @@ public final class SampleReports {
       return StatsData.builder(kind, step)
           .succeeded(EACH)
           .failed(failed)
+          .periods(List.of(new LoadPeriod(name, 0, seconds)))
           .throughput(OptionalDouble.of((double) EACH / seconds))
-          .times(times(EACH, shortest))
-          .failureTimes(times(failed, shortest))
+          .timesMicros(times(EACH, shortest))
+          .failureTimesMicros(times(failed, shortest))
           .points(
               IntStream.range(0, POINTS)
                   .mapToObj(
@@ -298,7 +301,7 @@ public final class SampleReports {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
       OptionalLong breach = state == State.FAILED ? OptionalLong.of(3) : OptionalLong.empty();
       Duration limit = Duration.ofMillis(state == State.FAILED ? 5 : 10);
-      long p95 = scenario(0).step(name).times().percentile(95).orElseThrow();
+      long p95 = scenario(0).step(name).timesMicros().percentile(95).orElseThrow();
       return List.of(
           ThresholdResultData.builder(Metric.p95().step(name).below(limit), Origin.PLAN, state)
               .observed(OptionalDouble.of(p95 / 1e3))
@@ -344,12 +347,12 @@ public final class SampleReports {
           .name(name + "-" + number)
           .process("process-" + number)
           .state(DroneResult.State.COMPLETE)
-          .totals(totals(drones))
+          .iterationTotals(totals(drones))
           .requests(succeeded + failed)
           .failedRequests(failed)
-          .requestTimes(times(succeeded, 5_000))
-          .lag(times(100, 40))
-          .probe(times(100, 60))
+          .requestTimesMicros(times(succeeded, 5_000))
+          .lagMicros(times(100, 40))
+          .probeMicros(times(100, 60))
           .startSkewMicros(OptionalLong.of(12))
           .startSkewBoundMicros(OptionalLong.of(3))
           .health(Optional.of(new DroneHealthData(0.4, 0.01, 64)))
@@ -362,15 +365,15 @@ public final class SampleReports {
       return IntervalDataBuilder.builder()
           .fromSecond(second)
           .toSecond(second + 1)
-          .due(101)
-          .started(100)
-          .succeeded(99)
-          .failed(1)
-          .dropped(1)
+          .dueIterations(101)
+          .startedIterations(100)
+          .succeededIterations(99)
+          .failedIterations(1)
+          .droppedIterations(1)
           .users(2)
-          .iterationTimes(times(99, 5_000))
+          .iterationTimesMicros(times(99, 5_000))
           .succeededRequests(99)
-          .requestTimes(times(99, 5_000))
+          .requestTimesMicros(times(99, 5_000))
           .failedRequests(1)
           .build();
     }

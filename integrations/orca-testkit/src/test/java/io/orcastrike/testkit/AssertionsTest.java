@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -21,11 +21,14 @@ class AssertionsTest {
   void succeedForPassedRun() {
     assertThat(passed).passed().isComplete().isBalanced().doesNotHaveVerdict(Verdict.INVALID);
     assertThat(passed).hasThreshold("p95(step shop) < 10 ms", State.PASSED).hasWarning("shop");
-    assertThat(passed).planned().isEqualTo(2_004);
-    assertThat(passed).started().isEqualTo(2_001);
-    assertThat(passed).succeeded().isEqualTo(2_000);
-    assertThat(passed).failed().isEqualTo(1);
-    assertThat(passed).dropped().isEqualTo(3);
+    assertThat(passed).plannedIterations().isEqualTo(2_004);
+    assertThat(passed).startedIterations().isEqualTo(2_001);
+    assertThat(passed).succeededIterations().isEqualTo(2_000);
+    assertThat(passed).failedIterations().isEqualTo(1);
+    assertThat(passed).droppedIterations().isEqualTo(3);
+    assertThat(passed).succeededRequests().isEqualTo(passed.measured().succeeded());
+    assertThat(passed).failedRequests().isEqualTo(passed.measured().failed());
+    assertThat(passed).workload("shop").count().isPositive().isEqualTo(passed.measured().count());
     assertThat(passed).counter("shop").isEqualTo(1_000);
     assertThat(passed).counter("other").isZero();
     assertThat(passed).checkRate("shop").isBetween(0.99, 0.999);
@@ -101,7 +104,8 @@ class AssertionsTest {
             .build();
     RunReport hundred =
         RunReportData.toBuilder(one)
-            .totals(TotalsBuilder.builder(one.totals()).interrupted(99).build())
+            .iterationTotals(
+                IterationTotalsBuilder.builder(one.iterationTotals()).interrupted(99).build())
             .build();
 
     assertThat(hundred).works(0.01);
@@ -112,7 +116,8 @@ class AssertionsTest {
   void countFailedRequestsThatTheTestCaught() {
     RunReport caught =
         RunReportData.toBuilder(failed)
-            .totals(TotalsBuilder.builder(failed.totals()).failed(0).build())
+            .iterationTotals(
+                IterationTotalsBuilder.builder(failed.iterationTotals()).failed(0).build())
             .build();
 
     assertThat(caught).works(0.01);

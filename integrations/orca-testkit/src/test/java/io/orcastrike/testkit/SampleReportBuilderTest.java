@@ -30,9 +30,9 @@ class SampleReportBuilderTest {
             .failed("browse", 7, "status 503")
             .build();
 
-    assertThat(report.totals().started()).isEqualTo(100);
-    assertThat(report.totals().failed()).isEqualTo(10);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().started()).isEqualTo(100);
+    assertThat(report.iterationTotals().failed()).isEqualTo(10);
+    assertThat(report.iterationTotals().balanced()).isTrue();
     Stats iterations = report.measured().scenario("buy").iterations();
     assertThat(iterations.throughput()).hasValue(9);
     assertThat(iterations.p50()).hasValue(FAST);

@@ -1,8 +1,8 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /** The implementation of {@link DroneInterval}. */
@@ -17,7 +17,7 @@ public record DroneIntervalData(
     int toSecond,
     Stats measured,
     Stats warmUp,
-    Totals totals,
+    IterationTotals iterationTotals,
     boolean closes,
     DroneStats stats)
     implements DroneInterval {}

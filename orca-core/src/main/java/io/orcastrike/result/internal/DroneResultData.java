@@ -1,10 +1,12 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +20,12 @@ public record DroneResultData(
     String name,
     String process,
     State state,
-    Totals totals,
+    IterationTotals iterationTotals,
     long requests,
     long failedRequests,
-    Distribution requestTimes,
-    Distribution lag,
-    Distribution probe,
+    Distribution requestTimesMicros,
+    Distribution lagMicros,
+    Distribution probeMicros,
     OptionalLong startSkewMicros,
     OptionalLong startSkewBoundMicros,
     Optional<DroneHealth> health,
@@ -45,5 +47,15 @@ public record DroneResultData(
   /** Returns a builder that begins with the values of another. */
   public static DroneResultDataBuilder toBuilder(DroneResult from) {
     return DroneResultDataBuilder.builder((DroneResultData) from);
+  }
+
+  @Override
+  public Optional<Duration> startSkew() {
+    return Durations.ofMicros(startSkewMicros);
+  }
+
+  @Override
+  public Optional<Duration> startSkewBound() {
+    return Durations.ofMicros(startSkewBoundMicros);
   }
 }

@@ -7,5 +7,5 @@ import java.util.Optional;
 
 /** The implementation of {@link DroneInterval.DroneStats}. */
 public record DroneStatsData(
-    Distribution lag, Distribution probe, Optional<DroneHealth> health, long users)
+    Distribution lagMicros, Distribution probeMicros, Optional<DroneHealth> health, long users)
     implements DroneInterval.DroneStats {}

@@ -1,7 +1,9 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Progress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -13,4 +15,9 @@ public record DroneStatusData(
     long inFlight,
     Optional<DroneHealth> health,
     OptionalLong lagP99Micros)
-    implements Progress.DroneStatus {}
+    implements Progress.DroneStatus {
+  @Override
+  public Optional<Duration> lagP99() {
+    return Durations.ofMicros(lagP99Micros);
+  }
+}

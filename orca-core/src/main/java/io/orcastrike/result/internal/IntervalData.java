@@ -9,14 +9,14 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 public record IntervalData(
     int fromSecond,
     int toSecond,
-    long due,
-    long started,
-    long succeeded,
-    long failed,
-    long dropped,
+    long dueIterations,
+    long startedIterations,
+    long succeededIterations,
+    long failedIterations,
+    long droppedIterations,
     long users,
-    Distribution iterationTimes,
-    Distribution requestTimes,
+    Distribution iterationTimesMicros,
+    Distribution requestTimesMicros,
     long succeededRequests,
     long failedRequests)
     implements Interval {
@@ -25,14 +25,14 @@ public record IntervalData(
     return IntervalDataBuilder.builder()
         .fromSecond(fromSecond)
         .toSecond(later.toSecond())
-        .due(due + later.due())
-        .started(started + later.started())
-        .succeeded(succeeded + later.succeeded())
-        .failed(failed + later.failed())
-        .dropped(dropped + later.dropped())
+        .dueIterations(dueIterations + later.dueIterations())
+        .startedIterations(startedIterations + later.startedIterations())
+        .succeededIterations(succeededIterations + later.succeededIterations())
+        .failedIterations(failedIterations + later.failedIterations())
+        .droppedIterations(droppedIterations + later.droppedIterations())
         .users(later.users())
-        .iterationTimes(iterationTimes.plus(later.iterationTimes()))
-        .requestTimes(requestTimes.plus(later.requestTimes()))
+        .iterationTimesMicros(iterationTimesMicros.plus(later.iterationTimesMicros()))
+        .requestTimesMicros(requestTimesMicros.plus(later.requestTimesMicros()))
         .succeededRequests(succeededRequests + later.succeededRequests())
         .failedRequests(failedRequests + later.failedRequests())
         .build();
@@ -41,8 +41,8 @@ public record IntervalData(
   @Override
   public Interval packed() {
     return IntervalDataBuilder.builder(this)
-        .iterationTimes(iterationTimes.packed())
-        .requestTimes(requestTimes.packed())
+        .iterationTimesMicros(iterationTimesMicros.packed())
+        .requestTimesMicros(requestTimesMicros.packed())
         .build();
   }
 }

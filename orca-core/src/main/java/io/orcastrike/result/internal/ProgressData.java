@@ -5,12 +5,12 @@ import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ public record ProgressData(
     Optional<Duration> settling,
     Optional<Duration> graceLeft,
     double rateFactor,
-    Totals totals,
+    IterationTotals iterationTotals,
     Rates rates,
     Stats measured,
     List<Interval> recent,

@@ -29,7 +29,8 @@ public final class ResultRecords {
           SlowStepData.class,
           StatementResultData.class,
           SwarmIntervalData.class,
-          ThresholdResultData.class);
+          ThresholdResultData.class,
+          WorkloadResultData.class);
 
   private ResultRecords() {}
 

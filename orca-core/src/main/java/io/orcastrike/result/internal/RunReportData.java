@@ -10,6 +10,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
@@ -23,8 +24,8 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.WorkloadResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,7 +33,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The implementation of {@link RunReport}. */
+/**
+ * The implementation of {@link RunReport}.
+ *
+ * @param workloadTotals the iteration counts by workload
+ */
 @RecordBuilder
 public record RunReportData(
     RunInfo info,
@@ -41,8 +46,8 @@ public record RunReportData(
     List<String> invalid,
     Duration elapsed,
     boolean complete,
-    Totals totals,
-    Map<String, Totals> workloads,
+    IterationTotals iterationTotals,
+    Map<String, IterationTotals> workloadTotals,
     Rates rates,
     Stats measured,
     Stats warmUp,
@@ -72,7 +77,7 @@ public record RunReportData(
   public RunReportData {
     reasons = List.copyOf(reasons);
     invalid = List.copyOf(invalid);
-    workloads = inOrder(workloads);
+    workloadTotals = inOrder(workloadTotals);
     thresholds = List.copyOf(thresholds);
     ledgers = List.copyOf(ledgers);
     errors = List.copyOf(errors);
@@ -111,9 +116,17 @@ public record RunReportData(
         .info(info)
         .verdict(verdict)
         .elapsed(Duration.ZERO)
-        .totals(Totals.ZERO)
+        .iterationTotals(IterationTotals.ZERO)
         .rates(RatesData.NONE)
         .measured(StatsData.NONE)
         .warmUp(StatsData.NONE);
+  }
+
+  @Override
+  public Map<String, WorkloadResult> workloads() {
+    Map<String, WorkloadResult> all = new LinkedHashMap<>();
+    workloadTotals.forEach(
+        (name, totals) -> all.put(name, ((RatesData) rates).workload(name, totals)));
+    return Collections.unmodifiableMap(all);
   }
 }

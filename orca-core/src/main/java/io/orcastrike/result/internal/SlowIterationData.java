@@ -1,8 +1,10 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -61,5 +63,15 @@ public record SlowIterationData(
               MAX_TEXT_LENGTH,
               text.length()));
     }
+  }
+
+  @Override
+  public Duration began() {
+    return Durations.ofMicros(beganMicros);
+  }
+
+  @Override
+  public Duration took() {
+    return Durations.ofMicros(tookMicros);
   }
 }

@@ -1,12 +1,18 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.StatementResult;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** The implementation of {@link StatementResult}. */
+/**
+ * The implementation of {@link StatementResult}.
+ *
+ * @param millis for how many milliseconds it ran, including waits for locks but not planning
+ */
 public record StatementResultData(
     String text,
     long calls,
@@ -19,5 +25,10 @@ public record StatementResultData(
   /** Copies the tables. */
   public StatementResultData {
     tables = Collections.unmodifiableMap(new TreeMap<>(tables));
+  }
+
+  @Override
+  public Duration time() {
+    return Durations.ofSeconds(millis / 1e3);
   }
 }

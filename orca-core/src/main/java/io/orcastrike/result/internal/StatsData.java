@@ -3,6 +3,7 @@ package io.orcastrike.result.internal;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Stats;
@@ -18,9 +19,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** The implementation of {@link Stats}, and the only place where its figures are added up. */
+/**
+ * The implementation of {@link Stats}, and the only place where its figures are added up.
+ *
+ * @param periods when the workloads that recorded these figures had load
+ * @param byWorkload the part of each workload in a scenario that several share; otherwise empty
+ */
 @RecordBuilder
 @JsonPropertyOrder({"kind", "name", "count", "errorRate"})
 public record StatsData(
@@ -32,14 +39,16 @@ public record StatsData(
     long interrupted,
     long afterLoad,
     OptionalDouble throughput,
-    Distribution times,
-    Distribution failureTimes,
+    Distribution timesMicros,
+    Distribution failureTimesMicros,
     Duration paused,
     Map<String, Long> statuses,
     long sentBytes,
     long receivedBytes,
     List<Stats.Point> points,
-    List<Stats> children)
+    List<LoadPeriod> periods,
+    List<Stats> children,
+    Map<String, Stats> byWorkload)
     implements Stats {
   /** What stands between the names of a request and its phase. */
   public static final String BEFORE_PHASE = " > ";
@@ -51,7 +60,9 @@ public record StatsData(
   public StatsData {
     statuses = Collections.unmodifiableMap(new TreeMap<>(statuses));
     points = List.copyOf(points);
+    periods = List.copyOf(periods);
     children = List.copyOf(children);
+    byWorkload = Collections.unmodifiableMap(new TreeMap<>(byWorkload));
   }
 
   /** Returns a builder of figures without anything recorded. */
@@ -59,14 +70,14 @@ public record StatsData(
     return StatsDataBuilder.builder()
         .kind(kind)
         .name(name)
-        .times(Distribution.EMPTY)
-        .failureTimes(Distribution.EMPTY)
+        .timesMicros(Distribution.EMPTY)
+        .failureTimesMicros(Distribution.EMPTY)
         .paused(Duration.ZERO);
   }
 
   /** Returns a builder that begins with the values of another. */
   public static StatsDataBuilder toBuilder(Stats from) {
-    return StatsDataBuilder.builder((StatsData) from);
+    return StatsDataBuilder.builder(data(from));
   }
 
   /** Returns a run with the sum of its scenarios. */
@@ -90,18 +101,20 @@ public record StatsData(
     parts.forEach(
         part ->
             part.statuses().forEach((status, count) -> statuses.merge(status, count, Long::sum)));
+    List<LoadPeriod> periods =
+        parts.stream().flatMap(part -> data(part).periods.stream()).distinct().toList();
+    OptionalDouble served =
+        parts.stream().flatMapToDouble(part -> data(part).served()).reduce(Double::sum);
     return builder(kind, name)
         .succeeded(total(parts, Stats::succeeded))
         .failed(total(parts, Stats::failed))
         .timeouts(total(parts, Stats::timeouts))
         .interrupted(total(parts, Stats::interrupted))
         .afterLoad(total(parts, Stats::afterLoad))
-        .throughput(
-            parts.stream()
-                .flatMapToDouble(part -> part.throughput().stream())
-                .reduce(StatsData::add))
-        .times(merge(parts, Stats::times))
-        .failureTimes(merge(parts, Stats::failureTimes))
+        .periods(periods)
+        .throughput(served.stream().map(count -> count / LoadPeriod.divisor(periods)).findAny())
+        .timesMicros(merge(parts, Stats::timesMicros))
+        .failureTimesMicros(merge(parts, Stats::failureTimesMicros))
         .paused(parts.stream().map(Stats::paused).reduce(Duration.ZERO, Duration::plus))
         .statuses(statuses)
         .sentBytes(total(parts, Stats::sentBytes))
@@ -122,15 +135,20 @@ public record StatsData(
                     same.getFirst().toSecond(),
                     total(same, Point::succeeded),
                     total(same, Point::failed),
-                    merge(same, Point::times)))
+                    merge(same, Point::timesMicros)))
         .toList();
   }
 
-  /** Adds rates, and undoes rounding errors so that a limit of exactly their sum is met. */
-  private static double add(double a, double b) {
-    double sum = a + b;
-    double round = Math.rint(sum * 1e6) / 1e6;
-    return Math.abs(sum - round) < sum * 1e-13 ? round : sum;
+  /** Returns the count behind the throughput, if there is one, without the error of dividing it. */
+  private DoubleStream served() {
+    return throughput.stream()
+        .map(rate -> rate * LoadPeriod.divisor(periods))
+        .map(
+            count -> Math.abs(count - Math.rint(count)) < count * 1e-13 ? Math.rint(count) : count);
+  }
+
+  private static StatsData data(Stats stats) {
+    return (StatsData) stats;
   }
 
   private static <T> long total(List<T> parts, ToLongFunction<T> figure) {
@@ -179,16 +197,50 @@ public record StatsData(
   }
 
   @Override
+  public Duration loadTime() {
+    return Durations.ofSeconds(LoadPeriod.seconds(periods));
+  }
+
+  @Override
+  public Stats workload(String wanted) {
+    List<Stats> its =
+        scenarios()
+            .filter(each -> workloadNames(each).anyMatch(wanted::equals))
+            .map(each -> data(each).byWorkload.getOrDefault(wanted, each))
+            .toList();
+    return sum(Kind.WORKLOAD, wanted, its).children(its).build();
+  }
+
+  @Override
+  public List<Stats> workloads() {
+    return scenarios()
+        .flatMap(StatsData::workloadNames)
+        .distinct()
+        .sorted()
+        .map(this::workload)
+        .toList();
+  }
+
+  private static Stream<String> workloadNames(Stats scenario) {
+    return nodes(scenario).flatMap(node -> data(node).periods.stream()).map(LoadPeriod::workload);
+  }
+
+  private Stream<Stats> scenarios() {
+    return Stream.concat(Stream.of(this), children.stream())
+        .filter(each -> each.kind() == Kind.SCENARIO);
+  }
+
+  @Override
   public Stats scenario(String wanted) {
-    return find(Stream.concat(Stream.of(this), children.stream()), Kind.SCENARIO, wanted);
+    return find(scenarios(), Kind.SCENARIO, wanted);
   }
 
   @Override
   public Stats iterations() {
-    Stream<Stats> parents = kind == Kind.RUN ? children.stream() : Stream.of(this);
+
     return kind == Kind.ITERATIONS
         ? this
-        : find(parents.flatMap(parent -> parent.children().stream()), Kind.ITERATIONS, "");
+        : find(scenarios().flatMap(parent -> parent.children().stream()), Kind.ITERATIONS, "");
   }
 
   @Override
@@ -203,7 +255,10 @@ public record StatsData(
   }
 
   private static boolean isStep(Stats node, String name) {
-    return node.kind() != Kind.SCENARIO && !name.isEmpty() && node.name().equals(name);
+    return node.kind() != Kind.WORKLOAD
+        && node.kind() != Kind.SCENARIO
+        && !name.isEmpty()
+        && node.name().equals(name);
   }
 
   @Override
@@ -232,9 +287,12 @@ public record StatsData(
 
   @Override
   public Stats includingFailures() {
+    Map<String, Stats> parts = new HashMap<>(byWorkload);
+    parts.replaceAll((workload, part) -> part.includingFailures());
     return toBuilder(this)
-        .times(times.plus(failureTimes))
-        .failureTimes(Distribution.EMPTY)
+        .byWorkload(parts)
+        .timesMicros(timesMicros.plus(failureTimesMicros))
+        .failureTimesMicros(Distribution.EMPTY)
         .children(children.stream().map(Stats::includingFailures).toList())
         .build();
   }

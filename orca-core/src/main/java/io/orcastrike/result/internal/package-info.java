@@ -3,9 +3,9 @@
  * Only Orca's own modules see them, so a record can gain a component without breaking a user.
  */
 @NullMarked
-@RecordBuilder.Include(value = Totals.class, packagePattern = "@")
+@RecordBuilder.Include(value = IterationTotals.class, packagePattern = "@")
 package io.orcastrike.result.internal;
 
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.NullMarked;

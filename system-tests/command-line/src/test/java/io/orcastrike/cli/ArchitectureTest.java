@@ -405,7 +405,7 @@ class ArchitectureTest {
         .containsOnly(
             """
             CheckResult Delivery Distribution Bucket DroneLoss Example ErrorKey LockedFile Notice \
-            Point Totals Dropped\
+            Point IterationTotals Dropped\
             """
                 .split(" "));
   }

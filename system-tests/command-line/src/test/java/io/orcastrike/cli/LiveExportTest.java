@@ -102,8 +102,8 @@ class LiveExportTest {
     try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       RunReport report = run("Shop", steady, "http://127.0.0.1:" + silent.getLocalPort());
 
-      assertThat(report.workloads().get("buyers").started()).isEqualTo(440);
-      assertThat(report.totals().dropped().total()).isZero();
+      assertThat(report.workloads().get("buyers").iterationTotals().started()).isEqualTo(440);
+      assertThat(report.iterationTotals().dropped().total()).isZero();
       assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
       assertThat(report.warnings())
           .map(Notice::text)
@@ -128,7 +128,7 @@ class LiveExportTest {
       assertThat(value(dashboard.ask("Steps", "B"), "step", step.name()))
           .isEqualTo((double) step.failed());
       assertThat(value(dashboard.ask("Steps", "C"), "step", step.name()))
-          .isCloseTo(seconds(step.times(), 95), within(1e-9));
+          .isCloseTo(seconds(step.timesMicros(), 95), within(1e-9));
     }
   }
 
@@ -159,10 +159,11 @@ class LiveExportTest {
           step.failed() / 40.0);
     }
     assertRate(
-        graph(dashboard.ask("Iterations per second", "A")), report.totals().started() / 45.0);
+        graph(dashboard.ask("Iterations per second", "A")),
+        report.iterationTotals().started() / 45.0);
     assertRate(
         graph(dashboard.ask("Iterations per second", "B")),
-        report.totals().dropped().total() / 45.0);
+        report.iterationTotals().dropped().total() / 45.0);
     assertThat(graph(dashboard.ask("Users", "A")).subList(0, 2))
         .allMatch(users -> users >= 6)
         .isSubsetOf(report.timeline().stream().map(each -> (double) each.users()).toList());

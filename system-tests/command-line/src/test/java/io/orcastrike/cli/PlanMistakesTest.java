@@ -3,7 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -180,9 +180,9 @@ class PlanMistakesTest {
 
     write("", load, "it.row(untilUsedUp);", ".feed(untilUsedUp)");
     assertThat(run()).isZero();
-    assertThat(ResultJson.read(folder.resolve("out/result.json")).totals())
-        .returns(10L, Totals::planned)
-        .returns(10L, Totals::started);
+    assertThat(ResultJson.read(folder.resolve("out/result.json")).iterationTotals())
+        .returns(10L, IterationTotals::planned)
+        .returns(10L, IterationTotals::started);
   }
 
   @Test

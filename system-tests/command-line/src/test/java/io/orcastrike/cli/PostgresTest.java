@@ -264,7 +264,7 @@ class PostgresTest {
               .start()
               .await();
 
-      assertThat(report.totals().succeeded()).isEqualTo(10);
+      assertThat(report.iterationTotals().succeeded()).isEqualTo(10);
       assertThat(report.costs()).isEmpty();
       assertThat(warnings(report))
           .contains(

@@ -3,6 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
 import io.orcastrike.report.file.ResultJson;
@@ -85,11 +86,11 @@ class SummaryFiguresTest {
         "it.step(\"pay\", () -> {});");
 
     RunReport report = ResultJson.read(folder.resolve("out/result.json"));
-    assertThat(report.rates().seconds()).isCloseTo(2, within(0.005));
+    assertThat(Durations.seconds(report.rates().loadTime())).isCloseTo(2, within(0.005));
     assertThat(
             List.of(
-                report.rates().planned(),
-                report.rates().started(),
+                report.rates().plannedIterations(),
+                report.rates().startedIterations(),
                 report.measured().iterations().throughput()))
         .allSatisfy(rate -> assertThat(rate).hasValueCloseTo(10.0, within(0.05)));
     assertThat(console.out())

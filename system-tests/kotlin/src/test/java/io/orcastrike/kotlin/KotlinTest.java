@@ -59,7 +59,7 @@ class KotlinTest {
             .start()) {
       RunReport report = run.await();
 
-      assertThat(report.totals().succeeded()).as("%s", report.errors()).isEqualTo(10);
+      assertThat(report.iterationTotals().succeeded()).as("%s", report.errors()).isEqualTo(10);
       assertThat(orders).hasSize(10).containsOnly("{\"item\":\"tea\",\"isGift\":true}");
     } finally {
       server.stop(0);

@@ -66,7 +66,7 @@ class ClosingTest {
       script.calls.clear();
       RunReport report = script.load(profile, this::keepState).run().start().await();
 
-      assertClosedInOrder(report.totals().started());
+      assertClosedInOrder(report.iterationTotals().started());
     }
   }
 

@@ -114,7 +114,7 @@ class DrainedDroneTest {
     draining.get();
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.totals().succeeded()).isEqualTo(20);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
     assertThat(drone.isBusy()).isFalse();
     assertThat(drone.await()).isFalse();
   }
@@ -132,7 +132,7 @@ class DrainedDroneTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .containsExactly("drone a was lost: it was stopped");
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().balanced()).isTrue();
   }
 
   @Test
@@ -152,7 +152,7 @@ class DrainedDroneTest {
     RunReport report = run.await();
     mayClose.countDown();
 
-    assertThat(report.totals().succeeded()).isEqualTo(20);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
     assertThat(report.warnings())
         .map(Notice::text)
         .anyMatch(text -> text.contains("cleanup had not finished"));

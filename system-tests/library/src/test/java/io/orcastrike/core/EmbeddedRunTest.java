@@ -89,15 +89,15 @@ class EmbeddedRunTest {
     run.stop(Verdict.INTERRUPTED, "seen enough");
     RunReport report = run.await();
 
-    assertThat(later.totals().started()).isGreaterThan(first.totals().started());
+    assertThat(later.iterationTotals().started()).isGreaterThan(first.iterationTotals().started());
     assertThat(later.state()).isEqualTo(Progress.State.RUNNING);
     assertThat(later.drones()).hasSize(2).allMatch(Progress.DroneStatus::working);
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.reasons()).map(Notice::toString).containsExactly("seen enough");
     assertThat(run.await(Duration.ZERO)).containsSame(report);
     assertThat(run.report()).containsSame(report);
-    assertThat(run.progress().orElseThrow().totals().started())
-        .isBetween(later.totals().started(), report.totals().started());
+    assertThat(run.progress().orElseThrow().iterationTotals().started())
+        .isBetween(later.iterationTotals().started(), report.iterationTotals().started());
   }
 
   private static Progress await(Run run, Duration elapsed) throws InterruptedException {
@@ -145,9 +145,9 @@ class EmbeddedRunTest {
     static Outcome of(RunReport report) {
       return new Outcome(
           report.verdict(),
-          report.totals().planned(),
-          report.totals().succeeded(),
-          report.totals().failed(),
+          report.iterationTotals().planned(),
+          report.iterationTotals().succeeded(),
+          report.iterationTotals().failed(),
           report.counters(),
           report.measured().children().stream()
               .flatMap(StatsData::nodes)

@@ -128,7 +128,7 @@ class HostileSwarmTest {
         .matches(loss -> loss.reason().contains(rule), rule);
     DroneResult honest = report.drones().getFirst();
     assertThat(honest.state()).isEqualTo(DroneResult.State.COMPLETE);
-    assertThat(honest.totals().succeeded()).isEqualTo(10);
+    assertThat(honest.iterationTotals().succeeded()).isEqualTo(10);
   }
 
   @Test
@@ -152,7 +152,7 @@ class HostileSwarmTest {
     drone("hostile", text -> text.replaceFirst("\"sender\":\"[^\"]+", "\"sender\":\"" + honest()));
     RunReport report = lead(1);
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.totals().succeeded()).isEqualTo(20);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
   }
 
   /** Returns the process id of the drone that the leader has answered, or nobody's. */

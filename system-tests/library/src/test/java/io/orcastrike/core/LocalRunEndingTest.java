@@ -45,9 +45,9 @@ class LocalRunEndingTest {
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.reasons()).map(Notice::toString).startsWith("Ctrl-C");
     assertThat(report.complete()).isTrue();
-    assertThat(report.totals().started()).isGreaterThanOrEqualTo(4);
-    assertThat(report.totals().succeeded()).isEqualTo(report.totals().started());
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().started()).isGreaterThanOrEqualTo(4);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(report.iterationTotals().started());
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(script.calls("cleanup")).isEqualTo(2);
     assertThat(script.calls("tearDown")).isEqualTo(1);
   }
@@ -70,8 +70,8 @@ class LocalRunEndingTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.complete()).isTrue();
-    assertThat(report.totals().interrupted()).isEqualTo(4);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().interrupted()).isEqualTo(4);
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofMinutes(1));
     assertThat(script.calls("cleanup")).isEqualTo(2);
     Threads.assertGoneToo("orca-", folder, before);
@@ -95,7 +95,7 @@ class LocalRunEndingTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons()).startsWith(Notice.of(Notice.Kind.STEERING, "by hand"));
-    assertThat(report.totals().interrupted()).isEqualTo(1);
+    assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     run.abort(Verdict.INTERRUPTED, "too late");
     assertThat(run.await()).isEqualTo(report);
   }
@@ -107,7 +107,7 @@ class LocalRunEndingTest {
     run.stop(Verdict.INTERRUPTED, "Ctrl-C");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().balanced()).isTrue();
     Threads.assertGone("orca-");
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
     assertThat(script.calls("tearDown")).isEqualTo(1);
@@ -135,7 +135,7 @@ class LocalRunEndingTest {
         .endsWith("ended the run early");
     assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.THRESHOLD);
     assertThat(report.complete()).isTrue();
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));
   }
 
@@ -159,8 +159,8 @@ class LocalRunEndingTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .contains("1 iterations of workload \"load\" did not stop when interrupted");
-    assertThat(report.totals().interrupted()).isEqualTo(1);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.complete()).isTrue();
     Threads.assertGoneToo("orca-", folder, before);
   }

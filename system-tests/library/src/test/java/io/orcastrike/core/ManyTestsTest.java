@@ -131,8 +131,8 @@ class ManyTestsTest {
             .start()
             .await();
     assertThat(report.complete()).as("%s", report.reasons()).isTrue();
-    assertThat(report.totals().succeeded()).isEqualTo(1);
-    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(1);
+    assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(report.drones().get(0).results().get("page")).contains("number=" + number);
     return report;
   }

@@ -70,7 +70,7 @@ class MistakesTest {
     RunReport report = few(body).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.totals().failed()).isEqualTo(12);
+    assertThat(report.iterationTotals().failed()).isEqualTo(12);
     assertThat(report.errors().getFirst().samples().getFirst()).contains("step \"order\"");
     assertThat(failureOf(body).orElseThrow().getStackTrace()).isEmpty();
   }
@@ -220,7 +220,7 @@ class MistakesTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(Validity.of(report)).isEqualTo(Validity.PARTIAL);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.reasons())
         .singleElement()
         .asString()
@@ -257,8 +257,8 @@ class MistakesTest {
             .await();
 
     assertThat(report.verdict()).isNotEqualTo(Verdict.USAGE);
-    assertThat(report.totals().failed()).isEqualTo(1);
-    assertThat(report.totals().succeeded()).isEqualTo(11);
+    assertThat(report.iterationTotals().failed()).isEqualTo(1);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(11);
   }
 
   @Test

@@ -219,7 +219,7 @@ class RepeatedIterationTest {
         "load:1",
         "the result is of plan \"tiny\", but the test's plan is \"shop\"");
     RunReport neverBegan =
-        RunReportData.toBuilder(report).workloads(Map.of()).slowest(List.of()).build();
+        RunReportData.toBuilder(report).workloadTotals(Map.of()).slowest(List.of()).build();
     assertRejected(script, neverBegan, "load:0", "never ran");
     assertThat(script.calls()).isEmpty();
 

@@ -332,8 +332,8 @@ class SharedSwarmTest {
         .startsWith("drone a stopped generating load")
         .contains("--max-duration of 2 s");
     assertThat(report.losses()).isEmpty();
-    assertThat(report.totals().interrupted()).isEqualTo(2);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().interrupted()).isEqualTo(2);
+    assertThat(report.iterationTotals().balanced()).isTrue();
   }
 
   @Test

@@ -73,12 +73,12 @@ class SteeredRunTest {
     SteeringResponse again = run.steer(new SteeringCommand.Rate(2), "another");
     assertThat(faster.accepted() && again.accepted()).isTrue();
     RunReport report = run.await();
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().balanced()).isTrue();
     long until = second(faster);
     long then = second(again);
-    assertThat(report.totals().planned())
+    assertThat(report.iterationTotals().planned())
         .isEqualTo(100 * until + 300 * (then - until) + 200 * (6 - then));
-    assertThat(report.totals().notReached()).isZero();
+    assertThat(report.iterationTotals().notReached()).isZero();
     assertThat(report.steering())
         .extracting(SteeringEvent::command, SteeringEvent::by, SteeringEvent::accepted)
         .containsExactly(tuple("rate 3.0", "a test", true), tuple("rate 2.0", "another", true));
@@ -178,7 +178,7 @@ class SteeredRunTest {
     Run run = running(load, it -> steered.await());
     refused(run, new SteeringCommand.Rate(2), "too late: the load ends at");
     steered.countDown();
-    assertThat(run.await().totals().planned()).isEqualTo(45);
+    assertThat(run.await().iterationTotals().planned()).isEqualTo(45);
   }
 
   @Test
@@ -198,6 +198,6 @@ class SteeredRunTest {
     accepted(run, new SteeringCommand.Abort());
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.totals().interrupted()).isEqualTo(2);
+    assertThat(report.iterationTotals().interrupted()).isEqualTo(2);
   }
 }

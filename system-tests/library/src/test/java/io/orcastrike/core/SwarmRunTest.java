@@ -14,9 +14,9 @@ import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
@@ -108,7 +108,7 @@ class SwarmRunTest {
       RunReport report = lead(2).start().await();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(report.drones()).extracting(DroneResult::name).containsExactly("a", "b");
-      assertThat(report.totals().succeeded()).isEqualTo(30);
+      assertThat(report.iterationTotals().succeeded()).isEqualTo(30);
       assertThat(numbers).hasSize(30 * run);
     }
   }
@@ -194,9 +194,10 @@ class SwarmRunTest {
     assertThat(report.warnings()).doesNotContainAnyElementsOf(report.reasons());
     // One may have been interrupted before its first instruction.
     long ran = numbers.size();
-    assertThat(report.totals().started()).isBetween(ran, ran + report.totals().interrupted());
-    assertThat(report.totals().balanced()).isTrue();
-    assertThat(report.totals().planned()).isEqualTo(600);
+    assertThat(report.iterationTotals().started())
+        .isBetween(ran, ran + report.iterationTotals().interrupted());
+    assertThat(report.iterationTotals().balanced()).isTrue();
+    assertThat(report.iterationTotals().planned()).isEqualTo(600);
   }
 
   @Test
@@ -214,22 +215,22 @@ class SwarmRunTest {
         .map(Notice::toString)
         .contains("drone a was lost: it was stopped");
     assertThat(numbers).doesNotHaveDuplicates();
-    assertThat(report.totals().started())
-        .isBetween((long) numbers.size(), numbers.size() + report.totals().interrupted());
-    assertThat(report.totals().planned()).isEqualTo(240);
-    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.iterationTotals().started())
+        .isBetween((long) numbers.size(), numbers.size() + report.iterationTotals().interrupted());
+    assertThat(report.iterationTotals().planned()).isEqualTo(240);
+    assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.drones())
-        .extracting(drone -> drone.totals().planned())
+        .extracting(drone -> drone.iterationTotals().planned())
         .containsExactly(80L, 80L, 80L);
-    Totals lost =
+    IterationTotals lost =
         report.drones().stream()
             .filter(drone -> drone.name().equals("a"))
             .findFirst()
             .orElseThrow()
-            .totals();
-    assertThat(report.totals().undelivered())
+            .iterationTotals();
+    assertThat(report.iterationTotals().undelivered())
         .isPositive()
         .isEqualTo(80 - lost.started() - lost.dropped().total());
-    assertThat(report.totals().notReached()).isZero();
+    assertThat(report.iterationTotals().notReached()).isZero();
   }
 }

@@ -58,7 +58,7 @@ class TerminatedRunTest {
         .filteredOn(each -> each.text().contains("when the run was stopped"))
         .map(Notice::kind)
         .containsExactly(Notice.Kind.TEST, Notice.Kind.PROBE, Notice.Kind.SINK);
-    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.iterationTotals().failed()).isEqualTo(1);
     assertThat(script.calls("tearDown")).isEqualTo(1);
   }
 

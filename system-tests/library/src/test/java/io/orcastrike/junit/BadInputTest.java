@@ -51,7 +51,7 @@ class BadInputTest {
 
     assertThat(report).hasVerdict(Verdict.FAILED).hasThreshold("errorRate < 1%", State.FAILED);
     assertThat(report).isBalanced().hasError(" is unknown");
-    assertThat(report).failed().isEqualTo(500);
+    assertThat(report).failedIterations().isEqualTo(500);
     assertThat(report).iterations().errorRate().isEqualTo(1);
     assertThat(report.errors())
         .singleElement()
@@ -73,9 +73,9 @@ class BadInputTest {
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
     assertThat(report).hasError("no response in the time allowed after the load");
-    assertThat(report).failed().isEqualTo(50);
+    assertThat(report).failedIterations().isEqualTo(50);
     assertThat(report.elapsed()).isBetween(Duration.ofMillis(1_500), Duration.ofSeconds(4));
-    Distribution cut = report.measured().failureTimes();
+    Distribution cut = report.measured().failureTimesMicros();
     assertThat(cut.min().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_000_000);
     assertThat(cut.max().orElseThrow()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
   }
@@ -90,7 +90,7 @@ class BadInputTest {
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
     assertThat(report).hasError("no response in the time allowed after the load");
-    assertThat(report).failed().isEqualTo(50);
+    assertThat(report).failedIterations().isEqualTo(50);
   }
 
   @Test
@@ -104,7 +104,7 @@ class BadInputTest {
       assertThat(report)
           .hasVerdict(Verdict.NOT_COMPLETED)
           .hasReason("3 iterations of workload \"load\" did not stop when interrupted");
-      assertThat(report).failed().isEqualTo(3);
+      assertThat(report).failedIterations().isEqualTo(3);
     } finally {
       over.set(true);
     }
@@ -159,7 +159,7 @@ class BadInputTest {
     RunReport report = LoadTestRunner.run(Orca.test(() -> test).drones(3).tag(hostile, hostile));
 
     assertThat(report).isComplete().isBalanced();
-    assertThat(report).failed().isEqualTo(30);
+    assertThat(report).failedIterations().isEqualTo(30);
     assertThat(report).step(arrived).count().isEqualTo(30);
     assertThat(report).checkRate(arrived).isEqualTo(1);
     assertThat(report).counter(arrived).isEqualTo(30);

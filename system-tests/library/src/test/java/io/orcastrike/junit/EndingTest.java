@@ -41,11 +41,11 @@ class EndingTest {
       assertThat(report).hasVerdict(Verdict.FAILED).hasReason("threshold failed").isBalanced();
       assertThat(broken).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));
       assertThat(last).isLessThan(broken.plusSeconds(2));
-      assertThat(report.totals().notReached()).isPositive();
+      assertThat(report.iterationTotals().notReached()).isPositive();
       // One that was begun may be interrupted before its request is sent.
       assertThat(report)
-          .started()
-          .isBetween((long) log.size(), log.size() + report.totals().interrupted());
+          .startedIterations()
+          .isBetween((long) log.size(), log.size() + report.iterationTotals().interrupted());
     }
   }
 
@@ -61,10 +61,10 @@ class EndingTest {
 
       assertThat(report).hasVerdict(Verdict.INTERRUPTED).hasReason("enough");
       assertThat(report).isBalanced().isComplete().hasNoErrors();
-      assertThat(report).succeeded().isEqualTo(server.log().size());
+      assertThat(report).succeededIterations().isEqualTo(server.log().size());
       assertThat(server.log()).allMatch(request -> request.repliedNanos().isPresent());
-      assertThat(report.totals().interrupted()).isZero();
-      assertThat(report.totals().notReached()).isPositive();
+      assertThat(report.iterationTotals().interrupted()).isZero();
+      assertThat(report.iterationTotals().notReached()).isPositive();
     }
   }
 
@@ -81,8 +81,9 @@ class EndingTest {
 
       assertThat(report).hasVerdict(Verdict.TERMINATED).hasReason("the machine goes down");
       assertThat(report).isBalanced().isComplete().hasNoErrors();
-      assertThat(report).succeeded().isZero();
-      assertThat(report.totals().interrupted()).isGreaterThanOrEqualTo(server.log().size());
+      assertThat(report).succeededIterations().isZero();
+      assertThat(report.iterationTotals().interrupted())
+          .isGreaterThanOrEqualTo(server.log().size());
       assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(10));
     }
   }

@@ -74,7 +74,7 @@ class JourneyTest {
         .extracting(Stats::kind, Stats::name, Stats::afterLoad)
         .containsExactly(
             tuple(Kind.REQUEST, "cart", VISITORS), tuple(Kind.REQUEST, "pay", VISITORS));
-    assertThat(report.totals().succeeded()).isEqualTo(VISITORS);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(VISITORS);
     assertThat(report).isBalanced().hasVerdict(Verdict.FAILED).hasReason("errorRate");
   }
 

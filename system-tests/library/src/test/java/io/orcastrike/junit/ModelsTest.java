@@ -56,7 +56,7 @@ class ModelsTest {
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(max).as("iterations of a user at once").hasValue(1);
     assertThat(active.keySet()).containsExactlyInAnyOrder(0L, 1L, 2L, 3L, 4L, 5L, 6L);
-    assertThat(report).succeeded().isEqualTo(iterations.get()).isBetween(7L + 1, 7L * 75);
+    assertThat(report).succeededIterations().isEqualTo(iterations.get()).isBetween(7L + 1, 7L * 75);
   }
 
   @Test
@@ -74,7 +74,7 @@ class ModelsTest {
     RunReport report = lockstep.run(lockstep.builder(plan), Duration.ofMillis(1_190), 6);
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(report).planned().isEqualTo(6 * 20);
+    assertThat(report).plannedIterations().isEqualTo(6 * 20);
     long first = starts.get(0L).getFirst();
     assertThat(starts.values().stream().flatMap(List::stream).map(at -> (at - first) / 10_000_000))
         .containsExactlyInAnyOrderElementsOf(firstNumbers(120));
@@ -89,7 +89,7 @@ class ModelsTest {
     RunReport report = run(iterations(1_001).users(8), it -> numbers.add(it.number()));
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(report).succeeded().isEqualTo(1_001);
+    assertThat(report).succeededIterations().isEqualTo(1_001);
     assertThat(numbers).containsExactlyInAnyOrderElementsOf(firstNumbers(1_001));
   }
 
@@ -116,7 +116,7 @@ class ModelsTest {
         second.stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     assertThat(turns.keySet()).containsExactlyInAnyOrderElementsOf(firstNumbers(30));
     // The load ends when rows have run out: before the 91st "feeding".
-    assertThat(report).planned().isEqualTo(90 + second.size());
+    assertThat(report).plannedIterations().isEqualTo(90 + second.size());
     assertThat(second).hasSizeBetween(30, 31);
     assertThat(turns)
         .allSatisfy(
@@ -131,11 +131,11 @@ class ModelsTest {
         new Lockstep().runCalls(load, number -> number < 100 ? 500 : 10, number -> true);
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(report).started().isEqualTo(300);
+    assertThat(report).startedIterations().isEqualTo(300);
     assertThat(report).step("get").count().isEqualTo(200);
     assertThat(report).step("get").max().isBetween(Duration.ofMillis(10), Duration.ofMillis(11));
     assertThat(report.warmUp().count()).isEqualTo(100);
-    assertThat(report.warmUp().times().countFrom(500_000)).isEqualTo(100);
+    assertThat(report.warmUp().timesMicros().countFrom(500_000)).isEqualTo(100);
   }
 
   @Test
@@ -150,7 +150,7 @@ class ModelsTest {
     RunReport report = run(load, it -> take(Duration.ofMillis(600)));
 
     assertThat(report).passed().isBalanced().hasNoErrors();
-    assertThat(report).succeeded().isEqualTo(10);
+    assertThat(report).succeededIterations().isEqualTo(10);
   }
 
   @Test
@@ -171,7 +171,7 @@ class ModelsTest {
         RunReport report = runs.get(i).await();
         assertThat(report).passed().isBalanced().hasNoErrors();
         assertThat(report)
-            .succeeded()
+            .succeededIterations()
             .isEqualTo(80 + 40 * i)
             .isEqualTo(servers.get(i).log().size());
       }

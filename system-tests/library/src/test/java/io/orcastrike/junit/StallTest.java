@@ -45,8 +45,8 @@ class StallTest {
                 number -> true);
 
     assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
-    assertThat(report).dropped().isZero();
-    assertThat(report).succeeded().isEqualTo(2_000);
+    assertThat(report).droppedIterations().isZero();
+    assertThat(report).succeededIterations().isEqualTo(2_000);
     // Times have three digits.
     assertThat(report).iterations().p90().isZero();
     assertThat(report).iterations().p95().isBetween(ofMillis(1_000), ofMillis(1_001));
@@ -70,10 +70,10 @@ class StallTest {
       List<StubServer.Request> log = server.log();
       publish(report, log);
       assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
-      assertThat(report).dropped().isZero();
-      assertThat(report).planned().isEqualTo(RATE * SECONDS).isEqualTo(log.size());
+      assertThat(report).droppedIterations().isZero();
+      assertThat(report).plannedIterations().isEqualTo(RATE * SECONDS).isEqualTo(log.size());
       assertArrivalsGoOn(log);
-      Distribution times = report.measured().times();
+      Distribution times = report.measured().timesMicros();
       assertThat(times.percentile(95).orElseThrow() / 1e6).as("p95, s").isBetween(0.98, 1.25);
       assertThat(times.percentile(99).orElseThrow() / 1e6)
           .as("p99, s")
@@ -107,7 +107,7 @@ class StallTest {
   }
 
   private static void publish(RunReport report, List<StubServer.Request> log) {
-    Distribution times = report.measured().times();
+    Distribution times = report.measured().timesMicros();
     Figures.state(
         "times, ms",
         String.format(
@@ -127,9 +127,9 @@ class StallTest {
                     String.format(
                         Locale.ROOT,
                         "p50 %.3f, p99 %.3f, max %.1f; processor up to %.0f%%",
-                        drone.lag().percentile(50).orElse(0) / 1e3,
-                        drone.lag().percentile(99).orElse(0) / 1e3,
-                        drone.lag().max().orElse(0) / 1e3,
+                        drone.lagMicros().percentile(50).orElse(0) / 1e3,
+                        drone.lagMicros().percentile(99).orElse(0) / 1e3,
+                        drone.lagMicros().max().orElse(0) / 1e3,
                         100 * drone.health().orElseThrow().cpuShare())));
   }
 }

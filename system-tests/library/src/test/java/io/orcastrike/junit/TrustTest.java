@@ -10,9 +10,9 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.StubClient;
 import io.orcastrike.fixtures.StubScript;
 import io.orcastrike.fixtures.StubServer;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -33,8 +33,8 @@ class TrustTest {
     RunReport report = new Lockstep().runCalls(load, number -> 10, number -> true);
 
     assertThat(report).passed().hasNoErrors();
-    assertThat(report).dropped().isZero();
-    assertThat(report).succeeded().isEqualTo(400);
+    assertThat(report).droppedIterations().isZero();
+    assertThat(report).succeededIterations().isEqualTo(400);
   }
 
   /** With the default limit on lag. Needs an otherwise idle machine. */
@@ -49,7 +49,7 @@ class TrustTest {
       RunReport report = LoadTestRunner.run(Truth.run(Truth.calls(load, client).build()));
 
       assertThat(report).passed().hasNoErrors();
-      assertThat(report).dropped().isZero();
+      assertThat(report).droppedIterations().isZero();
       assertThat(server.log()).hasSize(2_000);
     }
   }
@@ -63,8 +63,9 @@ class TrustTest {
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced();
     assertThat(report.invalid()).isEmpty();
-    assertThat(report.totals().dropped()).isEqualTo(new Totals.Dropped(180, 0, 0));
-    assertThat(report).started().isEqualTo(120);
+    assertThat(report.iterationTotals().dropped())
+        .isEqualTo(new IterationTotals.Dropped(180, 0, 0));
+    assertThat(report).startedIterations().isEqualTo(120);
   }
 
   @Test
@@ -82,7 +83,7 @@ class TrustTest {
         .hasVerdict(Verdict.INVALID)
         .hasReason("iterations never started")
         .isBalanced();
-    assertThat(report).planned().isEqualTo(24_000_000);
+    assertThat(report).plannedIterations().isEqualTo(24_000_000);
   }
 
   @Test
@@ -124,7 +125,7 @@ class TrustTest {
         .hasVerdict(Verdict.INVALID)
         .hasReason("threshold undecided: p95")
         .hasReason("ms could explain this");
-    assertThat(report).isBalanced().started().isEqualTo(400);
+    assertThat(report).isBalanced().startedIterations().isEqualTo(400);
     ThresholdResult p95 = report.thresholds().getFirst();
     assertThat(p95.state()).isEqualTo(ThresholdResult.State.UNDECIDED);
     assertThat(p95.explanation())

@@ -56,7 +56,10 @@ class TruthTest {
 
       List<StubServer.Request> log = server.log();
       assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
-      assertThat(report).planned().isEqualTo(RATE * LENGTH.toSeconds()).isEqualTo(log.size());
+      assertThat(report)
+          .plannedIterations()
+          .isEqualTo(RATE * LENGTH.toSeconds())
+          .isEqualTo(log.size());
       assertThat(report).iterations().count().isEqualTo(log.size());
       assertThat(report).step("get").count().isEqualTo(log.size());
       compare(report, Truth.serverNanos(log), Truth.clientNanos(client.calls()));
@@ -72,7 +75,7 @@ class TruthTest {
 
   private void compare(RunReport report, long[] server, long[] client) {
     long[] around = aroundSteps.stream().mapToLong(Long::longValue).sorted().toArray();
-    Distribution orca = report.measured().step("get").times();
+    Distribution orca = report.measured().step("get").timesMicros();
     for (int percent = 1; percent <= 100; percent++) {
       double inside = Truth.micros(client, percent);
       double outside = Truth.micros(around, percent);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,22 +193,24 @@ final class Oracle {
                 failed.high / Math.max(1, failed.high + others.low)));
   }
 
-  /** Returns the successes per second, whenever they began. Those of workloads are added. */
+  /** Returns the successes per second, whenever they began, while any of the workloads had load. */
   Range throughput() {
     Range sum = new Range(0, 0);
-    for (var each :
-        rows.stream()
-            .filter(row -> row.succeeded() && !row.has("label", UNTIMED))
-            .collect(Collectors.groupingBy(Row::load))
-            .entrySet()) {
+    BitSet loadedMillis = new BitSet();
+    for (var each : rows.stream().collect(Collectors.groupingBy(Row::load)).entrySet()) {
       Load load = each.getKey();
       double begin = Math.max(from, ofWarmUp ? load.start : load.warmUpEnd);
       double end = Math.min(until, ofWarmUp ? load.warmUpEnd : load.end);
       if (end > begin) {
-        sum = sum.plus(ended(each.getValue(), begin, end).dividedBy((end - begin) / 1e3));
+        List<Row> served =
+            each.getValue().stream()
+                .filter(row -> row.succeeded() && !row.has("label", UNTIMED))
+                .toList();
+        sum = sum.plus(ended(served, begin, end));
+        loadedMillis.set((int) begin, (int) end);
       }
     }
-    return sum;
+    return sum.dividedBy(Math.max(1, loadedMillis.cardinality() / 1e3));
   }
 
   /** Returns the shortest time that a share of the successes does not exceed. */

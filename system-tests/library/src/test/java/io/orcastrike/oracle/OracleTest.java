@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.fixtures.Checkout;
@@ -106,8 +107,8 @@ class OracleTest {
     return report.drones().stream()
             .mapToLong(
                 each ->
-                    Math.abs(each.startSkewMicros().orElseThrow())
-                        + each.startSkewBoundMicros().orElseThrow())
+                    Math.abs(Durations.micros(each.startSkew().orElseThrow()))
+                        + Durations.micros(each.startSkewBound().orElseThrow()))
             .max()
             .orElseThrow()
         / 1e3;
@@ -138,7 +139,7 @@ class OracleTest {
     Oracle log =
         node.kind() == Stats.Kind.SCENARIO ? around.where("scenario", node.name()) : around;
     switch (node.kind()) {
-      case RUN, SCENARIO -> checkNode(node, log, here);
+      case RUN, WORKLOAD, SCENARIO -> checkNode(node, log, here);
       case REQUEST -> checkNode(node, log.where("group", group).where("label", node.name()), here);
       case UNNAMED -> checkNode(node, log.where("label", Oracle.UNNAMED), here);
       case GROUP, ITERATIONS, PHASE -> {}

@@ -9,6 +9,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Rates;
@@ -20,13 +21,13 @@ import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -37,7 +38,6 @@ import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.StatsDataBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ public final class Examples {
     Stats failed =
         StatsData.builder(Kind.ITERATIONS, "")
             .failed(1_000)
-            .failureTimes(upTo(450))
+            .failureTimesMicros(upTo(450))
             .throughput(OptionalDouble.of(0))
             .build();
     Stats unnamed =
@@ -151,26 +151,26 @@ public final class Examples {
     return StatsData.builder(kind, name)
         .succeeded(1_000)
         .throughput(OptionalDouble.of(1_000 / 72.0))
-        .times(upTo(millis))
+        .timesMicros(upTo(millis))
         .children(List.of(parts));
   }
 
-  private static final Totals TOTALS =
-      TotalsBuilder.builder()
+  private static final IterationTotals TOTALS =
+      IterationTotalsBuilder.builder()
           .planned(144_300)
           .started(144_000)
           .succeeded(143_300)
           .failed(288)
           .interrupted(412)
-          .dropped(new Totals.Dropped(300, 0, 0))
+          .dropped(new IterationTotals.Dropped(300, 0, 0))
           .build();
 
   private static final Rates RATES =
       RatesDataBuilder.builder()
           .seconds(72)
           .workloadSeconds(Map.of("shoppers", 72.0))
-          .planned(OptionalDouble.of(144_300 / 72.0))
-          .started(OptionalDouble.of(2_000))
+          .plannedIterations(OptionalDouble.of(144_300 / 72.0))
+          .startedIterations(OptionalDouble.of(2_000))
           .build();
 
   public static Progress progress() {
@@ -181,12 +181,12 @@ public final class Examples {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .due(2_000)
-              .started(rate)
-              .succeeded(rate)
+              .dueIterations(2_000)
+              .startedIterations(rate)
+              .succeededIterations(rate)
               .users(412)
-              .iterationTimes(upTo(5))
-              .requestTimes(upTo(5))
+              .iterationTimesMicros(upTo(5))
+              .requestTimesMicros(upTo(5))
               .succeededRequests(1_000)
               .build());
     }
@@ -195,7 +195,7 @@ public final class Examples {
         .planned(Duration.ofMinutes(5))
         .state(Progress.State.RUNNING)
         .rateFactor(1)
-        .totals(TOTALS)
+        .iterationTotals(TOTALS)
         .rates(RATES)
         .measured(measured())
         .recent(recent)
@@ -227,7 +227,7 @@ public final class Examples {
         .elapsed(Duration.ofSeconds(10))
         .isWarmingUp(true)
         .hasOnlyUsers(true)
-        .totals(Totals.ZERO)
+        .iterationTotals(IterationTotals.ZERO)
         .measured(StatsData.NONE)
         .thresholds(List.of(THRESHOLDS.getLast()))
         .errors(List.of())
@@ -269,8 +269,8 @@ public final class Examples {
                     "")))
         .elapsed(Duration.ofMillis(72_100))
         .complete(true)
-        .totals(TOTALS)
-        .workloads(Map.of("shoppers", TOTALS))
+        .iterationTotals(TOTALS)
+        .workloadTotals(Map.of("shoppers", TOTALS))
         .rates(RATES)
         .measured(measured())
         .thresholds(THRESHOLDS)
@@ -284,12 +284,12 @@ public final class Examples {
                     .name("d1")
                     .process("p")
                     .state(DroneResult.State.INCOMPLETE)
-                    .totals(TOTALS)
+                    .iterationTotals(TOTALS)
                     .requests(measured().count())
                     .failedRequests(measured().failed())
-                    .requestTimes(measured().times())
-                    .lag(upTo(1))
-                    .probe(upTo(1))
+                    .requestTimesMicros(measured().timesMicros())
+                    .lagMicros(upTo(1))
+                    .probeMicros(upTo(1))
                     .health(Optional.of(new DroneHealthData(0.61, 0.003, 100)))
                     .build()))
         .timeline(progress().recent())

@@ -352,7 +352,8 @@ final class ChangeDetector {
   }
 
   private void addLatencies(Selector key, List<Integer> percents, double deviations) {
-    if (before.measured(key).times().isEmpty() || after.measured(key).times().isEmpty()) {
+    if (before.measured(key).timesMicros().isEmpty()
+        || after.measured(key).timesMicros().isEmpty()) {
       return; // reported as errors
     }
     for (int percent : percents) {

@@ -4,7 +4,9 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * The mean load that a workload planned in two runs, which does not depend on the target's speed.
@@ -16,13 +18,16 @@ record OfferedLoad(boolean isRate, double before, double after) {
   private static final double SAME = 0.95;
 
   static OfferedLoad of(String workload, RunReport before, RunReport after) {
-    Map<String, Double> was = before.rates().workloadArrivals();
-    Map<String, Double> is = after.rates().workloadArrivals();
-    boolean isRate = was.containsKey(workload) || is.containsKey(workload);
+    boolean isRate =
+        Stream.of(before, after).anyMatch(run -> load(run, workload, true).isPresent());
     return new OfferedLoad(
-        isRate,
-        (isRate ? was : before.rates().workloadUsers()).getOrDefault(workload, 0.0),
-        (isRate ? is : after.rates().workloadUsers()).getOrDefault(workload, 0.0));
+        isRate, load(before, workload, isRate).orElse(0), load(after, workload, isRate).orElse(0));
+  }
+
+  private static OptionalDouble load(RunReport run, String workload, boolean isRate) {
+    return Optional.ofNullable(run.workloads().get(workload))
+        .map(its -> isRate ? its.plannedArrivalRate() : its.plannedUsers())
+        .orElse(OptionalDouble.empty());
   }
 
   /** Says in plain words which workloads are new in the later run, or have more load. */

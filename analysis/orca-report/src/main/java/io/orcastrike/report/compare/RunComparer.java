@@ -101,7 +101,8 @@ public final class RunComparer {
       throw new IllegalArgumentException("runs must not be empty");
     }
     return runs.stream()
-        .sorted(Comparator.comparingLong(run -> run.measured().times().percentile(95).orElse(0)))
+        .sorted(
+            Comparator.comparingLong(run -> run.measured().timesMicros().percentile(95).orElse(0)))
         .toList()
         .get((runs.size() - 1) / 2);
   }
@@ -241,7 +242,7 @@ public final class RunComparer {
   static boolean isSound(RunReport run) {
     return validityProblems(run).findAny().isEmpty()
         && run.invalid().isEmpty()
-        && run.totals().dropped().total() <= MAX_DROPPED * run.totals().planned();
+        && run.iterationTotals().dropped().total() <= MAX_DROPPED * run.iterationTotals().planned();
   }
 
   /** Adds a reason if the runs differ in a setting that rules out any comparison. */

@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
@@ -9,13 +10,18 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.WorkloadResult;
 import io.orcastrike.result.internal.StatsData;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,9 +88,9 @@ final class RunSamples {
         total(
             key,
             each ->
-                (each.times().sum() + each.failureTimes().sum()) / 1e6
+                (each.timesMicros().sum() + each.failureTimesMicros().sum()) / 1e6
                     + each.paused().toMillis() / 1e3);
-    return seconds / total(key) / seconds(scenario);
+    return seconds / total(key) / seconds(measured(Subjects.requests(scenario)));
   }
 
   /** Tells whether more iterations were cut off than succeeded, as in an endless loop. */
@@ -98,7 +104,10 @@ final class RunSamples {
     return report.info().planned().equals(other.report.info().planned())
         && (endedEarly()
             || other.endedEarly()
-            || Math.abs(seconds(scenario) - other.seconds(scenario)) < 1);
+            || Math.abs(
+                    seconds(measured(Subjects.requests(scenario)))
+                        - other.seconds(other.measured(Subjects.requests(scenario))))
+                < 1);
   }
 
   private boolean endedEarly() {
@@ -126,13 +135,13 @@ final class RunSamples {
   /** Returns the latencies for evaluating a percentile. */
   LatencySample times(Selector key, double percent) {
     // A stored distribution is packed, and a comparison reads it hundreds of times.
-    Distribution unpacked = new DistributionBuilder().add(measured(key).times()).build();
+    Distribution unpacked = new DistributionBuilder().add(measured(key).timesMicros()).build();
     return new LatencySample(unpacked, pieces(key), measured(key).failed(), delay(percent), 1);
   }
 
   /** Returns a percentile of the successes; NaN if there are none. */
   double millis(Selector key, double percent) {
-    return Formats.toMillis(measured(key).times().percentile(percent));
+    return Formats.toMillis(measured(key).timesMicros().percentile(percent));
   }
 
   /** Returns p50 of the last third of the run, divided by that of the first. */
@@ -172,7 +181,7 @@ final class RunSamples {
 
   private List<Distribution> cut(Selector key) {
     List<Stats.Point> blocks =
-        measured(key).points().stream().filter(point -> !point.times().isEmpty()).toList();
+        measured(key).points().stream().filter(point -> !point.timesMicros().isEmpty()).toList();
     if (blocks.isEmpty()) {
       return List.of();
     }
@@ -185,41 +194,41 @@ final class RunSamples {
       pieces
           .computeIfAbsent(
               (block.fromSecond() - from) * max / length, piece -> new DistributionBuilder())
-          .add(block.times());
+          .add(block.timesMicros());
     }
     return pieces.values().stream().map(DistributionBuilder::build).toList();
   }
 
   EventRate throughput(Selector key) {
-    return new EventRate(
-        measured(key).throughput().orElse(0), seconds(key.scenario().orElseThrow()));
+    return new EventRate(measured(key).throughput().orElse(0), seconds(measured(key)));
   }
 
-  /** Returns the rate of a scenario's requests during the measured load, whatever their outcome. */
-  EventRate requestRate(String scenario) {
-    Stats requests = measured(Subjects.requests(scenario));
-    double seconds = seconds(scenario);
+  /** Returns the rate of a workload's requests during the measured load, whatever their outcome. */
+  EventRate requestRate(String workload) {
+    Stats requests = report.measured().workload(workload);
+    double seconds = seconds(requests);
     return new EventRate((requests.count() - requests.afterLoad()) / seconds, seconds);
   }
 
-  /** Returns the longest measured load among the workloads of a scenario. */
-  private double seconds(String scenario) {
-    return report.rates().workloadSeconds().entrySet().stream()
-        .filter(each -> shares(each.getKey()).containsKey(scenario))
-        .mapToDouble(Map.Entry::getValue)
-        .max()
-        .orElse(report.rates().seconds());
+  /** Returns the time behind a rate; that of the run for figures that have none. */
+  private double seconds(Stats figures) {
+    Duration time = figures.loadTime().isZero() ? report.rates().loadTime() : figures.loadTime();
+    return Math.max(1, Durations.seconds(time));
   }
 
   /** Returns the planned share of each scenario of a workload. */
   Map<String, Double> shares(String workload) {
-    return report.rates().workloadScenarios().getOrDefault(workload, Map.of());
+    return Optional.ofNullable(report.workloads().get(workload))
+        .map(WorkloadResult::scenarioShares)
+        .orElse(Map.of());
   }
 
   /** Returns a scenario's part of the loads of its workloads. */
-  private double load(String scenario, Map<String, Double> byWorkload) {
-    return byWorkload.entrySet().stream()
-        .mapToDouble(each -> each.getValue() * shares(each.getKey()).getOrDefault(scenario, 0.0))
+  private double load(String scenario, Function<WorkloadResult, OptionalDouble> planned) {
+    return report.workloads().values().stream()
+        .mapToDouble(
+            each ->
+                planned.apply(each).orElse(0) * each.scenarioShares().getOrDefault(scenario, 0.0))
         .sum();
   }
 
@@ -228,15 +237,15 @@ final class RunSamples {
    * users, the same settings.
    */
   boolean hasLoadOf(RunSamples other, String scenario) {
-    double rate = load(scenario, report.rates().workloadArrivals());
-    double others = other.load(scenario, other.report.rates().workloadArrivals());
+    double rate = load(scenario, WorkloadResult::plannedArrivalRate);
+    double others = other.load(scenario, WorkloadResult::plannedArrivalRate);
     return Math.abs(rate - others) <= SAME_RATE * Math.max(rate, others)
         && ((hasOnlyArrivals(scenario) && other.hasOnlyArrivals(scenario))
             || SetupDifferences.sameOrders(report, other.report));
   }
 
   boolean hasOnlyArrivals(String scenario) {
-    return load(scenario, report.rates().workloadArrivals()) > 0
-        && load(scenario, report.rates().workloadUsers()) == 0;
+    return load(scenario, WorkloadResult::plannedArrivalRate) > 0
+        && load(scenario, WorkloadResult::plannedUsers) == 0;
   }
 }

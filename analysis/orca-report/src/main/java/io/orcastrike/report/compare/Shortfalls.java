@@ -94,20 +94,14 @@ final class Shortfalls {
     if (load.isRate() || SetupDifferences.sameOrders(before, after)) {
       return false;
     }
-    EventRate earlier = requestRate(was, workload);
-    EventRate now = requestRate(is, workload);
-    return now.value() <= (1 - settings.minChange()) * earlier.value()
+    EventRate earlier = was.requestRate(workload);
+    EventRate now = is.requestRate(workload);
+    return now.value() > 0
+        && now.value() <= (1 - settings.minChange()) * earlier.value()
         && earlier.isAbove(now, RunSamples.SURE)
         && reasons.add(
             "workload %s made fewer requests, with different settings: from %s to %s per second"
                 .formatted(workload, threeDigits(earlier.value()), threeDigits(now.value())));
-  }
-
-  private static EventRate requestRate(RunSamples run, String workload) {
-    return run.shares(workload).keySet().stream()
-        .map(run::requestRate)
-        .reduce((one, other) -> new EventRate(one.value() + other.value(), one.seconds()))
-        .orElse(new EventRate(0, 0));
   }
 
   private void addScenarios(String workload) {

@@ -89,6 +89,26 @@ final class ReportMapper {
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
+  /** The components whose keys are shorter than their names. */
+  private static final Map<String, String> KEYS =
+      Map.of(
+          "iterationTotals",
+          "totals",
+          "workloadTotals",
+          "workloads",
+          "plannedIterations",
+          "planned",
+          "dueIterations",
+          "due",
+          "startedIterations",
+          "started",
+          "succeededIterations",
+          "succeeded",
+          "failedIterations",
+          "failed",
+          "droppedIterations",
+          "dropped");
+
   private static final Pattern HALF_A_PAIR = Pattern.compile("\\p{Cs}");
 
   private ReportMapper() {}
@@ -142,7 +162,9 @@ final class ReportMapper {
       if (type == Duration.class) {
         return name + "Seconds";
       }
-      return type == Distribution.class ? name + "Ms" : name;
+      return type == Distribution.class
+          ? name.replace("Micros", "") + "Ms"
+          : KEYS.getOrDefault(name, name);
     }
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Stats;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -11,11 +12,15 @@ import java.util.stream.Collectors;
  * The main figures of a tree by name, for scripts. It is written, but never read.
  *
  * @param iterations the whole iterations of all scenarios
+ * @param workloads the requests of each workload
  * @param scenarios the requests of each scenario
  * @param steps the requests or groups of each name, in all scenarios
  */
 record StatsIndex(
-    Figures iterations, Map<String, ScenarioFigures> scenarios, Map<String, Figures> steps) {
+    Figures iterations,
+    Map<String, ScenarioFigures> workloads,
+    Map<String, ScenarioFigures> scenarios,
+    Map<String, Figures> steps) {
   /**
    * The main figures of a step, or of iterations.
    *
@@ -28,12 +33,13 @@ record StatsIndex(
       OptionalDouble throughput,
       Distribution times) {
     static Figures of(Stats its) {
-      return new Figures(its.count(), its.failed(), its.errorRate(), its.throughput(), its.times());
+      return new Figures(
+          its.count(), its.failed(), its.errorRate(), its.throughput(), its.timesMicros());
     }
   }
 
   /**
-   * The main figures of a scenario's requests, and of its parts.
+   * The main figures of a workload's or a scenario's requests, and of its parts.
    *
    * @param times of the successes
    */
@@ -51,7 +57,7 @@ record StatsIndex(
           its.failed(),
           its.errorRate(),
           its.throughput(),
-          its.times(),
+          its.timesMicros(),
           Figures.of(its.iterations()),
           stepsOf(its));
     }
@@ -60,9 +66,14 @@ record StatsIndex(
   static StatsIndex of(Stats run) {
     return new StatsIndex(
         Figures.of(run.iterations()),
-        run.children().stream()
-            .collect(Collectors.toMap(Stats::name, ScenarioFigures::of, (first, same) -> first)),
+        byName(run.workloads()),
+        byName(run.children()),
         stepsOf(run));
+  }
+
+  private static Map<String, ScenarioFigures> byName(List<Stats> parts) {
+    return parts.stream()
+        .collect(Collectors.toMap(Stats::name, ScenarioFigures::of, (first, same) -> first));
   }
 
   private static Map<String, Figures> stepsOf(Stats within) {

@@ -9,8 +9,8 @@ import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +44,13 @@ final class ChartsSection {
     figure(Chart.HEAT, Chart.HEAT.text(), map.isEmpty() ? new HtmlWriter() : charts.heat(map));
     figure(Chart.CURVE, Chart.CURVE.text(), curve(report, earlier));
     figure(Chart.THROUGHPUT, Chart.THROUGHPUT.text(), charts.throughput());
-    figure(Chart.LOAD, Chart.LOAD.text() + " " + counts(report.totals()), charts.load());
+    figure(Chart.LOAD, Chart.LOAD.text() + " " + counts(report.iterationTotals()), charts.load());
     html.end();
     marks(timeline.marks());
     html.end();
   }
 
-  private static String counts(Totals totals) {
+  private static String counts(IterationTotals totals) {
     List<String> counts = new ArrayList<>(RunTables.unfinished(totals));
     counts.addFirst("failed " + Formats.count(totals.failed()));
     counts.addFirst("started " + Formats.count(totals.started()));
@@ -74,11 +74,12 @@ final class ChartsSection {
   private static HtmlWriter curve(RunReport report, @Nullable RunReport earlier) {
     List<PercentileCurve.Line> lines = new ArrayList<>();
     lines.add(
-        new PercentileCurve.Line("this run", ChartColor.RED, false, report.measured().times()));
+        new PercentileCurve.Line(
+            "this run", ChartColor.RED, false, report.measured().timesMicros()));
     if (earlier != null) {
       lines.add(
           new PercentileCurve.Line(
-              "earlier run", ChartColor.GREY, true, earlier.measured().times()));
+              "earlier run", ChartColor.GREY, true, earlier.measured().timesMicros()));
     }
     return PercentileCurve.svg(lines);
   }

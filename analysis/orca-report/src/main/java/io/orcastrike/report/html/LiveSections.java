@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -79,7 +80,9 @@ final class LiveSections {
       html.element("p", Formats.plural(broken, "threshold") + " failed");
     }
     if (isWarmUp) {
-      String end = Formats.clock(Math.round(progress.rates().warmUpEnd().orElse(0)));
+      String end =
+          Formats.clock(
+              Math.round(progress.rates().warmUpEnd().map(Durations::seconds).orElse(0.0)));
       html.element("p", "Requests are counted and judged from %s on.".formatted(end));
     } else {
       writeCounts();
@@ -98,7 +101,7 @@ final class LiveSections {
         "p",
         "%s, %s failed"
             .formatted(Formats.plural(all.count(), "request"), Formats.count(all.failed())));
-    RunTables.unfinished(progress.totals())
+    RunTables.unfinished(progress.iterationTotals())
         .forEach(count -> html.element("p", "Iterations " + count));
     long waiting = thresholds(State.NO_DATA);
     if (waiting > 0) {

@@ -121,12 +121,12 @@ final class PageData {
     json.writeObjectFieldStart("time");
     writeNumbers("from", all, ChartPoint::fromSecond);
     writeNumbers("to", all, ChartPoint::toSecond);
-    writeNumbers("target", all, moment -> moment.interval().due());
-    writeNumbers("started", all, moment -> moment.interval().started());
+    writeNumbers("target", all, moment -> moment.interval().dueIterations());
+    writeNumbers("started", all, moment -> moment.interval().startedIterations());
     writeNumbers("succeeded", all, moment -> moment.interval().succeededRequests());
     writeNumbers("failed", all, moment -> moment.interval().failedRequests());
-    writeNumbers("failedIterations", all, moment -> moment.interval().failed());
-    writeNumbers("dropped", all, moment -> moment.interval().dropped());
+    writeNumbers("failedIterations", all, moment -> moment.interval().failedIterations());
+    writeNumbers("dropped", all, moment -> moment.interval().droppedIterations());
     writeNumbers("users", all, moment -> moment.interval().users());
     writeTimes("p50", all, moment -> moment.percentiles().p50());
     writeTimes("p95", all, moment -> moment.percentiles().p95());

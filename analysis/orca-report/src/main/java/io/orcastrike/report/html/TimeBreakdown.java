@@ -86,7 +86,7 @@ record TimeBreakdown(Stats scenario, double micros, List<Part> parts) {
 
   /** A group that never succeeded, such as an endless loop, has at least the time of its steps. */
   private static double total(Stats node) {
-    double own = node.times().sum() + node.failureTimes().sum();
+    double own = node.timesMicros().sum() + node.failureTimesMicros().sum();
     return node.succeeded() > 0 ? own : Math.max(own, inSteps(node));
   }
 

@@ -83,7 +83,7 @@ final class TimeBreakdownSection {
       TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
       String share = Formats.percent(largest.share());
-      OptionalDouble mean = spent.scenario().iterations().times().mean();
+      OptionalDouble mean = spent.scenario().iterations().timesMicros().mean();
       html.text(
           mean.isEmpty()
               ? " %s of the time in ".formatted(share)

@@ -65,7 +65,7 @@ class JourneySearchTest {
     assertThat(onlyTrial(result).outcome()).as("%s", report.reasons()).isEqualTo(Outcome.PASSED);
     assertThat(onlyTrial(result).achieved().orElseThrow()).isBetween(7.0, 10.0);
     assertThat(report.measured().iterations().throughput().orElseThrow()).isBetween(7.0, 13.0);
-    assertThat(report.totals().interrupted()).isPositive();
+    assertThat(report.iterationTotals().interrupted()).isPositive();
     assertThat(report.reasons()).isEmpty();
   }
 

@@ -58,10 +58,10 @@ class SteadyRunTest {
     RunReport report = steady(PLANNED, it -> {}, 150, EASY).drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.info().planned()).isEqualTo(SETTLE.plus(HOLD));
-    assertThat(report.totals().planned()).isEqualTo(150 + 30);
-    assertThat(report.rates().workloadArrivals().get("load")).isCloseTo(150, within(1e-6));
-    assertThat(report.rates().workloadScenarios())
-        .isEqualTo(Map.of("load", Map.of("scenario", 1.0)));
+    assertThat(report.iterationTotals().planned()).isEqualTo(150 + 30);
+    assertThat(report.workloads().get("load").plannedArrivalRate().orElseThrow())
+        .isCloseTo(150, within(1e-6));
+    assertThat(report.workloads().get("load").scenarioShares()).isEqualTo(Map.of("scenario", 1.0));
     assertThat(report.warmUp().count()).isEqualTo(30);
     assertThat(report.measured().count()).isEqualTo(150);
     assertThat(report.thresholds())
@@ -74,9 +74,9 @@ class SteadyRunTest {
                 .unit(LoadUnit.ARRIVALS_PER_SECOND)
                 .achieved(OptionalDouble.of(150))
                 .errorRate(OptionalDouble.of(0))
-                .p50Micros(report.measured().times().percentile(50))
-                .p95Micros(report.measured().times().percentile(95))
-                .p99Micros(report.measured().times().percentile(99))
+                .p50Micros(report.measured().timesMicros().percentile(50))
+                .p95Micros(report.measured().timesMicros().percentile(95))
+                .p99Micros(report.measured().timesMicros().percentile(99))
                 .outcome(Capacity.Outcome.PASSED)
                 .reason("")
                 .runId(report.info().runId())

@@ -8,9 +8,9 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CostResultData;
 import io.orcastrike.result.internal.RatesData;
@@ -319,7 +319,10 @@ class CostComparisonTest {
                 .workloadArrivals(Map.of("shoppers", (double) rate))
                 .workloadScenarios(Map.of("shoppers", Map.of("browse", 1.0)))
                 .build())
-        .workloads(Map.of("shoppers", new Totals(due, due, due, 0, 0, Totals.Dropped.ZERO, 0, 0)))
+        .workloadTotals(
+            Map.of(
+                "shoppers",
+                new IterationTotals(due, due, due, 0, 0, IterationTotals.Dropped.ZERO, 0, 0)))
         .probes(BOTH)
         .costs(List.of(cost))
         .build();

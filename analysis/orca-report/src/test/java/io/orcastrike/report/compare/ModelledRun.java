@@ -1,16 +1,16 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats.Kind;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ final class ModelledRun {
   private final Map<String, Double> secondsOf = new HashMap<>();
   private final Map<String, Map<String, Double>> sharesOf = new HashMap<>();
   private final Map<String, Double> usersOf = new HashMap<>();
-  private final Map<String, Totals> workloads = new LinkedHashMap<>();
+  private final Map<String, IterationTotals> workloads = new LinkedHashMap<>();
   private double planned;
   private double elapsed;
   private long checks;
@@ -154,14 +154,14 @@ final class ModelledRun {
   }
 
   private void ended(String workload, double end, int succeeded) {
-    Totals one =
-        TotalsBuilder.builder(Totals.ZERO)
+    IterationTotals one =
+        IterationTotalsBuilder.builder(IterationTotals.ZERO)
             .planned(1)
             .started(1)
             .succeeded(succeeded)
             .interrupted(1 - succeeded)
             .build();
-    workloads.merge(workload, one, Totals::plus);
+    workloads.merge(workload, one, IterationTotals::plus);
     elapsed = Math.max(elapsed, end);
   }
 
@@ -215,10 +215,10 @@ final class ModelledRun {
     return RunReportData.builder(info, Verdict.PASSED)
         .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
         .complete(true)
-        .workloads(workloads)
+        .workloadTotals(workloads)
         .rates(rates)
-        .measured(measured.build(seconds))
-        .warmUp(warm.build(warmUp))
+        .measured(measured.build(seconds, workloads.keySet()))
+        .warmUp(warm.build(warmUp, workloads.keySet()))
         .checks(checks == 0 ? List.of() : List.of(new CheckResult("visit", "paid", checks, 0)))
         .build();
   }

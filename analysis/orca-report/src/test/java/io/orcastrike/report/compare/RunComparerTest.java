@@ -73,8 +73,9 @@ class RunComparerTest {
     RunReport after = new SimulatedRun(2).slower(1.5).report();
     Change p95 = change(compare(before, after), "p95");
     assertThat(p95.before())
-        .isEqualTo(before.measured().times().percentile(95).orElseThrow() / 1e3);
-    assertThat(p95.after()).isEqualTo(after.measured().times().percentile(95).orElseThrow() / 1e3);
+        .isEqualTo(before.measured().timesMicros().percentile(95).orElseThrow() / 1e3);
+    assertThat(p95.after())
+        .isEqualTo(after.measured().timesMicros().percentile(95).orElseThrow() / 1e3);
   }
 
   @Test
@@ -257,7 +258,7 @@ class RunComparerTest {
     Change p50 = change(compare(before, after), "p50");
     assertThat(p50.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(p50.before())
-        .isEqualTo(before.measured().times().percentile(50).orElseThrow() / 1e3);
+        .isEqualTo(before.measured().timesMicros().percentile(50).orElseThrow() / 1e3);
   }
 
   @Test

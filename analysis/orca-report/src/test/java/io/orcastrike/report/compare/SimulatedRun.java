@@ -5,6 +5,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
@@ -15,7 +16,6 @@ import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -240,7 +241,9 @@ public final class SimulatedRun {
       unnamed.failures.add(failures);
       level = memory * level + Math.sqrt(1 - memory * memory) * wave * random.nextGaussian();
     }
-    return report(measured.build(seconds - warmUp), warm.build(warmUp));
+    return report(
+        measured.build(seconds - warmUp, Set.of("shoppers")),
+        warm.build(warmUp, Set.of("shoppers")));
   }
 
   private long count(int from, int to) {
@@ -275,7 +278,7 @@ public final class SimulatedRun {
                 : List.of(Notice.of(Notice.Kind.RUN, "so it came")))
         .elapsed(Duration.ofSeconds(seconds))
         .complete(complete)
-        .workloads(Map.of("shoppers", Totals.ZERO))
+        .workloadTotals(Map.of("shoppers", IterationTotals.ZERO))
         .rates(rates(measured.iterations().count()))
         .measured(measured)
         .warmUp(warm)
@@ -292,8 +295,8 @@ public final class SimulatedRun {
     return RatesDataBuilder.builder()
         .seconds(measured)
         .workloadSeconds(Map.of("shoppers", measured))
-        .planned(OptionalDouble.of(started))
-        .started(OptionalDouble.of(started))
+        .plannedIterations(OptionalDouble.of(started))
+        .startedIterations(OptionalDouble.of(started))
         .build();
   }
 
@@ -318,10 +321,10 @@ public final class SimulatedRun {
         .name("drone-1")
         .process("")
         .state(DroneResult.State.COMPLETE)
-        .totals(Totals.ZERO)
-        .requestTimes(Distribution.EMPTY)
-        .lag(Distribution.EMPTY)
-        .probe(wakeUps.build())
+        .iterationTotals(IterationTotals.ZERO)
+        .requestTimesMicros(Distribution.EMPTY)
+        .lagMicros(Distribution.EMPTY)
+        .probeMicros(wakeUps.build())
         .build();
   }
 

@@ -302,7 +302,7 @@ class StatementComparisonTest {
                 each.calls(),
                 each.rows(),
                 each.blocks(),
-                each.millis(),
+                each.time().toNanos() / 1e6,
                 unknown,
                 each.tables()));
     return RunReportData.toBuilder(run).costs(costs).statements(statements).build();

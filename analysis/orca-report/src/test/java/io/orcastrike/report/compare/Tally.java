@@ -4,13 +4,14 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Collects what ended in a simulated run or in a part of it, and builds its tree. */
@@ -40,19 +41,21 @@ final class Tally {
   }
 
   /** Returns the tree of a run whose load lasted so long. */
-  Stats build(double seconds) {
-    return StatsData.run(children(seconds));
+  Stats build(double seconds, Set<String> workloads) {
+    List<LoadPeriod> periods =
+        workloads.stream().map(name -> new LoadPeriod(name, 0, seconds)).toList();
+    return StatsData.run(children(periods));
   }
 
-  private List<Stats> children(double seconds) {
+  private List<Stats> children(List<LoadPeriod> periods) {
     List<Stats> children = new ArrayList<>();
-    parts.forEach((part, tally) -> children.add(tally.node(part, seconds)));
+    parts.forEach((part, tally) -> children.add(tally.node(part, periods)));
     return children;
   }
 
-  private Stats node(Part part, double seconds) {
+  private Stats node(Part part, List<LoadPeriod> periods) {
     if (part.kind == Kind.SCENARIO) {
-      return StatsData.scenario(part.name, children(seconds));
+      return StatsData.scenario(part.name, children(periods));
     }
     DistributionBuilder all = new DistributionBuilder();
     List<Stats.Point> points = new ArrayList<>();
@@ -66,13 +69,13 @@ final class Tally {
         .failed(failures.count())
         .interrupted(interrupted)
         .afterLoad(afterLoad)
-        .throughput(
-            seconds > 0 ? OptionalDouble.of(succeededInLoad / seconds) : OptionalDouble.empty())
-        .times(all.build())
-        .failureTimes(failures.build())
+        .periods(periods)
+        .throughput(LoadPeriod.rate((double) succeededInLoad, periods))
+        .timesMicros(all.build())
+        .failureTimesMicros(failures.build())
         .paused(Duration.ofMillis(Math.round(1e3 * pausedSeconds)))
         .points(points)
-        .children(children(seconds))
+        .children(children(periods))
         .build();
   }
 }

@@ -9,11 +9,11 @@ import io.orcastrike.core.Script;
 import io.orcastrike.core.internal.leader.NotedRecordSink;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.SwarmInterval;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.StatsData;
 import java.nio.file.Path;
@@ -55,8 +55,12 @@ class HungStepTest {
   void countsHungIterationsAsFailed() {
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
     assertThat(report.complete()).isTrue();
-    assertThat(report.totals())
-        .extracting(Totals::started, Totals::succeeded, Totals::failed, Totals::interrupted)
+    assertThat(report.iterationTotals())
+        .extracting(
+            IterationTotals::started,
+            IterationTotals::succeeded,
+            IterationTotals::failed,
+            IterationTotals::interrupted)
         .containsExactly(20L, 12L, 8L, 0L);
   }
 
@@ -64,8 +68,11 @@ class HungStepTest {
   void droneIntervalsAddUpToTheReport() {
     List<DroneInterval> all = intervals(DroneInterval.class);
 
-    assertThat(all.stream().map(DroneInterval::totals).reduce(Totals.ZERO, Totals::plus))
-        .isEqualTo(report.totals());
+    assertThat(
+            all.stream()
+                .map(DroneInterval::iterationTotals)
+                .reduce(IterationTotals.ZERO, IterationTotals::plus))
+        .isEqualTo(report.iterationTotals());
     assertThat(counts(all.stream().map(DroneInterval::measured)))
         .isEqualTo(counts(Stream.of(report.measured())));
     assertThat(report.drones())
@@ -75,9 +82,9 @@ class HungStepTest {
                 assertThat(
                         all.stream()
                             .filter(interval -> interval.drone() == drone.number())
-                            .map(DroneInterval::totals)
-                            .reduce(Totals.ZERO, Totals::plus))
-                    .isEqualTo(drone.totals()));
+                            .map(DroneInterval::iterationTotals)
+                            .reduce(IterationTotals.ZERO, IterationTotals::plus))
+                    .isEqualTo(drone.iterationTotals()));
   }
 
   @Test
@@ -89,7 +96,8 @@ class HungStepTest {
             .orElseThrow();
 
     assertThat(sum)
-        .extracting(Interval::started, Interval::succeeded, Interval::failed)
+        .extracting(
+            Interval::startedIterations, Interval::succeededIterations, Interval::failedIterations)
         .containsExactly(20L, 12L, 8L);
   }
 

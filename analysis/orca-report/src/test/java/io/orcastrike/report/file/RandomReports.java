@@ -13,6 +13,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
@@ -22,7 +23,6 @@ import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.CustomValuesData;
@@ -30,6 +30,7 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
@@ -38,7 +39,6 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,15 +85,15 @@ final class RandomReports {
         .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
         .complete(random.nextBoolean())
-        .totals(totals())
-        .workloads(map(this::totals))
+        .iterationTotals(totals())
+        .workloadTotals(map(this::totals))
         .rates(
             RatesDataBuilder.builder()
                 .seconds(amount())
                 .workloadSeconds(map(this::amount))
                 .workloadUsers(map(this::amount))
-                .planned(OptionalDouble.of(amount()))
-                .started(OptionalDouble.of(amount()))
+                .plannedIterations(OptionalDouble.of(amount()))
+                .startedIterations(OptionalDouble.of(amount()))
                 .workloadArrivals(map(this::amount))
                 .workloadScenarios(map(() -> map(this::amount)))
                 .build())
@@ -206,14 +206,14 @@ final class RandomReports {
         .build();
   }
 
-  private Totals totals() {
-    return TotalsBuilder.builder()
+  private IterationTotals totals() {
+    return IterationTotalsBuilder.builder()
         .planned(whole())
         .started(whole())
         .succeeded(whole())
         .failed(whole())
         .interrupted(whole())
-        .dropped(new Totals.Dropped(whole(), whole(), whole()))
+        .dropped(new IterationTotals.Dropped(whole(), whole(), whole()))
         .notReached(whole())
         .undelivered(whole())
         .build();
@@ -234,8 +234,8 @@ final class RandomReports {
         .interrupted(whole() >> 20)
         .afterLoad(whole() >> 20)
         .throughput(random.nextBoolean() ? OptionalDouble.of(amount()) : OptionalDouble.empty())
-        .times(distribution())
-        .failureTimes(distribution())
+        .timesMicros(distribution())
+        .failureTimesMicros(distribution())
         .paused(Duration.ofNanos(micros()))
         .statuses(map(this::micros))
         .sentBytes(micros())
@@ -291,12 +291,12 @@ final class RandomReports {
         .name(text())
         .process(text())
         .state(DroneResult.State.values()[random.nextInt(2)])
-        .totals(totals())
+        .iterationTotals(totals())
         .requests(whole())
         .failedRequests(whole())
-        .requestTimes(distribution())
-        .lag(distribution())
-        .probe(distribution())
+        .requestTimesMicros(distribution())
+        .lagMicros(distribution())
+        .probeMicros(distribution())
         .startSkewMicros(OptionalLong.of(random.nextLong(-1_000_000_000, 1_000_000_000)))
         .startSkewBoundMicros(OptionalLong.of(random.nextLong(1_000_000_000)))
         .health(
@@ -314,14 +314,14 @@ final class RandomReports {
     return IntervalDataBuilder.builder()
         .fromSecond(from)
         .toSecond(from + random.nextInt(100))
-        .due(whole())
-        .started(whole())
-        .succeeded(whole())
-        .failed(whole())
-        .dropped(whole())
+        .dueIterations(whole())
+        .startedIterations(whole())
+        .succeededIterations(whole())
+        .failedIterations(whole())
+        .droppedIterations(whole())
         .users(whole())
-        .iterationTimes(distribution())
-        .requestTimes(distribution())
+        .iterationTimesMicros(distribution())
+        .requestTimesMicros(distribution())
         .failedRequests(whole())
         .succeededRequests(whole())
         .build();

@@ -7,6 +7,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -15,16 +16,15 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
@@ -49,13 +49,13 @@ final class Reports {
   }
 
   static RunReport full() {
-    Totals totals =
-        TotalsBuilder.builder()
+    IterationTotals totals =
+        IterationTotalsBuilder.builder()
             .planned(10)
             .started(8)
             .succeeded(6)
             .failed(2)
-            .dropped(new Totals.Dropped(1, 0, 0))
+            .dropped(new IterationTotals.Dropped(1, 0, 0))
             .notReached(1)
             .build();
     return RunReportData.toBuilder(SampleReports.failed())
@@ -63,8 +63,8 @@ final class Reports {
             List.of(
                 Notice.of(Kind.THRESHOLD, "p95(scenario pay) < 5 ms was 9 ms"),
                 Notice.of(Kind.RUN, HOSTILE)))
-        .totals(totals)
-        .workloads(Map.of("shoppers", totals))
+        .iterationTotals(totals)
+        .workloadTotals(Map.of("shoppers", totals))
         .measured(measured())
         .thresholds(
             List.of(
@@ -116,7 +116,7 @@ final class Reports {
     DroneResult lost =
         DroneResultData.toBuilder(full().drones().getFirst())
             .state(DroneResult.State.INCOMPLETE)
-            .lag(Distribution.EMPTY)
+            .lagMicros(Distribution.EMPTY)
             .health(Optional.empty())
             .startSkewMicros(OptionalLong.empty())
             .startSkewBoundMicros(OptionalLong.empty())
@@ -140,11 +140,14 @@ final class Reports {
     Stats iterations =
         StatsData.builder(Stats.Kind.ITERATIONS, "")
             .succeeded(3)
-            .times(millis(5, 7, 9))
+            .timesMicros(millis(5, 7, 9))
             .paused(Duration.ofNanos(1_500_000))
             .build();
     Stats card =
-        StatsData.builder(Stats.Kind.REQUEST, "card").failed(1).failureTimes(millis(3)).build();
+        StatsData.builder(Stats.Kind.REQUEST, "card")
+            .failed(1)
+            .failureTimesMicros(millis(3))
+            .build();
     return StatsData.run(List.of(StatsData.scenario("pay", List.of(iterations, card))));
   }
 

@@ -30,7 +30,7 @@ class ResultJsonContractTest extends ResultSinkContract {
     JsonNode json = new ObjectMapper().readTree(folder.resolve("results/result.json").toFile());
     assertThat(json.get("verdict").asText()).isEqualTo(report.verdict().name());
     assertThat(json.at("/info/runId").asText()).isEqualTo(report.info().runId());
-    assertThat(json.at("/totals/planned").asLong()).isEqualTo(report.totals().planned());
+    assertThat(json.at("/totals/planned").asLong()).isEqualTo(report.iterationTotals().planned());
     assertThat(json.at("/measured/count").asLong()).isEqualTo(report.measured().count());
     assertThat(json.get("errors")).hasSize(report.errors().size());
     assertThat(json.get("timeline")).hasSize(report.timeline().size());

@@ -16,6 +16,7 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.LedgerResultData;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
@@ -69,7 +70,7 @@ class ResultJsonTest {
   @Test
   void keepsDistributionsPacked() throws IOException {
     assertThat(read(ResultJson.text(Reports.full())).timeline())
-        .extracting(Interval::requestTimes)
+        .extracting(Interval::requestTimesMicros)
         .anyMatch(times -> times.count() > 64)
         .allSatisfy(times -> assertThat(times.packed()).isSameAs(times));
   }
@@ -83,7 +84,7 @@ class ResultJsonTest {
 
     RunReport report = read(earlier.toString());
 
-    assertThat(report.totals()).isEqualTo(Reports.full().totals());
+    assertThat(report.iterationTotals()).isEqualTo(Reports.full().iterationTotals());
     assertThat(report.targetSeries()).isEmpty();
     assertThat(report.checks()).isEmpty();
     assertThat(report.counters()).isEmpty();
@@ -183,7 +184,7 @@ class ResultJsonTest {
   private static Stats request(String name, long... millis) {
     return StatsData.builder(Stats.Kind.REQUEST, name)
         .succeeded(millis.length)
-        .times(Reports.millis(millis))
+        .timesMicros(Reports.millis(millis))
         .build();
   }
 
@@ -244,7 +245,11 @@ class ResultJsonTest {
     RunReport missing = Reports.unmeasured();
     RunReport report =
         RunReportData.toBuilder(missing)
-            .rates(RatesDataBuilder.builder().seconds(10).started(OptionalDouble.of(0)).build())
+            .rates(
+                RatesDataBuilder.builder()
+                    .seconds(10)
+                    .startedIterations(OptionalDouble.of(0))
+                    .build())
             .ledgers(
                 List.of(
                     LedgerResultData.toBuilder(missing.ledgers().get(0))
@@ -349,5 +354,48 @@ class ResultJsonTest {
 
     assertThat(text).doesNotContain("##");
     assertThat(ReportMapper.JSON.readTree(text).get("schema").asText()).isEqualTo("##[a] ###[b]");
+  }
+
+  @Test
+  void keepsThroughputsAndWorkloadsWhenReadBack(@TempDir Path own) throws IOException {
+    Stats steady = paying("buy", 50, new LoadPeriod("steady", 0, 5));
+    Stats burst = paying("buy", 10, new LoadPeriod("burst", 2, 2.014));
+    Stats shared =
+        StatsData.toBuilder(StatsData.run(List.of(steady, burst)).scenario("buy"))
+            .byWorkload(Map.of("steady", steady, "burst", burst))
+            .build();
+    Stats late = paying("renew", 20, new LoadPeriod("late", 9, 12));
+    Path file = own.resolve("result.json");
+    ResultJson.write(
+        file,
+        RunReportData.toBuilder(Reports.unmeasured())
+            .measured(StatsData.run(List.of(shared, late)))
+            .build());
+
+    Stats read = ResultJson.read(file).measured();
+
+    assertThat(read.scenario("buy").step("pay").throughput()).hasValue(60 / 5.0);
+    assertThat(read.step("pay").throughput()).hasValue(80 / 8.0);
+    assertThat(read.requests().getFirst().throughput()).hasValue(80 / 8.0);
+    assertThat(read.iterations().throughput()).hasValue(80 / 8.0);
+    assertThat(read.workload("burst").scenario("buy")).isEqualTo(burst);
+    assertThat(
+            ReportMapper.JSON
+                .readTree(file.toFile())
+                .at("/measured/workloads/burst/steps/pay/count")
+                .asLong())
+        .isEqualTo(10);
+  }
+
+  private static Stats paying(String scenario, int count, LoadPeriod period) {
+    Stats pay =
+        StatsData.builder(Stats.Kind.REQUEST, "pay")
+            .succeeded(count)
+            .periods(List.of(period))
+            .throughput(LoadPeriod.rate(count, List.of(period)))
+            .build();
+    return StatsData.scenario(
+        scenario,
+        List.of(StatsData.toBuilder(pay).kind(Stats.Kind.ITERATIONS).name("").build(), pay));
   }
 }

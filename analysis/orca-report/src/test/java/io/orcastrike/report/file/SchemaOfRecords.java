@@ -195,7 +195,10 @@ final class SchemaOfRecords {
             .introspect(ReportMapper.JSON.constructType(record))
             .findProperties()) {
       ObjectNode type = type(property.getPrimaryType(), record);
-      String means = meaning(declared, property.getInternalName());
+      String means = meaning(record, property.getInternalName());
+      if (means.isEmpty()) {
+        means = meaning(declared, property.getInternalName());
+      }
       if (property.getRawPrimaryType() == Distribution.class && record != Stats.Point.class) {
         means = means.replace("microseconds", "milliseconds"); // the unit of the file's figures
       }
@@ -245,7 +248,10 @@ final class SchemaOfRecords {
   private static String accessor(String source, Class<?> type, String name) {
     String body = source.substring(source.indexOf("interface " + type.getSimpleName() + " "));
     return firstGroup(
-        "(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+(?:@\\w+\\s+)?.* " + name + "\\(\\)(?:;| \\{)", body);
+        "(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+(?:@\\w+\\s+)?.* "
+            + name.replace("Micros", "(?:Micros)?")
+            + "\\(\\)(?:;| \\{)",
+        body);
   }
 
   private static String firstGroup(String pattern, String text) {

@@ -127,7 +127,7 @@ class ChartsInBrowserTest {
 
   private static Distribution timesFrom10To33(Stats node) {
     return node.points().subList(10, 33).stream()
-        .map(Stats.Point::times)
+        .map(Stats.Point::timesMicros)
         .reduce(Distribution.EMPTY, Distribution::plus);
   }
 

@@ -71,7 +71,7 @@ class DiagnosisInBrowserTest {
     double shown =
         Double.parseDouble(
             Formats.ungrouped(browser.text("#chart-latency .u-series:nth-child(2) .u-value")));
-    assertThat(shown).isCloseTo(step.times().max().orElseThrow() / 1e3, withPercentage(2));
+    assertThat(shown).isCloseTo(step.timesMicros().max().orElseThrow() / 1e3, withPercentage(2));
     assertThat(browser.text("#chart-requests .u-series:nth-child(2) .u-value"))
         .isEqualTo(Formats.threeDigits((double) step.succeeded()));
     assertThat(browser.text("#chart-latency .only")).isEqualTo("browse › browse 0");

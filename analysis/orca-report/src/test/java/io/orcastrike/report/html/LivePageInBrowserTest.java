@@ -148,7 +148,7 @@ class LivePageInBrowserTest {
         .planned(REPORT.info().planned())
         .state(Progress.State.RUNNING)
         .rateFactor(1)
-        .totals(REPORT.totals())
+        .iterationTotals(REPORT.iterationTotals())
         .rates(REPORT.rates())
         .measured(REPORT.measured())
         .recent(REPORT.timeline().subList(Math.max(0, second - 60), second))

@@ -12,7 +12,6 @@ import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class LiveSectionsTest {
@@ -21,7 +20,8 @@ class LiveSectionsTest {
     RunReport report = SampleReports.passed();
     Progress warmingUp =
         ProgressData.toBuilder(SampleReports.progress(report, 4))
-            .rates(RatesDataBuilder.builder().warmUpEnd(OptionalDouble.of(10)).build())
+            .rates(
+                RatesDataBuilder.builder().warmUpEnd(Optional.of(Duration.ofSeconds(10))).build())
             .isWarmingUp(true)
             .measured(StatsData.NONE)
             .thresholds(

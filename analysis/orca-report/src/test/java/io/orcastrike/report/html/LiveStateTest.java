@@ -101,11 +101,11 @@ class LiveStateTest {
     List<ChartPoint> moments = history.moments();
     assertThat(moments).extracting(ChartPoint::fromSecond).containsExactly(0, 8, 16, 23, 24);
     assertThat(moments).extracting(ChartPoint::toSecond).containsExactly(8, 16, 23, 24, 25);
-    assertThat(moments.stream().mapToLong(moment -> moment.interval().started()).sum())
-        .isEqualTo(intervals.stream().mapToLong(Interval::started).sum());
+    assertThat(moments.stream().mapToLong(moment -> moment.interval().startedIterations()).sum())
+        .isEqualTo(intervals.stream().mapToLong(Interval::startedIterations).sum());
     Interval second = intervals.subList(8, 16).stream().reduce(Interval::join).orElseThrow();
     assertThat(moments.get(1).percentiles().p99())
-        .isEqualTo(second.requestTimes().percentile(99).orElseThrow());
+        .isEqualTo(second.requestTimesMicros().percentile(99).orElseThrow());
   }
 
   @Test

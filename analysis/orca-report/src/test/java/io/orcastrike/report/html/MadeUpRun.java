@@ -9,6 +9,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
@@ -16,17 +17,16 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,14 +94,14 @@ public final class MadeUpRun {
     Stats run = StatsData.run(IntStream.range(0, names.size()).mapToObj(this::scenario).toList());
     long succeeded = run.iterations().succeeded();
     long failed = run.iterations().failed();
-    Distribution lag = run.children().getFirst().step(stepName(0, stepsEach - 1)).times();
-    Totals totals =
-        TotalsBuilder.builder()
+    Distribution lag = run.children().getFirst().step(stepName(0, stepsEach - 1)).timesMicros();
+    IterationTotals totals =
+        IterationTotalsBuilder.builder()
             .planned(succeeded + failed + 7)
             .started(succeeded + failed)
             .succeeded(succeeded)
             .failed(failed)
-            .dropped(new Totals.Dropped(7, 0, 0))
+            .dropped(new IterationTotals.Dropped(7, 0, 0))
             .build();
     String any = names.get(0);
     RunReport sample = SampleReports.named(any);
@@ -112,8 +112,8 @@ public final class MadeUpRun {
                 Notice.of(
                     Notice.Kind.THRESHOLD, "threshold p99(scenario " + any + ") < 100 ms failed")))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
-        .totals(totals)
-        .workloads(Map.of("load", totals))
+        .iterationTotals(totals)
+        .workloadTotals(Map.of("load", totals))
         .measured(run)
         .thresholds(thresholds(any))
         .errors(names.stream().limit(100).map(this::error).toList())
@@ -137,7 +137,7 @@ public final class MadeUpRun {
   }
 
   private static DroneResult late(DroneResult drone, Distribution lag) {
-    return DroneResultData.toBuilder(drone).lag(lag).build();
+    return DroneResultData.toBuilder(drone).lagMicros(lag).build();
   }
 
   /** Returns a node. Of iterations, one fails in each point. */
@@ -167,7 +167,7 @@ public final class MadeUpRun {
         .succeeded(all.count())
         .failed(isIteration ? points.size() : 0)
         .throughput(OptionalDouble.of((double) all.count() / seconds))
-        .times(all.build())
+        .timesMicros(all.build())
         .points(points)
         .build();
   }
@@ -187,15 +187,15 @@ public final class MadeUpRun {
           IntervalDataBuilder.builder()
               .fromSecond(i * cell)
               .toSecond(Math.min((i + 1) * cell, seconds))
-              .due(ended + 2)
-              .started(ended + 1)
-              .succeeded(ended)
-              .failed(i % 9 == 0 ? names.size() : 0)
-              .dropped(i % 50 == 0 ? 1 : 0)
+              .dueIterations(ended + 2)
+              .startedIterations(ended + 1)
+              .succeededIterations(ended)
+              .failedIterations(i % 9 == 0 ? names.size() : 0)
+              .droppedIterations(i % 50 == 0 ? 1 : 0)
               .users(i % 20)
-              .iterationTimes(cells[i].build())
+              .iterationTimesMicros(cells[i].build())
               .succeededRequests(ended)
-              .requestTimes(cells[i].build())
+              .requestTimesMicros(cells[i].build())
               .failedRequests(i % 9 == 0 ? names.size() : 0)
               .build());
     }

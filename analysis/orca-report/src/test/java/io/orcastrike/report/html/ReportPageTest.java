@@ -22,8 +22,10 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -49,7 +51,8 @@ class ReportPageTest {
 
   @Test
   void shadesAndLabelsTheWarmUp() throws Exception {
-    RatesData rates = RatesDataBuilder.builder().warmUpEnd(OptionalDouble.of(10)).build();
+    RatesData rates =
+        RatesDataBuilder.builder().warmUpEnd(Optional.of(Duration.ofSeconds(10))).build();
     RunReport report = RunReportData.toBuilder(REPORT).rates(rates).build();
 
     assertThat(data(report).path("marks").get(0))
@@ -77,13 +80,13 @@ class ReportPageTest {
 
   @Test
   void marksTheStartOfALateWorkload() throws Exception {
-    RatesData rates = RatesDataBuilder.builder().workloadStarts(Map.of("rush", 20.1)).build();
+    RatesData rates = RatesDataBuilder.builder().workloadStarts(Map.of("load", 20.1)).build();
 
     assertThat(
             body(RunReportData.toBuilder(REPORT).rates(rates).build())
                 .getDocumentElement()
                 .getTextContent())
-        .contains("00:20 workload rush started");
+        .contains("00:20 workload load started");
   }
 
   @Test
@@ -145,7 +148,7 @@ class ReportPageTest {
   void showsExactFiguresInTable() throws Exception {
     Element row = (Element) first(body(REPORT), "steps-table").getElementsByTagName("tr").item(2);
     NodeList cells = row.getElementsByTagName("td");
-    Distribution times = REPORT.measured().scenario("browse").times();
+    Distribution times = REPORT.measured().scenario("browse").timesMicros();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
 
     assertThat(cells.item(5).getTextContent())

@@ -81,7 +81,7 @@ class TimeBreakdownTest {
     Stats failed =
         StatsData.builder(Kind.REQUEST, "pay")
             .failed(10)
-            .failureTimes(request("pay", 40).times())
+            .failureTimesMicros(request("pay", 40).timesMicros())
             .build();
 
     assertThat(bar(failed, request("list", 10))).contains("\"pay: 80%; list: 20%\"");

@@ -4,12 +4,12 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import java.util.HashMap;
 import java.util.Locale;
@@ -31,7 +31,7 @@ public final class CommonMetrics {
   /** Writes the metrics of a run so far. */
   public static void write(Progress progress, MetricWriter out) {
     CommonMetrics metrics = new CommonMetrics(out);
-    metrics.totals(progress.totals());
+    metrics.totals(progress.iterationTotals());
     if (!progress.recent().isEmpty()) {
       out.gauge("users", Map.of(), (double) progress.recent().getLast().users());
     }
@@ -46,7 +46,7 @@ public final class CommonMetrics {
   public static void write(RunReport report, MetricWriter out) {
     CommonMetrics metrics = new CommonMetrics(out);
     metrics.outcome(report);
-    metrics.totals(report.totals());
+    metrics.totals(report.iterationTotals());
     out.gauge("users", Map.of(), 0);
     report.thresholds().forEach(metrics::threshold);
     report.measured().children().forEach(metrics::scenario);
@@ -66,11 +66,12 @@ public final class CommonMetrics {
                 .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
                 .count());
     out.gauge("complete", Map.of(), report.complete() ? 1 : 0);
-    out.count("iterations.not.reached", ITERATION, Map.of(), report.totals().notReached());
-    out.count("iterations.undelivered", ITERATION, Map.of(), report.totals().undelivered());
+    out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
+    out.count(
+        "iterations.undelivered", ITERATION, Map.of(), report.iterationTotals().undelivered());
   }
 
-  private void totals(Totals totals) {
+  private void totals(IterationTotals totals) {
     out.count("iterations.planned", ITERATION, Map.of(), totals.planned());
     out.count("iterations.started", ITERATION, Map.of(), totals.started());
     dropped("limit", totals.dropped().limit());
@@ -124,8 +125,8 @@ public final class CommonMetrics {
   }
 
   private void figures(String unit, Map<String, String> its, Stats node) {
-    outcome(unit, with(its, "outcome", "succeeded"), node.succeeded(), node.times());
-    outcome(unit, with(its, "outcome", "failed"), node.failed(), node.failureTimes());
+    outcome(unit, with(its, "outcome", "succeeded"), node.succeeded(), node.timesMicros());
+    outcome(unit, with(its, "outcome", "failed"), node.failed(), node.failureTimesMicros());
     if (node.interrupted() > 0) {
       outcome(unit, with(its, "outcome", "interrupted"), node.interrupted(), Distribution.EMPTY);
     }

@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.IntPredicate;
  * these.
  */
 public final class IterationBalance {
-  private final List<Map<String, Totals>> drones = new ArrayList<>();
+  private final List<Map<String, IterationTotals>> drones = new ArrayList<>();
 
   /**
    * Computes the balance.
@@ -43,7 +43,7 @@ public final class IterationBalance {
       // Iterations a lost drone did not reach were still due.
       Map<String, Long> notReached =
           last == null || lost.contains(drone) ? Map.of() : last.notReached();
-      Map<String, Totals> totals = new LinkedHashMap<>();
+      Map<String, IterationTotals> totals = new LinkedHashMap<>();
       for (Schedule schedule : plan.schedules()) {
         String name = schedule.workload().name();
         OptionalLong planned = schedule.planned(new Partition(drone, received.size()));
@@ -56,15 +56,15 @@ public final class IterationBalance {
   }
 
   /** Returns the totals of each workload, in the order of the plan. */
-  Map<String, Totals> workloads() {
-    Map<String, Totals> sums = new LinkedHashMap<>();
+  Map<String, IterationTotals> workloads() {
+    Map<String, IterationTotals> sums = new LinkedHashMap<>();
     drones.forEach(
-        drone -> drone.forEach((name, totals) -> sums.merge(name, totals, Totals::plus)));
+        drone -> drone.forEach((name, totals) -> sums.merge(name, totals, IterationTotals::plus)));
     return sums;
   }
 
   /** Returns a drone's totals, by its index in the team. */
-  public Totals drone(int number) {
-    return drones.get(number).values().stream().reduce(Totals.ZERO, Totals::plus);
+  public IterationTotals drone(int number) {
+    return drones.get(number).values().stream().reduce(IterationTotals.ZERO, IterationTotals::plus);
   }
 }

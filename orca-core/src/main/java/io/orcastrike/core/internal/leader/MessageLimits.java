@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -225,8 +226,8 @@ final class MessageLimits {
   private void check(SlowIteration iteration) {
     checkIteration(
         iteration.workload(), iteration.scenario(), iteration.number(), iteration.user());
-    micros("beganMicros", iteration.beganMicros());
-    micros("tookMicros", iteration.tookMicros());
+    micros("beganMicros", Durations.micros(iteration.began()));
+    micros("tookMicros", Durations.micros(iteration.took()));
   }
 
   private void check(String workload, UserErrors errors) {

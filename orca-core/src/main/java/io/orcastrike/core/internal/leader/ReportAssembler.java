@@ -17,12 +17,12 @@ import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
@@ -221,7 +221,7 @@ final class ReportAssembler {
       }
       drones.add(drone(load, i, balance.drone(i), intact));
     }
-    Map<String, Totals> workloads = balance.workloads();
+    Map<String, IterationTotals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()
             .ending(Optional.ofNullable(failure != null ? failure : ending).or(load::mistake))
@@ -256,7 +256,7 @@ final class ReportAssembler {
         .build();
   }
 
-  private DroneResult drone(RunningLoad load, int number, Totals totals, boolean intact) {
+  private DroneResult drone(RunningLoad load, int number, IterationTotals totals, boolean intact) {
     RunResults results = load.results();
     TeamMember member = load.team().get(number);
     Message.FinalReport last = load.finalReports().get(number);
@@ -266,7 +266,7 @@ final class ReportAssembler {
             .drone(number)
             .process(member.process())
             .state(intact ? DroneResult.State.COMPLETE : DroneResult.State.INCOMPLETE)
-            .totals(totals);
+            .iterationTotals(totals);
     if (last != null) {
       drone
           .startSkewMicros(OptionalLong.of(last.startSkewMicros()))
@@ -279,7 +279,7 @@ final class ReportAssembler {
   }
 
   /** Returns why the run, or the load of a drone, could not go on. */
-  private Optional<String> failureOf(RunningLoad load, Map<String, Totals> workloads) {
+  private Optional<String> failureOf(RunningLoad load, Map<String, IterationTotals> workloads) {
     List<String> failures = new ArrayList<>(load.machine().failure().stream().toList());
     if (ending == null) {
       load.plan().schedules().stream()
@@ -314,8 +314,8 @@ final class ReportAssembler {
         : Optional.of(Notice.of(Kind.TEST, UnsentSteps.warning(steps)));
   }
 
-  private static long notReached(Map<String, Totals> workloads, Schedule schedule) {
-    return workloads.getOrDefault(schedule.workload().name(), Totals.ZERO).notReached();
+  private static long notReached(Map<String, IterationTotals> workloads, Schedule schedule) {
+    return workloads.getOrDefault(schedule.workload().name(), IterationTotals.ZERO).notReached();
   }
 
   private static Map<String, Long> endless(Collection<Message.FinalReport> lasts) {

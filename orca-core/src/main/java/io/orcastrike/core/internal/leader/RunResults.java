@@ -164,8 +164,8 @@ public final class RunResults {
         .isWarmingUp(
             state == Progress.State.RUNNING && elapsed.toSeconds() < plan.get().measuredFrom())
         .rateFactor(rateFactor)
-        .totals(run.whole().totals(workload -> true, true))
-        .rates(run.rates())
+        .iterationTotals(run.whole().totals(workload -> true, true))
+        .rates(new MeasuredRates(run).rates())
         .measured(run.measured())
         .recent(aggregation.recent())
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
@@ -194,9 +194,9 @@ public final class RunResults {
         .name(names.get(drone))
         .requests(sum.requests())
         .failedRequests(sum.failedRequests())
-        .requestTimes(sum.requestTimes().packed())
-        .lag(sum.lag())
-        .probe(sum.probe())
+        .requestTimesMicros(sum.requestTimes().packed())
+        .lagMicros(sum.lag())
+        .probeMicros(sum.probe())
         .health(DroneHealthData.ifKnown(sum.worst()));
   }
 
@@ -235,11 +235,11 @@ public final class RunResults {
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())
         .complete(end.complete())
-        .totals(end.totals())
-        .workloads(end.workloads())
-        .rates(run.rates())
+        .iterationTotals(end.totals())
+        .workloadTotals(end.workloads())
+        .rates(new MeasuredRates(run).rates())
         .measured(run.measured())
-        .warmUp(tree.warmUp(run.periods()::warmUpSeconds))
+        .warmUp(tree.warmUp(run.periods()::warmUp))
         .thresholds(evaluation.thresholds())
         .errors(aggregation.errorGroups())
         .slowest(aggregation.slowest())
@@ -275,7 +275,7 @@ public final class RunResults {
             plan.get(), workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6);
     return new Measurements(
         periods,
-        tree.measured(periods::seconds),
+        tree.measured(periods::measured),
         aggregation.whole(),
         aggregation.drones(),
         names,

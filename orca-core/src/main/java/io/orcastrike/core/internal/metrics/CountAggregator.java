@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -98,10 +98,10 @@ public final class CountAggregator {
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */
-  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
+  public IterationTotals totals(Predicate<String> workload, boolean withWarmUp) {
     long planned = 0;
     long started = 0;
-    Totals.Dropped dropped = Totals.Dropped.ZERO;
+    IterationTotals.Dropped dropped = IterationTotals.Dropped.ZERO;
     for (MetricsSnapshot.WorkloadCounts load : loads.values()) {
       if (workload.test(load.workload()) && (withWarmUp || !load.warmUp())) {
         planned += load.planned();
@@ -109,7 +109,7 @@ public final class CountAggregator {
         dropped = dropped.plus(load.dropped());
       }
     }
-    return TotalsBuilder.builder()
+    return IterationTotalsBuilder.builder()
         .planned(planned)
         .started(started)
         .succeeded(ended(workload, IterationOutcome.SUCCEEDED, withWarmUp))
@@ -128,15 +128,16 @@ public final class CountAggregator {
    * @param notReached from its final report
    * @param complete whether all its data arrived; if so, inconsistencies are left visible
    */
-  public Totals settled(String workload, OptionalLong planned, long notReached, boolean complete) {
-    Totals reported = totals(workload::equals, true);
+  public IterationTotals settled(
+      String workload, OptionalLong planned, long notReached, boolean complete) {
+    IterationTotals reported = totals(workload::equals, true);
     long started = complete ? reported.started() : Math.max(reported.started(), reported.ended());
     long interrupted =
         complete ? reported.interrupted() : started - reported.succeeded() - reported.failed();
     long known = started + reported.dropped().total() + notReached;
     // A drone can exceed its plan if it learned of a load change too late.
     long all = Math.max(known, planned.orElse(known));
-    return TotalsBuilder.builder()
+    return IterationTotalsBuilder.builder()
         .planned(all)
         .started(started)
         .succeeded(reported.succeeded())

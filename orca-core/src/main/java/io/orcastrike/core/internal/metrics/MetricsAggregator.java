@@ -6,8 +6,8 @@ import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -196,7 +196,7 @@ public final class MetricsAggregator {
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */
-  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
+  public IterationTotals totals(Predicate<String> workload, boolean withWarmUp) {
     return sums.totals(workload, withWarmUp);
   }
 

@@ -7,8 +7,8 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationData;
@@ -87,7 +87,11 @@ public record MetricsSnapshot(
 
   /** Iterations of a workload that were due, begun and dropped. */
   public record WorkloadCounts(
-      String workload, boolean warmUp, long planned, long started, Totals.Dropped dropped) {}
+      String workload,
+      boolean warmUp,
+      long planned,
+      long started,
+      IterationTotals.Dropped dropped) {}
 
   /** The length of a scenario's longest successful iteration, pauses and warm-up included. */
   public record LongestSuccess(String workload, String scenario, long micros) {}
@@ -198,7 +202,7 @@ public record MetricsSnapshot(
   }
 
   /** Returns the iterations of all workloads, warm-up included. */
-  public Totals totals() {
+  public IterationTotals totals() {
     CountAggregator sums = new CountAggregator();
     sums.add(this);
     return sums.totals(workload -> true, true);

@@ -5,9 +5,9 @@ import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -129,7 +129,7 @@ public final class RunAggregator {
           new Second(
               covered,
               counts,
-              new StatsTree(counts.series(key -> true)).measured(workload -> 1),
+              new StatsTree(counts.series(key -> true)).measured(1),
               whole,
               delays,
               losses,
@@ -251,23 +251,24 @@ public final class RunAggregator {
 
   private Interval interval(Second second) {
     MetricsAggregator counts = second.counts();
-    Totals totals = counts.totals(workload -> true, true);
+    IterationTotals totals = counts.totals(workload -> true, true);
     Predicate<SeriesKey> succeeded = key -> key.outcome() == IterationOutcome.SUCCEEDED;
     return IntervalDataBuilder.builder()
         .fromSecond(second.number())
         .toSecond(second.end())
-        .due(totals.planned())
-        .started(totals.started())
-        .succeeded(totals.succeeded())
-        .failed(totals.failed())
-        .dropped(totals.dropped().total())
+        .dueIterations(totals.planned())
+        .startedIterations(totals.started())
+        .succeededIterations(totals.succeeded())
+        .failedIterations(totals.failed())
+        .droppedIterations(totals.dropped().total())
         .users(
             drones.stream()
                 .filter(drone -> !drone.isFinished() || drone.covered() >= second.end())
                 .mapToLong(drone -> drone.last().users())
                 .sum())
-        .iterationTimes(counts.times(succeeded.and(SeriesKey::isIteration)))
-        .requestTimes(counts.times(succeeded.and(key -> key.kind() == SeriesKey.Kind.REQUEST)))
+        .iterationTimesMicros(counts.times(succeeded.and(SeriesKey::isIteration)))
+        .requestTimesMicros(
+            counts.times(succeeded.and(key -> key.kind() == SeriesKey.Kind.REQUEST)))
         .succeededRequests(counts.count(key -> key.isRequest() && key.isServed()))
         .failedRequests(
             counts.count(key -> key.isRequest() && key.outcome() == IterationOutcome.FAILED))

@@ -3,18 +3,20 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.StatsDataBuilder;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Arranges series as the tree that thresholds and reports read. It keeps their order.
@@ -45,6 +47,9 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     }
   }
 
+  /** The figures of one series. */
+  private record Leaf(String workload, Place place, Stats figures) {}
+
   /** Creates a tree without points. */
   public StatsTree(List<SeriesStats> series) {
     this(series, Map.of());
@@ -53,44 +58,68 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
   /**
    * Returns the figures of the measured load.
    *
-   * @param seconds by workload, how long that lasted
+   * @param periods by workload, when that was
    */
-  public Stats measured(ToDoubleFunction<String> seconds) {
-    return run(false, seconds);
+  public Stats measured(Function<String, LoadPeriod> periods) {
+    return run(false, periods);
+  }
+
+  /** Returns the figures of a measured load that lasted equally long for all workloads. */
+  public Stats measured(double seconds) {
+    return measured(workload -> new LoadPeriod(workload, 0, seconds));
   }
 
   /**
    * Returns the figures of the warm-up.
    *
-   * @param seconds by workload, how long that lasted
+   * @param periods by workload, when that was
    */
-  public Stats warmUp(ToDoubleFunction<String> seconds) {
-    return run(true, seconds);
+  public Stats warmUp(Function<String, LoadPeriod> periods) {
+    return run(true, periods);
   }
 
-  private Stats run(boolean warmUp, ToDoubleFunction<String> seconds) {
-    Map<String, Map<Place, List<Stats>>> scenarios = new LinkedHashMap<>();
+  /** Returns the figures of a warm-up that lasted equally long for all workloads. */
+  public Stats warmUp(double seconds) {
+    return warmUp(workload -> new LoadPeriod(workload, 0, seconds));
+  }
+
+  private Stats run(boolean warmUp, Function<String, LoadPeriod> periods) {
+    Map<String, List<Leaf>> scenarios = new LinkedHashMap<>();
     for (SeriesStats each : series) {
       SeriesKey key = each.key();
       // What began in the warm-up and ended later counts there, but adds to the later throughput.
       long ended = warmUp ? each.count() - each.duringLoad() - each.afterLoad() : each.duringLoad();
       long successes = key.isServed() ? ended : 0;
       if (key.warmUp() == warmUp || (!warmUp && successes > 0)) {
-        double time = seconds.applyAsDouble(key.workload());
+        List<LoadPeriod> period = List.of(periods.apply(key.workload()));
         Stats leaf =
             (key.warmUp() == warmUp ? figures(each) : StatsData.builder(Kind.REQUEST, ""))
-                .throughput(time > 0 ? OptionalDouble.of(successes / time) : OptionalDouble.empty())
+                .periods(period)
+                .throughput(LoadPeriod.rate((double) successes, period))
                 .build();
         scenarios
-            .computeIfAbsent(key.scenario(), first -> new LinkedHashMap<>())
-            .computeIfAbsent(Place.of(key), first -> new ArrayList<>())
-            .add(leaf);
+            .computeIfAbsent(key.scenario(), first -> new ArrayList<>())
+            .add(new Leaf(key.workload(), Place.of(key), leaf));
       }
     }
     return StatsData.run(
         scenarios.entrySet().stream()
-            .map(each -> StatsData.scenario(each.getKey(), parts(each.getValue())))
+            .map(each -> scenario(each.getKey(), each.getValue()))
             .toList());
+  }
+
+  /** Only a scenario that workloads share needs a tree for each of them. */
+  private static Stats scenario(String name, List<Leaf> leaves) {
+    Map<Place, List<Stats>> places = new LinkedHashMap<>();
+    leaves.forEach(
+        leaf -> places.computeIfAbsent(leaf.place, first -> new ArrayList<>()).add(leaf.figures));
+    Map<String, List<Leaf>> workloads =
+        leaves.stream().collect(Collectors.groupingBy(Leaf::workload));
+    Map<String, Stats> shared = new HashMap<>();
+    if (workloads.size() > 1) {
+      workloads.forEach((workload, its) -> shared.put(workload, scenario(name, its)));
+    }
+    return StatsData.toBuilder(StatsData.scenario(name, parts(places))).byWorkload(shared).build();
   }
 
   private StatsDataBuilder figures(SeriesStats part) {
@@ -105,8 +134,9 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
             .receivedBytes(part.receivedBytes())
             .points(points.getOrDefault(part.key(), List.of()));
     return switch (part.key().outcome()) {
-      case SUCCEEDED -> figures.succeeded(part.count()).times(times);
-      case FAILED -> figures.failed(part.count()).timeouts(part.timeouts()).failureTimes(times);
+      case SUCCEEDED -> figures.succeeded(part.count()).timesMicros(times);
+      case FAILED ->
+          figures.failed(part.count()).timeouts(part.timeouts()).failureTimesMicros(times);
       case INTERRUPTED -> figures.interrupted(part.count());
     };
   }

@@ -99,6 +99,6 @@ final class TimeSeriesAggregator {
   }
 
   private static Point moved(Point point, int from, int to) {
-    return new Point(from, to, point.succeeded(), point.failed(), point.times());
+    return new Point(from, to, point.succeeded(), point.failed(), point.timesMicros());
   }
 }

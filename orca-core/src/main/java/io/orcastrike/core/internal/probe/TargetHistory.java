@@ -74,7 +74,7 @@ public final class TargetHistory {
    */
   public void add(Interval second, Distribution micros, Map<Selector, Distribution> parts) {
     end = second.toSecond();
-    if (second.started() > 0) {
+    if (second.startedIterations() > 0) {
       lastStart = second.fromSecond();
     }
     append(LoadSlot.of(second, micros, parts));

@@ -112,9 +112,9 @@ public final class JournalReader implements AutoCloseable {
         .part(index)
         .fromSecond(part.from())
         .toSecond(part.to())
-        .measured(tree.measured(workload -> 0))
-        .warmUp(tree.warmUp(workload -> 0))
-        .totals(part.totals())
+        .measured(tree.measured(0))
+        .warmUp(tree.warmUp(0))
+        .iterationTotals(part.totals())
         .closes(of.closes())
         .stats(
             new DroneStatsData(

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class SlowIterationRecorder {
   void add(SlowIteration iteration) {
     lock.lock();
     try {
-      if (!admits(iteration.tookMicros())) {
+      if (!admits(Durations.micros(iteration.took()))) {
         return; // slower iterations were recorded meanwhile
       }
       slowest.add(iteration);
@@ -35,7 +36,7 @@ final class SlowIterationRecorder {
         fresh.remove(slowest.pollLast());
       }
       if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
-        floorMicros = slowest.last().tookMicros();
+        floorMicros = Durations.micros(slowest.last().took());
       }
     } finally {
       lock.unlock();

@@ -522,9 +522,9 @@ public final class StepRecorder {
                   Stream.concat(own.stream(), beside.ended.stream())
                       .filter(mark -> !running.contains(mark)) // may just have ended
                       .map(mark -> step(mark, mark.outcome, mark.tookNanos, start, mask)))
-              .sorted(Comparator.comparingLong(SlowIteration.Step::tookMicros).reversed())
+              .sorted(Comparator.comparing(SlowIteration.Step::took).reversed())
               .limit(SlowIteration.MAX_STEPS)
-              .sorted(Comparator.comparingLong(SlowIteration.Step::beganMicros))
+              .sorted(Comparator.comparing(SlowIteration.Step::began))
               .toList();
       long all = running.size() + own.all + beside.ended.all;
       return new RecordedSteps(longest, Math.max(0, all - longest.size()));

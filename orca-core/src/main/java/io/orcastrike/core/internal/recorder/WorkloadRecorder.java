@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.UserErrors;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -104,7 +104,7 @@ public final class WorkloadRecorder {
         warm,
         cut(counts.planned, second, all),
         cut(counts.started, second, all),
-        new Totals.Dropped(
+        new IterationTotals.Dropped(
             cut(counts.dropped(Cause.LIMIT), second, all),
             cut(counts.dropped(Cause.GENERATOR), second, all),
             cut(counts.dropped(Cause.LATE), second, all)));

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.Optional;
 
 /**
@@ -16,8 +16,8 @@ record DroppedReader(Optional<String> workload) implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     MetricsAggregator counts = lag.second().counts();
-    Totals load = counts.totals(this::isSelected, false);
-    Totals atDefault =
+    IterationTotals load = counts.totals(this::isSelected, false);
+    IterationTotals atDefault =
         counts.totals(name -> isSelected(name) && plan.schedule(name).hasDefaultLimit(), false);
     long lost = GeneratorLag.lost(load, lag.maxLag());
     Sample sample = Sample.of(load.dropped().limit() + lost, load.planned());

@@ -13,7 +13,7 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ record GeneratorLag(Second second, Duration maxLag) {
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
   /** Returns the iterations that the drones dropped for reasons of their own. */
-  static long lost(Totals load, Duration maxLag) {
+  static long lost(IterationTotals load, Duration maxLag) {
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
   }
 
@@ -194,7 +194,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * Returns how many of the drops by the in-flight limit the drones may have caused: by starting
    * overdue iterations at once, and by making each iteration hold its place for longer.
    */
-  double drops(Totals load) {
+  double drops(IterationTotals load) {
     long dropped = load.dropped().limit();
     if (dropped == 0) {
       return 0;

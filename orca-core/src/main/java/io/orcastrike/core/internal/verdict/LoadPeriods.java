@@ -1,10 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
-import static java.util.Comparator.comparingDouble;
-
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.internal.LoadPeriod;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -36,27 +35,38 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
 
   /** Returns how long any of some workloads had measured load between two times. */
   double seconds(List<Schedule> workloads, double from, double until) {
-    double seconds = 0;
-    double covered = from;
-    for (Schedule workload :
-        workloads.stream().sorted(comparingDouble(LoadPeriods::start)).toList()) {
-      seconds += between(Math.max(covered, start(workload)), Math.min(until, end(workload)));
-      covered = Math.max(covered, end(workload));
-    }
-    return between(0, seconds);
+    return LoadPeriod.seconds(
+        workloads.stream()
+            .map(
+                each ->
+                    period(
+                        each.workload().name(),
+                        Math.max(from, start(each)),
+                        Math.min(until, end(each))))
+            .toList());
   }
 
-  /** Returns how long a workload's warm-up lasted. */
-  public double warmUpSeconds(String name) {
+  /** Returns when a workload had measured load. */
+  public LoadPeriod measured(String name) {
     Schedule workload = plan.schedule(name);
-    return between(workload.start() / 1e9, Math.min(start(workload), end(workload)));
+    return period(name, start(workload), end(workload));
+  }
+
+  /** Returns when a workload warmed up. */
+  public LoadPeriod warmUp(String name) {
+    Schedule workload = plan.schedule(name);
+    return period(name, workload.start() / 1e9, Math.min(start(workload), end(workload)));
+  }
+
+  private static LoadPeriod period(String workload, double from, double until) {
+    return new LoadPeriod(workload, Math.min(from, until), until);
   }
 
   /**
    * Returns the time at which the first workload begins to be measured; empty if no warm-up comes
    * before it.
    */
-  OptionalDouble warmUpEnd() {
+  public OptionalDouble warmUpEnd() {
     List<Schedule> all = plan.schedules().stream().filter(Schedule::starts).toList();
     return all.stream().mapToDouble(LoadPeriods::start).min().stream()
         .filter(end -> all.stream().anyMatch(each -> each.start() / 1e9 < end))
@@ -75,7 +85,7 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
   }
 
   /** Returns the mean users or arrival rate that a workload plans for its measured load. */
-  double meanTarget(Schedule workload) {
+  public double meanTarget(Schedule workload) {
     return userSeconds(workload) / seconds(workload);
   }
 

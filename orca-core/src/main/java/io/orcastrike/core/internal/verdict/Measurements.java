@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
@@ -11,23 +10,14 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.Rates;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
-import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
-import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What is known of a run, at its end or while it is in progress.
@@ -60,7 +50,7 @@ public record Measurements(
   }
 
   /** Returns the iterations of a workload after its warm-up. */
-  Totals totals(Schedule workload) {
+  public IterationTotals totals(Schedule workload) {
     return whole.totals(workload.workload().name()::equals, false);
   }
 
@@ -79,7 +69,7 @@ public record Measurements(
    * Returns how many iterations the measured load should have started. For paced users, that is one
    * iteration for each user and pacing interval.
    */
-  double planned(Schedule workload) {
+  public double planned(Schedule workload) {
     double due = (double) totals(workload).planned();
     if (workload.pacing() == 0) {
       return due;
@@ -92,46 +82,6 @@ public record Measurements(
     // each user, and allow for a ramp-up, in which only half of the users run on average.
     long rampUp = workload.profile() instanceof Iterations fixed ? fixed.rampUp().toNanos() : 0;
     return Math.max(due, paced - workload.users() * (1 + rampUp / 2.0 / workload.pacing()));
-  }
-
-  /** Returns the average rates of the measured load. */
-  public Rates rates() {
-    Map<String, Double> seconds = new HashMap<>();
-    plan().schedules().forEach(each -> seconds.put(each.workload().name(), periods.seconds(each)));
-    return RatesDataBuilder.builder()
-        .seconds(periods.seconds(plan().schedules(), 0, Double.POSITIVE_INFINITY))
-        .warmUpEnd(periods.warmUpEnd())
-        .workloadSeconds(seconds)
-        .workloadStarts(byName(each -> each.workload().startsLater(), each -> each.start() / 1e9))
-        .workloadUsers(byName(each -> each.users() > 0, periods::meanTarget))
-        .workloadArrivals(byName(Schedule::hasArrivals, periods::meanTarget))
-        .workloadScenarios(byName(each -> true, Measurements::shares))
-        .planned(perSecond(this::planned))
-        .started(perSecond(each -> (double) totals(each).started()))
-        .build();
-  }
-
-  private static Map<String, Double> shares(Schedule workload) {
-    List<WeightedScenario> all = workload.workload().scenarios();
-    double total = all.stream().mapToDouble(WeightedScenario::weight).sum();
-    return all.stream()
-        .collect(Collectors.toMap(WeightedScenario::name, each -> each.weight() / total));
-  }
-
-  private <T> Map<String, T> byName(Predicate<Schedule> selected, Function<Schedule, T> value) {
-    return withMeasuredLoad()
-        .filter(selected)
-        .collect(Collectors.toMap(each -> each.workload().name(), value));
-  }
-
-  private OptionalDouble perSecond(ToDoubleFunction<Schedule> count) {
-    return withMeasuredLoad()
-        .mapToDouble(each -> count.applyAsDouble(each) / periods.seconds(each))
-        .reduce(Double::sum);
-  }
-
-  private Stream<Schedule> withMeasuredLoad() {
-    return plan().schedules().stream().filter(each -> periods.seconds(each) > 0);
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +26,13 @@ public record RunEnd(
     Optional<String> failure,
     boolean complete,
     List<DroneResult> lost,
-    Map<String, Totals> workloads,
+    Map<String, IterationTotals> workloads,
     Map<String, Long> endless,
     boolean isTrial,
     Verified verified) {
   /** Returns the counts of all workloads together. */
-  public Totals totals() {
-    return workloads.values().stream().reduce(Totals.ZERO, Totals::plus);
+  public IterationTotals totals() {
+    return workloads.values().stream().reduce(IterationTotals.ZERO, IterationTotals::plus);
   }
 
   /** Returns how many iterations may have ended without being reported. */

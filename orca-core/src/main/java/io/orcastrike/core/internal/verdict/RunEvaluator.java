@@ -9,10 +9,10 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
@@ -135,8 +135,8 @@ public final class RunEvaluator {
       VerdictRules.outOfTime(workload, end)
           .ifPresent(
               reason -> {
-                Totals totals =
-                    end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
+                IterationTotals totals =
+                    end.workloads().getOrDefault(workload.workload().name(), IterationTotals.ZERO);
                 if (invalid.isEmpty()
                     && !validity.explainsShortfall(
                         workload, (double) totals.notReached() / totals.planned())) {

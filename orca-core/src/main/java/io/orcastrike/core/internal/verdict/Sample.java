@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -107,7 +107,7 @@ final class Sample {
 
   /** Sets the counts of the load of some workloads in a second. */
   void load(List<Schedule> workloads, GeneratorLag lag) {
-    Totals load = Selection.totals(workloads, lag.second().counts(), false);
+    IterationTotals load = Selection.totals(workloads, lag.second().counts(), false);
     planned = load.planned();
     lost = GeneratorLag.lost(load, lag.maxLag());
   }

@@ -5,7 +5,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +35,8 @@ final class Selection {
   }
 
   /** Returns the iterations of some workloads. */
-  static Totals totals(List<Schedule> workloads, MetricsAggregator counts, boolean withWarmUp) {
+  static IterationTotals totals(
+      List<Schedule> workloads, MetricsAggregator counts, boolean withWarmUp) {
     Set<String> names =
         workloads.stream().map(each -> each.workload().name()).collect(Collectors.toSet());
     return counts.totals(names::contains, withWarmUp);

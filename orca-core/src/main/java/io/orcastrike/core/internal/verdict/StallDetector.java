@@ -71,7 +71,8 @@ final class StallDetector {
     boolean isUnusual(Measurements run) {
       Stats calls = run.measured().scenario(step.scenario());
       Stats own = step.isNamed() ? calls.step(step.step()) : calls;
-      return !step.warmUp() && seconds() * 1e6 > UNUSUAL * own.times().percentile(5).orElse(0);
+      return !step.warmUp()
+          && seconds() * 1e6 > UNUSUAL * own.timesMicros().percentile(5).orElse(0);
     }
 
     String text() {

@@ -61,7 +61,7 @@ final class StatisticReader implements MetricReader {
     if (threshold.metric() instanceof Metric.Latency latency) {
       Stats figures = StatsData.select(second.measured(), of);
       Stats timed = latency.includesFailures() ? figures.includingFailures() : figures;
-      return times(timed.times(), plan, lag, breaches);
+      return times(timed.timesMicros(), plan, lag, breaches);
     }
     Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
     Sample sample = sample(values);
@@ -230,7 +230,7 @@ final class StatisticReader implements MetricReader {
         .map(
             each ->
                 "\"%s\" had the highest p95, %s ms"
-                    .formatted(each.name(), Formats.millis(each.times().percentile(95))))
+                    .formatted(each.name(), Formats.millis(each.timesMicros().percentile(95))))
         .orElse("");
   }
 }

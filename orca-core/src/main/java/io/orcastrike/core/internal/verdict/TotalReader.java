@@ -10,8 +10,8 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.StatsTree;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.StatsData;
 import java.util.HashMap;
 import java.util.List;
@@ -165,7 +165,7 @@ final class TotalReader implements MetricReader {
    * so far.
    */
   private static boolean mostAreStillRunning(List<Schedule> workloads, Second second) {
-    Totals load = Selection.totals(workloads, second.whole(), true);
+    IterationTotals load = Selection.totals(workloads, second.whole(), true);
     return second.counts().oldestMicros() >= 1_000_000
         && load.succeeded() < load.started() - load.ended();
   }
@@ -206,7 +206,7 @@ final class TotalReader implements MetricReader {
       return;
     }
     for (SeriesStats series : second.counts().series(key -> Selection.matches(of, key))) {
-      Stats its = new StatsTree(List.of(series)).measured(workload -> 1);
+      Stats its = new StatsTree(List.of(series)).measured(1);
       double amount = StatsData.select(its, of).throughput().orElse(0);
       served.merge(series.key().workload(), amount, Double::sum);
     }

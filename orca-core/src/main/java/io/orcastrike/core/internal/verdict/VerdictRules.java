@@ -8,11 +8,11 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +52,8 @@ record VerdictRules(
 
   /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
   static Optional<String> outOfTime(Schedule workload, RunEnd end) {
-    Totals totals = end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
+    IterationTotals totals =
+        end.workloads().getOrDefault(workload.workload().name(), IterationTotals.ZERO);
     if (!(workload.profile() instanceof Iterations)
         || !workload.starts()
         || totals.notReached() == 0
@@ -146,7 +147,10 @@ record VerdictRules(
 
   /** Says what became of the iterations of lost drones. Users leave none undelivered. */
   private static String continuedWithout(List<DroneResult> lost) {
-    Totals totals = lost.stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
+    IterationTotals totals =
+        lost.stream()
+            .map(DroneResult::iterationTotals)
+            .reduce(IterationTotals.ZERO, IterationTotals::plus);
     StringJoiner unfinished =
         new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
     if (totals.interrupted() > 0) {

@@ -21,12 +21,12 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -462,9 +462,9 @@ final class Warnings {
 
   /** Returns a warning if one drone has nearly all the errors. */
   static Optional<Notice> oneDroneFails(Measurements run) {
-    Totals all = run.whole().totals(workload -> true, false);
+    IterationTotals all = run.whole().totals(workload -> true, false);
     for (int i = 0; i < run.drones().size(); i++) {
-      Totals its = run.drones().get(i).sums().totals(workload -> true, false);
+      IterationTotals its = run.drones().get(i).sums().totals(workload -> true, false);
       double othersEnded = (double) all.ended() - its.ended();
       double othersFailed = (double) all.failed() - its.failed();
       if (its.failed() >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)

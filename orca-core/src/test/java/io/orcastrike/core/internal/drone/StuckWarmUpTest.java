@@ -50,7 +50,7 @@ class StuckWarmUpTest {
       try (drone) {
         RunReport report = Orca.test(loader, loader.name()).on(swarm).clock(clock).start().await();
 
-        assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
+        assertThat(report.iterationTotals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
       } finally {
         stuck.release();
         thread.join();

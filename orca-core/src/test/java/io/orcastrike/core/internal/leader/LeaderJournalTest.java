@@ -341,7 +341,9 @@ class LeaderJournalTest {
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
     assertThat(report.complete()).isTrue();
     assertThat(report.losses()).isEmpty();
-    assertThat(report.totals().started()).isGreaterThanOrEqualTo(iterations.get()).isPositive();
+    assertThat(report.iterationTotals().started())
+        .isGreaterThanOrEqualTo(iterations.get())
+        .isPositive();
     List<Message> sent =
         events.stream()
             .filter(event -> event.what() == What.SENT)

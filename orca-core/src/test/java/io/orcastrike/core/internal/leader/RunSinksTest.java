@@ -83,13 +83,13 @@ class RunSinksTest {
         IntervalDataBuilder.builder()
             .fromSecond(number)
             .toSecond(number + 1)
-            .due(9)
-            .started(8)
-            .succeeded(7)
-            .failed(1)
+            .dueIterations(9)
+            .startedIterations(8)
+            .succeededIterations(7)
+            .failedIterations(1)
             .users(2)
-            .iterationTimes(none)
-            .requestTimes(none)
+            .iterationTimesMicros(none)
+            .requestTimesMicros(none)
             .build(),
         3,
         1);

@@ -11,8 +11,8 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -96,7 +96,7 @@ class ArrivalLoadTest {
     Counts counts = bench.counts().checkBalance();
     assertThat(counts.started()).isEqualTo(3);
     assertThat(counts.succeeded()).isEqualTo(3);
-    assertThat(counts.dropped()).isEqualTo(new Totals.Dropped(7, 0, 0));
+    assertThat(counts.dropped()).isEqualTo(new IterationTotals.Dropped(7, 0, 0));
     assertThat(counts.notReached()).isZero();
   }
 
@@ -163,7 +163,7 @@ class ArrivalLoadTest {
 
       Counts counts = bench.counts().checkBalance();
       assertThat(counts.started()).isEqualTo(1);
-      assertThat(counts.dropped()).isEqualTo(new Totals.Dropped(stop ? 4 : 9, 0, 0));
+      assertThat(counts.dropped()).isEqualTo(new IterationTotals.Dropped(stop ? 4 : 9, 0, 0));
       assertThat(counts.notReached()).isEqualTo(stop ? 5 : 0);
     }
   }
@@ -190,7 +190,7 @@ class ArrivalLoadTest {
     bench.load.stop();
 
     Counts counts = bench.counts().checkBalance();
-    assertThat(counts.dropped()).isEqualTo(new Totals.Dropped(0, 15, 0));
+    assertThat(counts.dropped()).isEqualTo(new IterationTotals.Dropped(0, 15, 0));
     assertThat(counts.notReached()).isEqualTo(14);
   }
 
@@ -205,7 +205,7 @@ class ArrivalLoadTest {
     bench.load.stop();
 
     Counts counts = bench.counts().checkBalance();
-    assertThat(counts.dropped()).isEqualTo(new Totals.Dropped(0, 0, 3));
+    assertThat(counts.dropped()).isEqualTo(new IterationTotals.Dropped(0, 0, 3));
     assertThat(counts.notReached()).isEqualTo(7);
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 
 /** What a drone has counted, warm-up too. */
 public record Counts(
@@ -13,13 +13,13 @@ public record Counts(
     long succeeded,
     long failed,
     long interrupted,
-    Totals.Dropped dropped,
+    IterationTotals.Dropped dropped,
     long notReached) {
 
   public static Counts of(MetricsSnapshot snapshot, long notReached) {
     long planned = 0;
     long started = 0;
-    Totals.Dropped dropped = Totals.Dropped.ZERO;
+    IterationTotals.Dropped dropped = IterationTotals.Dropped.ZERO;
     for (MetricsSnapshot.WorkloadCounts load : snapshot.workloads()) {
       planned += load.planned();
       started += load.started();

@@ -18,7 +18,7 @@ import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.UserErrors;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,7 +67,8 @@ class LoopingUsersTest {
     MetricsSnapshot snapshot = bench.at(4_000).ended();
 
     assertThat(starts).containsExactly(0L, 3_000L, 3_500L);
-    assertThat(Counts.of(snapshot, 0).checkBalance().dropped()).isEqualTo(Totals.Dropped.ZERO);
+    assertThat(Counts.of(snapshot, 0).checkBalance().dropped())
+        .isEqualTo(IterationTotals.Dropped.ZERO);
     assertThat(snapshot.series())
         .filteredOn(series -> series.key().isIteration())
         .singleElement()
@@ -480,12 +481,13 @@ class LoopingUsersTest {
 
   @Test
   void doesNotFillDefaultLimitWithThinkTime() {
-    assertThat(crowd(it -> it.pause(ofHours(1))).dropped()).isEqualTo(Totals.Dropped.ZERO);
+    assertThat(crowd(it -> it.pause(ofHours(1))).dropped()).isEqualTo(IterationTotals.Dropped.ZERO);
   }
 
   @Test
   void dropsArrivalsAtDefaultLimitIfTargetHangs() {
-    assertThat(crowd(it -> target.acquire()).dropped()).isEqualTo(new Totals.Dropped(500, 0, 0));
+    assertThat(crowd(it -> target.acquire()).dropped())
+        .isEqualTo(new IterationTotals.Dropped(500, 0, 0));
   }
 
   /** Lets 10,500 visitors arrive, in ten waves that each start before the next. */

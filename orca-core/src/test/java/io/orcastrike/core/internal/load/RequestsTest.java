@@ -132,7 +132,7 @@ class RequestsTest {
             });
 
     assertThat(outcomes(run)).containsExactly(1L, 1L);
-    assertThat(run.failureTimes().isEmpty()).isTrue();
+    assertThat(run.failureTimesMicros().isEmpty()).isTrue();
     assertThat(run.requests()).extracting(Stats::name).containsExactly("home");
   }
 
@@ -158,7 +158,7 @@ class RequestsTest {
     Stats bad = once(it -> it.poll("job", ofMillis(1), ofSeconds(1), () -> fail(1), done -> done));
 
     assertThat(outcomes(good)).containsExactly(1L, 0L);
-    assertThat(good.times().isEmpty()).isTrue();
+    assertThat(good.timesMicros().isEmpty()).isTrue();
     assertThat(outcomes(bad)).containsExactly(0L, 1L);
   }
 
@@ -223,7 +223,7 @@ class RequestsTest {
 
     assertThat(outcomes(run)).containsExactly(1L, 0L);
     assertThat(run.step("connect").count()).isZero();
-    assertThat(run.times().isEmpty()).isTrue();
+    assertThat(run.timesMicros().isEmpty()).isTrue();
   }
 
   @Test
@@ -383,11 +383,11 @@ class RequestsTest {
   }
 
   private static Stats measured(MetricsSnapshot snapshot) {
-    return new StatsTree(snapshot.series()).measured(workload -> 1);
+    return new StatsTree(snapshot.series()).measured(1);
   }
 
   private static Stats warmUp(MetricsSnapshot snapshot) {
-    return new StatsTree(snapshot.series()).warmUp(workload -> 1);
+    return new StatsTree(snapshot.series()).warmUp(1);
   }
 
   /** Returns the successes and the failures. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,7 +72,7 @@ class SteeredLoadTest {
     Counts counts = Counts.of(snapshot, bench.notReached()).checkBalance();
     assertThat(counts.planned()).isEqualTo(180);
     // By 5.0 s numbers to 80 were due; the last second of them is made good.
-    assertThat(counts.dropped()).isEqualTo(new Totals.Dropped(0, 0, 9));
+    assertThat(counts.dropped()).isEqualTo(new IterationTotals.Dropped(0, 0, 9));
     assertThat(snapshot.drone().excess()).isZero();
   }
 
@@ -93,7 +93,7 @@ class SteeredLoadTest {
     bench.until(() -> begun.get() == 51);
     through(bench, 5_050, 10_000, 50);
     Counts counts = bench.counts().checkBalance();
-    assertThat(counts.dropped()).isEqualTo(Totals.Dropped.ZERO);
+    assertThat(counts.dropped()).isEqualTo(IterationTotals.Dropped.ZERO);
     assertThat(counts.started()).isEqualTo(140);
   }
 

@@ -2,9 +2,9 @@ package io.orcastrike.core.internal.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.Totals;
-import io.orcastrike.result.Totals.Dropped;
-import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.IterationTotals.Dropped;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class CountAggregatorTest {
     sums.add(Slices.second(0).load(10, 7, 1).succeeded(7, 5).build());
     assertThat(settled(30, 4))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(30)
                 .started(7)
                 .succeeded(7)
@@ -31,7 +31,7 @@ class CountAggregatorTest {
     sums.add(Slices.second(0).load(10, 10, 0).succeeded(6, 5).failed(1, 5).build());
     assertThat(settled(10, 0))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(10)
                 .started(10)
                 .succeeded(6)
@@ -46,7 +46,7 @@ class CountAggregatorTest {
     sums.add(Slices.second(1).load(2, 2, 0).succeeded(5, 5).build());
     assertThat(settled(10, 0))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(10)
                 .started(5)
                 .succeeded(5)
@@ -60,7 +60,7 @@ class CountAggregatorTest {
     sums.add(Slices.second(0).load(10, 10, 0).succeeded(10, 5).build());
     assertThat(settled(8, 0))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(10)
                 .started(10)
                 .succeeded(10)
@@ -73,7 +73,7 @@ class CountAggregatorTest {
     sums.add(Slices.second(0).load(10, 9, 0).succeeded(9, 5).build());
     assertThat(sums.settled("load", OptionalLong.empty(), 0, false))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(9)
                 .started(9)
                 .succeeded(9)
@@ -87,8 +87,8 @@ class CountAggregatorTest {
     assertThat(sums.settled("load", OptionalLong.of(10), 0, true).balanced()).isFalse();
   }
 
-  private Totals settled(long planned, long notReached) {
-    Totals totals = sums.settled("load", OptionalLong.of(planned), notReached, false);
+  private IterationTotals settled(long planned, long notReached) {
+    IterationTotals totals = sums.settled("load", OptionalLong.of(planned), notReached, false);
     assertThat(totals.balanced()).isTrue();
     return totals;
   }

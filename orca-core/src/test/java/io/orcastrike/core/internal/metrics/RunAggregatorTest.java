@@ -112,10 +112,10 @@ class RunAggregatorTest {
     assertThat(drones)
         .extracting(DroneAggregator::requestTimes)
         .containsExactly(Slices.times(10, 1_000), Slices.times(11, 2_000));
-    Stats run = new StatsTree(aggregation.series()).measured(workload -> 1);
+    Stats run = new StatsTree(aggregation.series()).measured(1);
     assertThat(run.count()).isEqualTo(60 + 66);
     assertThat(run.failed()).isEqualTo(20 + 22);
-    assertThat(run.times())
+    assertThat(run.timesMicros())
         .isEqualTo(drones.get(0).requestTimes().plus(drones.get(1).requestTimes()));
   }
 
@@ -194,7 +194,7 @@ class RunAggregatorTest {
 
     aggregation.add(1, Slices.second(0).load(4, 4, 0).build(), true);
     assertThat(aggregation.covered()).isEqualTo(1);
-    assertThat(aggregation.intervals()).extracting(Interval::started).containsExactly(7L);
+    assertThat(aggregation.intervals()).extracting(Interval::startedIterations).containsExactly(7L);
   }
 
   @Test
@@ -205,7 +205,9 @@ class RunAggregatorTest {
     aggregation.add(0, Slices.second(0).succeeded(6, 1).build(), true);
 
     assertThat(aggregation.covered()).isEqualTo(1);
-    assertThat(aggregation.intervals()).extracting(Interval::succeeded).containsExactly(11L);
+    assertThat(aggregation.intervals())
+        .extracting(Interval::succeededIterations)
+        .containsExactly(11L);
   }
 
   @Test
@@ -243,7 +245,9 @@ class RunAggregatorTest {
     aggregation.add(0, Slices.second(2).succeeded(1, 1).build(), true);
 
     assertThat(aggregation.series().get(0).count()).isEqualTo(8);
-    assertThat(aggregation.intervals()).extracting(Interval::succeeded).containsExactly(1L, 1L, 6L);
+    assertThat(aggregation.intervals())
+        .extracting(Interval::succeededIterations)
+        .containsExactly(1L, 1L, 6L);
   }
 
   @Test
@@ -330,14 +334,14 @@ class RunAggregatorTest {
     }
     Interval second = aggregation.intervals().get(0);
 
-    assertThat(second.due()).isEqualTo(40);
-    assertThat(second.started()).isEqualTo(36);
-    assertThat(second.succeeded()).isEqualTo(20);
-    assertThat(second.failed()).isEqualTo(4);
-    assertThat(second.dropped()).isEqualTo(2);
+    assertThat(second.dueIterations()).isEqualTo(40);
+    assertThat(second.startedIterations()).isEqualTo(36);
+    assertThat(second.succeededIterations()).isEqualTo(20);
+    assertThat(second.failedIterations()).isEqualTo(4);
+    assertThat(second.droppedIterations()).isEqualTo(2);
     assertThat(second.users()).isEqualTo(14);
-    assertThat(second.iterationTimes().count()).isEqualTo(20);
-    assertThat(second.requestTimes().count()).isEqualTo(20);
+    assertThat(second.iterationTimesMicros().count()).isEqualTo(20);
+    assertThat(second.requestTimesMicros().count()).isEqualTo(20);
     assertThat(second.succeededRequests()).isEqualTo(20);
     assertThat(second.failedRequests()).isEqualTo(4);
   }

@@ -13,8 +13,8 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
@@ -112,7 +112,7 @@ public final class Slices {
   public Slices load(String workload, long planned, long started, long limit, long generator) {
     loads.add(
         new MetricsSnapshot.WorkloadCounts(
-            workload, false, planned, started, new Totals.Dropped(limit, generator, 0)));
+            workload, false, planned, started, new IterationTotals.Dropped(limit, generator, 0)));
     return this;
   }
 

@@ -15,6 +15,8 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Point;
+import io.orcastrike.result.internal.LoadPeriod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,15 +105,43 @@ class StatsTreeTest {
   }
 
   @Test
-  void joinsAScenarioOfTwoWorkloadsAndAddsTheirThroughputs() {
+  void joinsAScenarioOfTwoWorkloadsAndKeepsTheFiguresOfEach() {
     add(REQUEST, "", "pay", 20);
     series.add(
         new SeriesStats(new SeriesKey("late", "buy", "pay", SUCCEEDED, false), Slices.times(6, 1)));
 
-    Stats run = new StatsTree(series).measured(Map.of("load", 10.0, "late", 2.0)::get);
+    Stats run =
+        new StatsTree(series)
+            .measured(
+                name ->
+                    name.equals("late")
+                        ? new LoadPeriod(name, 8, 13)
+                        : new LoadPeriod(name, 0, 10));
 
     assertThat(outline()).isEqualTo("buy 26 [REQUEST pay 26]");
-    assertThat(run.scenario("buy").throughput()).hasValue(2 + 3);
+    assertThat(run.scenario("buy").throughput()).hasValue(26 / 13.0);
+    assertThat(run.workloads()).extracting(Stats::name).containsExactly("late", "load");
+    assertThat(run.workload("late").step("pay").throughput()).hasValue(6 / 5.0);
+    assertThat(run.workload("late").scenario("buy").p95()).hasValue(Duration.ofNanos(1_000));
+    assertThat(run.scenario("buy").workload("load").min()).hasValue(ofMillis(1));
+    assertThat(run.workload("late").workload("load").count()).isZero();
+  }
+
+  @Test
+  void dividesByAtLeastOneSecond() {
+    add(REQUEST, "", "pay", 10);
+
+    assertThat(new StatsTree(series).measured(0.014).throughput()).hasValue(10);
+  }
+
+  @Test
+  void findsAStepThatHasTheNameOfItsWorkload() {
+    add(ITERATION, "", "", 1);
+    add(REQUEST, "", "load", 2);
+
+    assertThat(run().workload("load").step("load").count()).isEqualTo(2);
+    assertThat(run().workload("load").iterations().count()).isEqualTo(1);
+    assertThat(run().workload("load").scenario("buy")).isEqualTo(run().scenario("buy"));
   }
 
   @Test
@@ -129,7 +159,7 @@ class StatsTreeTest {
     assertThat(run().count()).isEqualTo(30);
     assertThat(run().afterLoad()).isEqualTo(6);
     assertThat(run().throughput()).hasValue(2);
-    assertThat(new StatsTree(series).measured(workload -> 0).throughput()).isEmpty();
+    assertThat(new StatsTree(series).measured(0).throughput()).isEmpty();
   }
 
   @Test
@@ -137,12 +167,12 @@ class StatsTreeTest {
     series.add(pay(SUCCEEDED, true, 8).duringLoad(2).build());
     series.add(pay(SUCCEEDED, false, 18).build());
 
-    Stats warmUp = new StatsTree(series).warmUp(workload -> 2);
+    Stats warmUp = new StatsTree(series).warmUp(2);
 
     assertThat(warmUp.count()).isEqualTo(8);
     assertThat(warmUp.throughput()).hasValue(3);
     assertThat(run().count()).isEqualTo(18);
-    assertThat(run().times().count()).isEqualTo(18);
+    assertThat(run().timesMicros().count()).isEqualTo(18);
     assertThat(run().throughput()).hasValue(2);
   }
 
@@ -190,7 +220,7 @@ class StatsTreeTest {
             bad.key(),
             List.of(early, new Point(5, 8, 0, 2, Distribution.EMPTY)));
 
-    assertThat(new StatsTree(List.of(good, bad), points).measured(workload -> 8).points())
+    assertThat(new StatsTree(List.of(good, bad), points).measured(8).points())
         .containsExactly(early, new Point(5, 8, 2, 2, good.times()));
   }
 
@@ -222,7 +252,7 @@ class StatsTreeTest {
   }
 
   private Stats run() {
-    return new StatsTree(series).measured(workload -> 10);
+    return new StatsTree(series).measured(10);
   }
 
   private String outline() {

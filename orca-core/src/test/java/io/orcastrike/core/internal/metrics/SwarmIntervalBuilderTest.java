@@ -19,14 +19,14 @@ class SwarmIntervalBuilderTest {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .due(random.nextInt(99))
-              .started(random.nextInt(99))
-              .succeeded(random.nextInt(99))
-              .failed(random.nextInt(99))
-              .dropped(random.nextInt(99))
+              .dueIterations(random.nextInt(99))
+              .startedIterations(random.nextInt(99))
+              .succeededIterations(random.nextInt(99))
+              .failedIterations(random.nextInt(99))
+              .droppedIterations(random.nextInt(99))
               .users(second)
-              .iterationTimes(Slices.micros(random.nextInt(9_000)))
-              .requestTimes(Slices.micros(random.nextInt(9_000)))
+              .iterationTimesMicros(Slices.micros(random.nextInt(9_000)))
+              .requestTimesMicros(Slices.micros(random.nextInt(9_000)))
               .build());
     }
     return seconds;

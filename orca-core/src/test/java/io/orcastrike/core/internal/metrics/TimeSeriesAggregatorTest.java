@@ -77,7 +77,8 @@ class TimeSeriesAggregatorTest {
     assertThat(all).containsOnlyKeys(PAY, CARD);
     assertThat(sum(all.get(PAY))).isEqualTo(pay.build());
     assertThat(all.get(CARD).stream().mapToLong(Point::failed).sum()).isEqualTo(card.count());
-    assertThat(all.get(CARD)).allMatch(point -> point.succeeded() == 0 && point.times().isEmpty());
+    assertThat(all.get(CARD))
+        .allMatch(point -> point.succeeded() == 0 && point.timesMicros().isEmpty());
   }
 
   @Test
@@ -104,7 +105,7 @@ class TimeSeriesAggregatorTest {
   }
 
   private static Distribution sum(List<Point> points) {
-    return points.stream().map(Point::times).reduce(Distribution.EMPTY, Distribution::plus);
+    return points.stream().map(Point::timesMicros).reduce(Distribution.EMPTY, Distribution::plus);
   }
 
   private static MetricsAggregator counts(SeriesKey key, long value) {

@@ -38,9 +38,9 @@ class TimelineTest {
       for (Interval part : intervals) {
         assertThat(part.fromSecond()).isEqualTo(next);
         next = part.toSecond();
-        assertThat(part.started()).isEqualTo(part.seconds());
+        assertThat(part.startedIterations()).isEqualTo(part.seconds());
         assertThat(part.users()).isEqualTo(next - 1);
-        started += part.started();
+        started += part.startedIterations();
       }
       assertThat(next).isEqualTo(seconds);
       assertThat(started).isEqualTo(seconds);
@@ -69,10 +69,11 @@ class TimelineTest {
     assertThat(intervals)
         .allSatisfy(
             each -> {
-              assertThat(each.iterationTimes().packed()).isSameAs(each.iterationTimes());
-              assertThat(each.requestTimes().packed()).isSameAs(each.requestTimes());
+              assertThat(each.iterationTimesMicros().packed())
+                  .isSameAs(each.iterationTimesMicros());
+              assertThat(each.requestTimesMicros().packed()).isSameAs(each.requestTimesMicros());
             });
-    assertThat(intervals.stream().mapToLong(each -> each.iterationTimes().count()).sum())
+    assertThat(intervals.stream().mapToLong(each -> each.iterationTimesMicros().count()).sum())
         .isEqualTo(603 * 281);
   }
 
@@ -87,12 +88,12 @@ class TimelineTest {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .due(1)
-              .started(1)
-              .succeeded(1)
+              .dueIterations(1)
+              .startedIterations(1)
+              .succeededIterations(1)
               .users(second)
-              .iterationTimes(times)
-              .requestTimes(times)
+              .iterationTimesMicros(times)
+              .requestTimesMicros(times)
               .build());
     }
     return timeline;

@@ -154,11 +154,11 @@ class CostHistoryTest {
           IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
-              .started(second < 10 ? 10 : 0)
-              .succeeded(endedIn.applyAsInt(second) * 4 / 5)
-              .failed(endedIn.applyAsInt(second) / 5)
-              .iterationTimes(Distribution.EMPTY)
-              .requestTimes(Distribution.EMPTY)
+              .startedIterations(second < 10 ? 10 : 0)
+              .succeededIterations(endedIn.applyAsInt(second) * 4 / 5)
+              .failedIterations(endedIn.applyAsInt(second) / 5)
+              .iterationTimesMicros(Distribution.EMPTY)
+              .requestTimesMicros(Distribution.EMPTY)
               .build(),
           Distribution.EMPTY,
           Map.of());

@@ -90,7 +90,7 @@ class RunProbesTest {
             Threshold.parse("perIteration(sqlStatements) <= 5.01"),
             perIteration(Cost.HTTP_CALLS).atMost(1));
 
-    assertThat(report.totals().succeeded()).isEqualTo(6);
+    assertThat(report.iterationTotals().succeeded()).isEqualTo(6);
     assertThat(report.probes()).containsExactly(new ProbeResult("Fake", true));
     assertThat(report.thresholds().subList(0, 3))
         .extracting(ThresholdResult::state, ThresholdResult::observedText)

@@ -116,10 +116,10 @@ class StatementsTest {
         IntervalDataBuilder.builder()
             .fromSecond(second)
             .toSecond(second + 1)
-            .started(started)
-            .succeeded(ended)
-            .iterationTimes(Distribution.EMPTY)
-            .requestTimes(Distribution.EMPTY)
+            .startedIterations(started)
+            .succeededIterations(ended)
+            .iterationTimesMicros(Distribution.EMPTY)
+            .requestTimesMicros(Distribution.EMPTY)
             .build(),
         Distribution.EMPTY,
         Map.of());

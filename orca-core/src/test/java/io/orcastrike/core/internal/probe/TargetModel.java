@@ -193,13 +193,13 @@ final class TargetModel {
         IntervalDataBuilder.builder()
             .fromSecond(second)
             .toSecond(second + 1)
-            .started(hasJourneys ? 10 : RATE)
-            .succeeded(hasJourneys ? 0 : ended.size() - failed)
-            .failed(hasJourneys ? 0 : failed)
+            .startedIterations(hasJourneys ? 10 : RATE)
+            .succeededIterations(hasJourneys ? 0 : ended.size() - failed)
+            .failedIterations(hasJourneys ? 0 : failed)
             .failedRequests(failed)
             .users(hasJourneys ? 1_000 : 0)
-            .iterationTimes(Distribution.EMPTY)
-            .requestTimes(Distribution.EMPTY)
+            .iterationTimesMicros(Distribution.EMPTY)
+            .requestTimesMicros(Distribution.EMPTY)
             .build();
     DistributionBuilder part = new DistributionBuilder();
     requests.stream()

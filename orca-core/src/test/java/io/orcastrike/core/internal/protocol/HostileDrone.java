@@ -21,8 +21,8 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.ArrayList;
@@ -198,8 +198,8 @@ final class HostileDrone {
     return parts;
   }
 
-  private Totals.Dropped dropped() {
-    return new Totals.Dropped(any(0), any(0), any(0));
+  private IterationTotals.Dropped dropped() {
+    return new IterationTotals.Dropped(any(0), any(0), any(0));
   }
 
   private SeriesStats series() {

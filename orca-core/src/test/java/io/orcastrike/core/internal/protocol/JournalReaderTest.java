@@ -84,9 +84,9 @@ class JournalReaderTest {
         .number(number)
         .fromSecond(snapshot.from())
         .toSecond(snapshot.to())
-        .measured(new StatsTree(snapshot.series()).measured(workload -> 0))
+        .measured(new StatsTree(snapshot.series()).measured(0))
         .warmUp(StatsData.NONE)
-        .totals(snapshot.totals())
+        .iterationTotals(snapshot.totals())
         .closes(number % 2 == 0)
         .stats(
             new DroneStatsData(
@@ -104,7 +104,7 @@ class JournalReaderTest {
             expected(9),
             new SwarmIntervalData(interval, 3, 1),
             DroneIntervalDataBuilder.builder((DroneIntervalData) expected(10)).part(1).build());
-    assertThat(expected(9).totals().started()).isEqualTo(6);
+    assertThat(expected(9).iterationTotals().started()).isEqualTo(6);
   }
 
   @Test

@@ -19,8 +19,8 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
@@ -49,7 +49,7 @@ final class Slices {
         .workloads(
             List.of(
                 new MetricsSnapshot.WorkloadCounts(
-                    "shoppers", false, micros.length, micros.length, Totals.Dropped.ZERO)))
+                    "shoppers", false, micros.length, micros.length, IterationTotals.Dropped.ZERO)))
         .series(List.of(series("", micros(micros), 3).build()))
         .drone(MetricsSnapshot.DroneStats.UNKNOWN)
         .build();
@@ -64,7 +64,7 @@ final class Slices {
         .workloads(
             List.of(
                 new MetricsSnapshot.WorkloadCounts(
-                    "shoppers", true, 9, 6, new Totals.Dropped(1, 1, 1))))
+                    "shoppers", true, 9, 6, new IterationTotals.Dropped(1, 1, 1))))
         .series(
             List.of(
                 series("", micros(5, 7, 900_000_000), 77).duringLoad(2).afterLoad(1).build(),
@@ -132,7 +132,9 @@ final class Slices {
     List<MetricsSnapshot.WorkloadCounts> loads =
         numbered(
             names,
-            i -> new MetricsSnapshot.WorkloadCounts("load " + i, false, i, i, Totals.Dropped.ZERO));
+            i ->
+                new MetricsSnapshot.WorkloadCounts(
+                    "load " + i, false, i, i, IterationTotals.Dropped.ZERO));
     List<SeriesStats> series =
         numbered(names, i -> series("step " + i, scattered(random), i).build());
     String text = "x".repeat(200);
@@ -217,13 +219,13 @@ final class Slices {
   static Interval interval(MetricsSnapshot snapshot) {
     return IntervalDataBuilder.builder()
         .toSecond(10)
-        .due(9)
-        .started(8)
-        .succeeded(7)
-        .failed(1)
+        .dueIterations(9)
+        .startedIterations(8)
+        .succeededIterations(7)
+        .failedIterations(1)
         .users(2)
-        .iterationTimes(snapshot.series().get(0).times())
-        .requestTimes(micros(5, 900))
+        .iterationTimesMicros(snapshot.series().get(0).times())
+        .requestTimesMicros(micros(5, 900))
         .succeededRequests(2)
         .build();
   }

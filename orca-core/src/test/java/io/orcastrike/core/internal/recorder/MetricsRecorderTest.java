@@ -14,8 +14,8 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.io.IOException;
@@ -64,7 +64,8 @@ class MetricsRecorderTest {
     assertThat(next.series()).hasSize(1);
     assertThat(next.workloads())
         .contains(
-            new MetricsSnapshot.WorkloadCounts("load", false, 0, 0, new Totals.Dropped(3, 0, 0)));
+            new MetricsSnapshot.WorkloadCounts(
+                "load", false, 0, 0, new IterationTotals.Dropped(3, 0, 0)));
   }
 
   @Test
@@ -99,8 +100,10 @@ class MetricsRecorderTest {
 
     assertThat(cut(1).workloads())
         .containsExactlyInAnyOrder(
-            new MetricsSnapshot.WorkloadCounts("load", false, 0, 0, new Totals.Dropped(1, 2, 0)),
-            new MetricsSnapshot.WorkloadCounts("load", true, 0, 0, new Totals.Dropped(0, 0, 3)));
+            new MetricsSnapshot.WorkloadCounts(
+                "load", false, 0, 0, new IterationTotals.Dropped(1, 2, 0)),
+            new MetricsSnapshot.WorkloadCounts(
+                "load", true, 0, 0, new IterationTotals.Dropped(0, 0, 3)));
   }
 
   @Test
@@ -257,7 +260,8 @@ class MetricsRecorderTest {
   }
 
   private static MetricsSnapshot.WorkloadCounts load(long planned, long started) {
-    return new MetricsSnapshot.WorkloadCounts("load", false, planned, started, Totals.Dropped.ZERO);
+    return new MetricsSnapshot.WorkloadCounts(
+        "load", false, planned, started, IterationTotals.Dropped.ZERO);
   }
 
   private static long at(long millis) {

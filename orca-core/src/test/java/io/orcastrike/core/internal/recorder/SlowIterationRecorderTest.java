@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.metrics.SlowIterationAggregator;
 import io.orcastrike.result.SlowIteration;
@@ -55,7 +56,7 @@ class SlowIterationRecorderTest {
         SlowIteration iteration = slow(number, random.nextLong(1L << 40));
         all.add(iteration);
         SlowIterationRecorder drone = drones.get(random.nextInt(3));
-        if (drone.admits(iteration.tookMicros())) {
+        if (drone.admits(Durations.micros(iteration.took()))) {
           drone.add(iteration);
         }
         if (random.nextInt(10) == 0) {
@@ -67,7 +68,7 @@ class SlowIterationRecorderTest {
       assertThat(sums.slowest())
           .isEqualTo(
               all.stream()
-                  .sorted(Comparator.comparingLong(SlowIteration::tookMicros).reversed())
+                  .sorted(Comparator.comparing(SlowIteration::took).reversed())
                   .limit(SlowIteration.MAX_PER_SCENARIO)
                   .toList());
     }

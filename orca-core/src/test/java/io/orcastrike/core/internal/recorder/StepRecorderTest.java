@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationOutcome;
@@ -77,8 +78,9 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .hasSize(SlowIteration.MAX_STEPS)
-        .allSatisfy(step -> assertThat(step.tookMicros()).isGreaterThanOrEqualTo(980_000))
-        .extracting(SlowIteration.Step::beganMicros)
+        .allSatisfy(
+            step -> assertThat(Durations.micros(step.took())).isGreaterThanOrEqualTo(980_000))
+        .extracting(step -> Durations.micros(step.began()))
         .isSorted();
     assertThat(recorded().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
   }
@@ -101,7 +103,7 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .hasSize(SlowIteration.MAX_STEPS)
-        .allSatisfy(step -> assertThat(step.tookMicros()).isGreaterThanOrEqualTo(780));
+        .allSatisfy(step -> assertThat(Durations.micros(step.took())).isGreaterThanOrEqualTo(780));
     assertThat(recorded().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
   }
 

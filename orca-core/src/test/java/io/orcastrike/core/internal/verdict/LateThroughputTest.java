@@ -16,7 +16,8 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult.State;
-import java.util.Map;
+import io.orcastrike.result.WorkloadResult;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,10 +63,15 @@ class LateThroughputTest {
 
     Rates rates = run.report().rates();
 
-    assertThat(rates.seconds()).isEqualTo(18);
-    assertThat(rates.workloadSeconds()).isEqualTo(Map.of("load", 10.0, "other", 8.0));
-    assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
-    assertThat(run.report().measured().throughput()).as("workloads are added").hasValue(20);
+    assertThat(rates.loadTime()).hasSeconds(18);
+    assertThat(rates.startedIterations()).hasValue(10);
+    assertThat(run.report().workloads().get("load"))
+        .returns(ofSeconds(10), WorkloadResult::loadTime)
+        .returns(Optional.empty(), WorkloadResult::lateStart);
+    assertThat(run.report().workloads().get("other"))
+        .returns(ofSeconds(8), WorkloadResult::loadTime)
+        .returns(Optional.of(ofSeconds(20)), WorkloadResult::lateStart);
+    assertThat(run.report().measured().throughput()).hasValue(10);
     assertThat(run.state()).isEqualTo(State.PASSED);
   }
 

@@ -17,7 +17,6 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -161,11 +160,11 @@ class MetricValuesTest {
 
     assertThat(run.result().observed().orElseThrow()).isEqualTo(9.7);
     assertThat(run.report().measured().afterLoad()).isEqualTo(1);
+    assertThat(run.report().workloads().get("load").loadTime()).hasSeconds(10);
     assertThat(run.report().rates())
-        .returns(10.0, Rates::seconds)
-        .returns(Map.of("load", 10.0), Rates::workloadSeconds)
-        .returns(OptionalDouble.of(10), Rates::planned)
-        .returns(OptionalDouble.of(10), Rates::started);
+        .returns(Duration.ofSeconds(10), Rates::loadTime)
+        .returns(OptionalDouble.of(10), Rates::plannedIterations)
+        .returns(OptionalDouble.of(10), Rates::startedIterations);
   }
 
   @Test

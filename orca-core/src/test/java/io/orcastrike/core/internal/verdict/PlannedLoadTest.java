@@ -44,15 +44,15 @@ class PlannedLoadTest {
 
     assertThat(Validity.of(report)).isEqualTo(Validity.AS_PLANNED);
     assertThat(report.warnings()).isEmpty();
-    assertThat(report.rates().planned().orElseThrow()).isBetween(19.99, 20.01);
-    assertThat(report.rates().started()).hasValue(17);
-    assertThat(report.rates().workloadUsers().get("load")).isBetween(19.99, 20.01);
+    assertThat(report.rates().plannedIterations().orElseThrow()).isBetween(19.99, 20.01);
+    assertThat(report.rates().startedIterations()).hasValue(17);
+    assertThat(report.workloads().get("load").plannedUsers().orElseThrow()).isBetween(19.99, 20.01);
   }
 
   @Test
   void tellsWhenTheWarmUpEndsIfThereIsOne() {
     assertThat(ScriptedRun.of(TWENTY.warmUp(ofSeconds(4))).idle(1).report().rates().warmUpEnd())
-        .hasValue(4);
+        .hasValue(ofSeconds(4));
     assertThat(paced(17).rates().warmUpEnd()).isEmpty();
   }
 

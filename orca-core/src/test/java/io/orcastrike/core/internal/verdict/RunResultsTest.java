@@ -77,7 +77,7 @@ class RunResultsTest {
                 List.of());
 
     assertThat(progress.recent()).hasSize(60).last().extracting(Interval::fromSecond).isEqualTo(69);
-    assertThat(progress.totals().started()).isEqualTo(1_400);
+    assertThat(progress.iterationTotals().started()).isEqualTo(1_400);
     assertThat(progress.measured().throughput().orElseThrow()).isEqualTo(20);
     assertThat(progress.measured().count()).as("without the warm-up").isEqualTo(1_400);
     assertThat(progress.thresholds())

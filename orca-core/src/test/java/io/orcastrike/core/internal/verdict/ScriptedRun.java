@@ -17,15 +17,15 @@ import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -167,12 +167,13 @@ final class ScriptedRun {
 
   /** Returns the state of the first threshold if a lost drone did not deliver some iterations. */
   State stateWithMissing(long iterations) {
-    Totals lost = TotalsBuilder.builder(Totals.ZERO).undelivered(iterations).build();
+    IterationTotals lost =
+        IterationTotalsBuilder.builder(IterationTotals.ZERO).undelivered(iterations).build();
     DroneResult drone =
         DroneResultDataBuilder.builder()
             .name("d2")
             .state(DroneResult.State.INCOMPLETE)
-            .totals(lost)
+            .iterationTotals(lost)
             .build();
     return report(end -> end.complete(false).lost(List.of(drone)).workloads(Map.of("load", lost)))
         .thresholds()
@@ -196,7 +197,7 @@ final class ScriptedRun {
 
   RunReport report(UnaryOperator<RunEndBuilder> change) {
     results.aggregation().close();
-    Map<String, Totals> totals = new HashMap<>();
+    Map<String, IterationTotals> totals = new HashMap<>();
     for (Workload workload : plan.workloads()) {
       totals.put(
           workload.name(), results.aggregation().whole().totals(workload.name()::equals, true));

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,10 +28,10 @@ class UnfinishedIterationsTest {
   }
 
   private static void assertCounts(ScriptedRun run, long failed, long interrupted) {
-    assertThat(run.report().totals())
-        .returns(failed, Totals::failed)
-        .returns(interrupted, Totals::interrupted)
-        .returns(true, Totals::balanced);
+    assertThat(run.report().iterationTotals())
+        .returns(failed, IterationTotals::failed)
+        .returns(interrupted, IterationTotals::interrupted)
+        .returns(true, IterationTotals::balanced);
   }
 
   @Test
@@ -95,10 +95,13 @@ class UnfinishedIterationsTest {
     ScriptedRun run =
         ScriptedRun.of(LoadProfile.iterations(100).users(2).maxDuration(ofSeconds(10)))
             .seconds(10, s -> s.iterations(4, 0, 500));
-    Map<String, Totals> totals =
+    Map<String, IterationTotals> totals =
         Map.of(
             "load",
-            TotalsBuilder.builder(run.report().totals()).planned(100).notReached(60).build());
+            IterationTotalsBuilder.builder(run.report().iterationTotals())
+                .planned(100)
+                .notReached(60)
+                .build());
 
     RunReport report = run.report(end -> end.workloads(totals));
 

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +26,13 @@ class VerdictRulesTest {
   private Optional<String> failure = Optional.empty();
   private boolean complete = true;
   private List<DroneResult> lost = List.of();
-  private Totals totals =
-      TotalsBuilder.builder()
+  private IterationTotals totals =
+      IterationTotalsBuilder.builder()
           .planned(10)
           .started(8)
           .succeeded(6)
           .failed(2)
-          .dropped(new Totals.Dropped(1, 0, 0))
+          .dropped(new IterationTotals.Dropped(1, 0, 0))
           .notReached(1)
           .build();
   private long measured = 8;
@@ -148,12 +148,12 @@ class VerdictRulesTest {
   @Test
   void reportsNotCompletedForUnbalancedCounts() {
     totals =
-        TotalsBuilder.builder()
+        IterationTotalsBuilder.builder()
             .planned(10)
             .started(8)
             .succeeded(6)
             .failed(2)
-            .dropped(Totals.Dropped.ZERO)
+            .dropped(IterationTotals.Dropped.ZERO)
             .notReached(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
@@ -167,12 +167,12 @@ class VerdictRulesTest {
   @Test
   void reportsNotCompletedForUndeliveredIterationsWithoutLostDrone() {
     totals =
-        TotalsBuilder.builder()
+        IterationTotalsBuilder.builder()
             .planned(10)
             .started(8)
             .succeeded(6)
             .failed(2)
-            .dropped(new Totals.Dropped(1, 0, 0))
+            .dropped(new IterationTotals.Dropped(1, 0, 0))
             .undelivered(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
@@ -207,12 +207,12 @@ class VerdictRulesTest {
 
   private static DroneResult drone(
       String name, DroneResult.State state, long interrupted, long undelivered) {
-    Totals its =
-        TotalsBuilder.builder(Totals.ZERO)
+    IterationTotals its =
+        IterationTotalsBuilder.builder(IterationTotals.ZERO)
             .interrupted(interrupted)
             .undelivered(undelivered)
             .build();
-    return DroneResultDataBuilder.builder().name(name).state(state).totals(its).build();
+    return DroneResultDataBuilder.builder().name(name).state(state).iterationTotals(its).build();
   }
 
   @Test

@@ -75,18 +75,19 @@ class PanelValuesTest {
   void showsWorstIntervalForRatesUsersAndPercentiles() {
     PanelAnswer rate = PanelAnswer.of(OVERVIEW, "Rate");
     assertThat(rate.greatest("m0"))
-        .isCloseTo(worst(interval -> interval.due() / (double) interval.seconds()), NEAR);
+        .isCloseTo(worst(interval -> interval.dueIterations() / (double) interval.seconds()), NEAR);
     assertThat(rate.greatest("m1"))
-        .isCloseTo(worst(interval -> interval.started() / (double) interval.seconds()), NEAR);
+        .isCloseTo(
+            worst(interval -> interval.startedIterations() / (double) interval.seconds()), NEAR);
     assertThat(PanelAnswer.of(OVERVIEW, "Active users").greatest("m0"))
         .isEqualTo(worst(Interval::users));
     PanelAnswer times = PanelAnswer.of(OVERVIEW, "Iteration time, worst interval");
     assertThat(times.greatest("m1"))
         .isCloseTo(
-            worst(interval -> interval.iterationTimes().percentile(95).orElse(0) / 1e3), NEAR)
+            worst(interval -> interval.iterationTimesMicros().percentile(95).orElse(0) / 1e3), NEAR)
         .isPositive();
     assertThat(times.greatest("m3"))
-        .isCloseTo(worst(interval -> interval.iterationTimes().max().orElse(0) / 1e3), NEAR);
+        .isCloseTo(worst(interval -> interval.iterationTimesMicros().max().orElse(0) / 1e3), NEAR);
   }
 
   @Test
@@ -94,7 +95,7 @@ class PanelValuesTest {
     double requests =
         worst(each -> (each.succeededRequests() + each.failedRequests()) / (double) each.seconds());
     double errors = worst(each -> each.failedRequests() / (double) each.seconds());
-    double p95 = worst(each -> each.requestTimes().percentile(95).orElse(0) / 1e3);
+    double p95 = worst(each -> each.requestTimesMicros().percentile(95).orElse(0) / 1e3);
 
     PanelAnswer rates = PanelAnswer.of(OVERVIEW, "Requests and errors");
     assertThat(rates.greatest("m0")).isCloseTo(requests, NEAR);
@@ -115,8 +116,10 @@ class PanelValuesTest {
   void showsRunVerdictsAndTotals() {
     PanelAnswer runs = PanelAnswer.of(COMPARE, "Runs");
     String id = report.info().runId();
-    assertThat(runs.sums("b0", "m0")).isEqualTo(Map.of(id, (double) report.totals().started()));
-    assertThat(runs.sums("b0", "m1")).isEqualTo(Map.of(id, (double) report.totals().failed()));
+    assertThat(runs.sums("b0", "m0"))
+        .isEqualTo(Map.of(id, (double) report.iterationTotals().started()));
+    assertThat(runs.sums("b0", "m1"))
+        .isEqualTo(Map.of(id, (double) report.iterationTotals().failed()));
     assertThat(runs.sums("b1", "m3")).isEqualTo(Map.of("shop", 1.0));
     assertThat(runs.sums("b2", "m3")).isEqualTo(Map.of("failed", 1.0));
     assertThat(PanelAnswer.of(TREND, "Verdicts").sums("b1", "m0")).isEqualTo(Map.of("failed", 1.0));
@@ -140,7 +143,8 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(TREND, "Request p95 by scenario").sums("b1", "m0"))
         .isEqualTo(
             report.measured().children().stream()
-                .collect(toMap(Stats::name, one -> one.times().percentile(95).orElse(0) / 1e3)));
+                .collect(
+                    toMap(Stats::name, one -> one.timesMicros().percentile(95).orElse(0) / 1e3)));
     assertThat(PanelAnswer.of(TREND, "p95 by request").sums("b1", "m0"))
         .isEqualTo(p95s(one -> one.kind().equals("request"), Series::step));
   }
@@ -157,7 +161,8 @@ class PanelValuesTest {
         .hasSize(3)
         .isEqualTo(
             report.drones().stream()
-                .collect(toMap(DroneResult::name, one -> (double) one.totals().started())));
+                .collect(
+                    toMap(DroneResult::name, one -> (double) one.iterationTotals().started())));
     assertThat(PanelAnswer.of(HEALTH, "Drones").greatest("m0")).isEqualTo(3);
   }
 
@@ -182,12 +187,13 @@ class PanelValuesTest {
 
   @Test
   void grafanaShowsSameValues() {
-    assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
-    assertThat(total("Iterations failed A")).isEqualTo(report.totals().failed());
+    assertThat(total("Iterations started A")).isEqualTo(report.iterationTotals().started());
+    assertThat(total("Iterations failed A")).isEqualTo(report.iterationTotals().failed());
     assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
-        .isCloseTo(worst(interval -> interval.requestTimes().percentile(95).orElse(0) / 1e3), NEAR);
+        .isCloseTo(
+            worst(interval -> interval.requestTimesMicros().percentile(95).orElse(0) / 1e3), NEAR);
     assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
-        .isEqualTo(Map.of("failed", (double) report.totals().started()));
+        .isEqualTo(Map.of("failed", (double) report.iterationTotals().started()));
   }
 
   private static double total(String panel) {

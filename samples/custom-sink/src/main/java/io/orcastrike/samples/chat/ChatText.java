@@ -1,10 +1,10 @@
 package io.orcastrike.samples.chat;
 
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ChatText {
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
     add(lines, "", report.reasons().stream().map(Notice::toString).toList());
     add(lines, "failed: ", failedThresholds(report));
-    lines.add(facts(report.measured(), report.totals()));
+    lines.add(facts(report.measured(), report.iterationTotals()));
     report.measured().requests().stream()
         .filter(request -> request.p99().isPresent())
         .max(Comparator.comparing(request -> request.p99().orElseThrow()))
@@ -59,7 +59,7 @@ final class ChatText {
     }
   }
 
-  private static String facts(Stats requests, Totals totals) {
+  private static String facts(Stats requests, IterationTotals totals) {
     return "%s requests, %s failed; %s iterations, %s failed, %s dropped"
         .formatted(
             requests.count(),

@@ -76,7 +76,7 @@ class JmsSwarmTest {
 
   private static void assertWhole(RunReport report, long iterations) {
     assertThat(report).isComplete().isBalanced().hasNoErrors();
-    assertThat(report).succeeded().isEqualTo(iterations);
+    assertThat(report).succeededIterations().isEqualTo(iterations);
     assertThat(report.drones()).extracting(DroneResult::name).containsExactly("a", "b", "c");
   }
 
@@ -88,7 +88,7 @@ class JmsSwarmTest {
   @Test
   void losesNothingWhenBrokerRestartsMidRun() throws Exception {
     Run run = lead(Duration.ofSeconds(4));
-    while (run.progress().filter(now -> now.totals().succeeded() > 30).isEmpty()) {
+    while (run.progress().filter(now -> now.iterationTotals().succeeded() > 30).isEmpty()) {
       assertThat(run.await(Duration.ofMillis(10))).isEmpty();
     }
     broker.stop();

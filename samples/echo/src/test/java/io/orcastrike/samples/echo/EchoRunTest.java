@@ -26,7 +26,7 @@ class EchoRunTest {
                 .maxLag(BUSY));
 
     assertThat(report).isComplete().isBalanced().hasNoErrors();
-    assertThat(report).succeeded().isEqualTo(120);
+    assertThat(report).succeededIterations().isEqualTo(120);
     assertThat(report).checkRate("the same words").isEqualTo(1);
     assertThat(report).scenario("echo").step("say").count().isEqualTo(120);
   }

@@ -4,8 +4,8 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spring.OrcaRuns;
@@ -86,7 +86,8 @@ final class RunsController {
         () -> {
           try {
             do {
-              events.send(run.progress().map(Progress::totals).orElse(Totals.ZERO));
+              events.send(
+                  run.progress().map(Progress::iterationTotals).orElse(IterationTotals.ZERO));
             } while (run.await(Duration.ofSeconds(1)).isEmpty());
             events.send(run.await().verdict());
             events.complete();

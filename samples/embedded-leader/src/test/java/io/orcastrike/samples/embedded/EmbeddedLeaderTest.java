@@ -66,7 +66,7 @@ class EmbeddedLeaderTest {
     String id = application.begin(LONG_RUN);
     JsonNode running =
         application
-            .await(id, run -> run.at("/progress/totals/succeeded").asInt() > 10)
+            .await(id, run -> run.at("/progress/iterationTotals/succeeded").asInt() > 10)
             .get("progress");
     assertThat(running.get("state").asText()).isEqualTo("RUNNING");
     assertThat(running.get("planned").asText()).isEqualTo("PT10M");
@@ -128,7 +128,7 @@ class EmbeddedLeaderTest {
     try (Application application = start("--orca.max-runs=1")) {
       id = application.begin(LONG_RUN);
       assertRefused(application, LONG_RUN, 429, "limit of 1 concurrent runs reached");
-      application.await(id, run -> run.at("/progress/totals/succeeded").asInt() > 0);
+      application.await(id, run -> run.at("/progress/iterationTotals/succeeded").asInt() > 0);
     }
 
     assertThat(Files.readString(folder.resolve(id).resolve("result.json")))

@@ -70,7 +70,7 @@ class ExecutableJarTest {
               {"test": "com.acme:shop:1", "parameters": {"target": "http://127.0.0.1:%s"}}
               """
                   .formatted(target.getAddress().getPort()));
-      application.await(id, run -> run.at("/progress/totals/succeeded").asInt() > 0);
+      application.await(id, run -> run.at("/progress/iterationTotals/succeeded").asInt() > 0);
 
       List<String> events;
       try (Stream<String> lines = application.lines("/runs/" + id + "/events")) {
@@ -80,8 +80,8 @@ class ExecutableJarTest {
 
       JsonNode result = application.json(folder.resolve(id).resolve("result.json"));
       assertThat(events.getLast()).contains("INTERRUPTED");
-      assertThat(result.at("/totals/failed").asLong()).isZero();
-      assertThat(result.at("/totals/succeeded").asLong()).isEqualTo(received.get());
+      assertThat(result.at("/iterationTotals/failed").asLong()).isZero();
+      assertThat(result.at("/iterationTotals/succeeded").asLong()).isEqualTo(received.get());
       assertThat(folder.resolve(id).resolve("report.html")).isNotEmptyFile();
     } finally {
       target.stop(0);

@@ -111,7 +111,7 @@ class JmsOrdersTest {
     Run run = startLongRun(watch);
     SHOP.disconnectClients();
     long sent = SHOP.orders() - earlier;
-    watch.await(progress -> progress.totals().succeeded() > sent + 20);
+    watch.await(progress -> progress.iterationTotals().succeeded() > sent + 20);
     run.stop(Verdict.INTERRUPTED, "the test has seen enough");
 
     assertThat(run.await()).isBalanced();
@@ -123,7 +123,7 @@ class JmsOrdersTest {
     ProgressWatch watch = new ProgressWatch();
     Run run = startLongRun(watch);
     SHOP.stop();
-    watch.await(progress -> progress.totals().failed() > 20);
+    watch.await(progress -> progress.iterationTotals().failed() > 20);
     run.stop(Verdict.INTERRUPTED, "the test has seen enough");
 
     assertThat(run.await()).isBalanced().hasError("lost the connection to " + broker);
@@ -136,7 +136,7 @@ class JmsOrdersTest {
             .maxLag(Duration.ofHours(1))
             .sink(watch)
             .start();
-    watch.await(progress -> progress.totals().succeeded() > 0);
+    watch.await(progress -> progress.iterationTotals().succeeded() > 0);
     return run;
   }
 }

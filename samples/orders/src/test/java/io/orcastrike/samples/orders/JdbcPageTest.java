@@ -67,7 +67,7 @@ class JdbcPageTest {
         Distribution pool = times(report, "pool");
         Distribution query = times(report, "query");
         assertThat(counted.getLong(1))
-            .isEqualTo(report.totals().succeeded())
+            .isEqualTo(report.iterationTotals().succeeded())
             .isEqualTo(pool.count())
             .isEqualTo(query.count());
         assertThat(query.percentile(50).orElseThrow()).isGreaterThanOrEqualTo(30_000);
@@ -99,6 +99,10 @@ class JdbcPageTest {
   }
 
   private static Distribution times(RunReport report, String step) {
-    return report.measured().step(step).times().plus(report.warmUp().step(step).times());
+    return report
+        .measured()
+        .step(step)
+        .timesMicros()
+        .plus(report.warmUp().step(step).timesMicros());
   }
 }

@@ -171,7 +171,7 @@ final class SoakRun implements SimulatedSwarm.World, Probe {
     @Override
     public void recorded(RecordedInterval interval) {
       if (interval instanceof DroneInterval drone) {
-        iterations += drone.totals().started();
+        iterations += drone.iterationTotals().started();
       }
     }
 

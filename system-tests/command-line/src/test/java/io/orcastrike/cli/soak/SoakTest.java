@@ -61,7 +61,7 @@ class SoakTest {
     long iterations = (long) seconds * SoakPlan.DRONES * SoakPlan.RATE;
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
-    assertThat(report.totals().ended()).isEqualTo(iterations);
+    assertThat(report.iterationTotals().ended()).isEqualTo(iterations);
     assertThat(report.deliveries().getFirst().text()).isEqualTo(Long.toString(iterations));
     assertThat(report.ledgers().getFirst().found().orElseThrow())
         .isEqualTo(iterations / SoakPlan.WRITE_EVERY);
@@ -70,7 +70,7 @@ class SoakTest {
 
     java(Main.class, "report", "died");
     RunReport recovered = ResultJson.read(folder.resolve("died/result.json"));
-    assertThat(recovered.totals()).isEqualTo(report.totals());
+    assertThat(recovered.iterationTotals()).isEqualTo(report.iterationTotals());
     assertThat(recovered.timeline()).isEqualTo(report.timeline());
     assertThat(recovered.findings()).isEqualTo(report.findings());
 
@@ -82,7 +82,7 @@ class SoakTest {
   private static void assertShowsStall(RunReport report, int stall) {
     int end = stall + SoakRun.STALL_SECONDS;
     assertThat(report.timeline())
-        .filteredOn(interval -> interval.iterationTimes().max().orElse(0) >= 5_000_000)
+        .filteredOn(interval -> interval.iterationTimesMicros().max().orElse(0) >= 5_000_000)
         .singleElement()
         .matches(interval -> interval.fromSecond() <= end && end < interval.toSecond());
     assertThat(report.findings().getFirst().text()).contains("paused for garbage collection");

@@ -162,7 +162,7 @@ class JqRecipesTest {
   }
 
   private static Stats step(Kind kind, String name, Distribution times) {
-    return StatsData.builder(kind, name).succeeded(times.count()).times(times).build();
+    return StatsData.builder(kind, name).succeeded(times.count()).timesMicros(times).build();
   }
 
   private static Distribution millis(long time) {

@@ -86,7 +86,7 @@ class InlineRunTest {
               .await();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
       assertThat(report.drones()).extracting(DroneResult::name).containsExactly("a", "b");
-      assertThat(report.totals().succeeded()).isEqualTo(20);
+      assertThat(report.iterationTotals().succeeded()).isEqualTo(20);
       assertThat(report.info().test()).isEqualTo(bundle.address().toString());
       assertThat(report.info().lock())
           .contains(new LockedFile("Shop.jar", Sha256.hex(bundle.content())))
@@ -126,7 +126,7 @@ class InlineRunTest {
       drone("b", same);
       RunReport report = run.await();
 
-      assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(20);
+      assertThat(report.iterationTotals().succeeded()).as("%s", report.reasons()).isEqualTo(20);
       assertThat(report.info().lock())
           .extracting(LockedFile::name)
           .containsExactly("Shop.jar", "one.jar", "two.jar", "large.jar");

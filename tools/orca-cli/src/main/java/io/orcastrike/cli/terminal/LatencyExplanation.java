@@ -12,7 +12,7 @@ public final class LatencyExplanation {
 
   /** Returns the explanation; empty if nobody waited for long. */
   public static String text(RunReport report) {
-    long waited = report.measured().step(Stats.WAITING).times().max().orElse(0);
+    long waited = report.measured().step(Stats.WAITING).timesMicros().max().orElse(0);
     if (waited <= NOTICEABLE_MICROS) {
       return "";
     }
@@ -25,6 +25,6 @@ public final class LatencyExplanation {
       would report a fast shop.
     """
         .formatted(
-            Formats.millis(waited), Formats.millis(report.measured().times().percentile(99)));
+            Formats.millis(waited), Formats.millis(report.measured().timesMicros().percentile(99)));
   }
 }

@@ -170,7 +170,7 @@ public final class LiveBlock {
     } else if (now.failedIterations() > 0) {
       counts.add(Formats.plural(now.failedIterations(), "iteration"));
     }
-    long dropped = progress.totals().dropped().total();
+    long dropped = progress.iterationTotals().dropped().total();
     if (dropped > 0) {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
@@ -229,7 +229,7 @@ public final class LiveBlock {
     List<String> names = slowest.stream().map(row -> row.stats().name()).toList();
     for (StepRow row : slowest) {
       String name = TerminalText.brief(row.stats().name(), names, 24);
-      String piece = "%s%s %s ms".formatted(separator, name, millis(row.stats().times(), 99));
+      String piece = "%s%s %s ms".formatted(separator, name, millis(row.stats().timesMicros(), 99));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
       }

@@ -17,10 +17,13 @@ class LatencyExplanationTest {
     Stats waiting =
         StatsData.builder(Stats.Kind.PHASE, Stats.WAITING)
             .succeeded(1)
-            .times(times(1_024_000))
+            .timesMicros(times(1_024_000))
             .build();
     Stats page =
-        StatsData.builder(Stats.Kind.REQUEST, "page").succeeded(1).times(times(1_536_000)).build();
+        StatsData.builder(Stats.Kind.REQUEST, "page")
+            .succeeded(1)
+            .timesMicros(times(1_536_000))
+            .build();
     Stats run = StatsData.run(List.of(StatsData.scenario("shop", List.of(waiting, page))));
 
     String explanation =

@@ -78,7 +78,7 @@ class SummaryTest {
             .name("far")
             .requests(2)
             .failedRequests(1)
-            .requestTimes(slow.build())
+            .requestTimesMicros(slow.build())
             .build());
     RunReportDataBuilder report = RunReportData.toBuilder(big).drones(drones).losses(List.of());
 

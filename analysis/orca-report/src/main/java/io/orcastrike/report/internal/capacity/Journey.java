@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.capacity;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
@@ -76,7 +77,7 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
   }
 
   private static boolean isNegligible(double seconds, RunReport report) {
-    return seconds < Math.max(1, NEGLIGIBLE * report.rates().seconds());
+    return seconds < Math.max(1, NEGLIGIBLE * Durations.seconds(report.rates().loadTime()));
   }
 
   /**
@@ -102,7 +103,7 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
 
   private static double seconds(RunReport report, Stats iterations) {
     double end = report.info().planned().toMillis() / 1e3;
-    double micros = iterations.times().sum() + iterations.failureTimes().sum();
+    double micros = iterations.timesMicros().sum() + iterations.failureTimesMicros().sum();
     double mean = micros / 1e6 / iterations.count() + pausedSeconds(iterations);
     long later = 0;
     for (Stats.Point point : iterations.points().reversed()) {

@@ -6,17 +6,19 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.WorkloadResult;
 import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.Comparator;
@@ -165,7 +167,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   private Trial trial(double load, RunReport report, Outcome outcome, String reason) {
-    Distribution successes = report.measured().times();
+    Distribution successes = report.measured().timesMicros();
     return TrialDataBuilder.builder()
         .load(load)
         .unit(unit(plan))
@@ -192,8 +194,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
             .map(requests -> byRequests ? requests : requests.iterations())
             .mapToLong(each -> each.count() - each.afterLoad())
             .sum();
-    double served = ended / (byRequests ? journey.requests() : 1) / report.rates().seconds();
-    return report.rates().started().stream()
+    double served =
+        ended
+            / (byRequests ? journey.requests() : 1)
+            / Durations.seconds(report.rates().loadTime());
+    return report.rates().startedIterations().stream()
         .map(started -> Math.min(Math.min(rate, started), served))
         .findAny();
   }
@@ -221,11 +226,12 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Leaves out Orca's default limit, which says nothing about the target. */
   private double shareAtLimit(RunReport report) {
-    Totals totals =
+    IterationTotals totals =
         plan.workloads().stream()
             .filter(each -> each.profile() instanceof ArrivalRate rate && rate.maxInFlight() > 0)
-            .map(each -> report.workloads().getOrDefault(each.name(), Totals.ZERO))
-            .reduce(Totals.ZERO, Totals::plus);
+            .flatMap(each -> Stream.ofNullable(report.workloads().get(each.name())))
+            .map(WorkloadResult::iterationTotals)
+            .reduce(IterationTotals.ZERO, IterationTotals::plus);
     return totals.planned() == 0 ? 0 : (double) totals.dropped().limit() / totals.planned();
   }
 

@@ -21,8 +21,8 @@ public record ChartPoint(Interval interval, Percentiles percentiles, Buckets hea
   public static ChartPoint of(Interval interval) {
     return new ChartPoint(
         interval,
-        Percentiles.of(interval.requestTimes()),
-        Buckets.of(interval.requestTimes(), BucketScale.COARSE));
+        Percentiles.of(interval.requestTimesMicros()),
+        Buckets.of(interval.requestTimesMicros(), BucketScale.COARSE));
   }
 
   private static long at(Distribution times, double percent) {

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.AffectedWrites;
@@ -11,11 +12,13 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.WorkloadResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -46,9 +49,12 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
   public static ChartTimeline of(RunReport report) {
     List<Mark> marks =
         marks(report.rates(), report.elapsed(), report.losses(), report.thresholds());
-    for (Map.Entry<String, Double> late : report.rates().workloadStarts().entrySet()) {
-      String text = "workload %s started".formatted(late.getKey());
-      marks.add(new Mark(Math.round(late.getValue()), ChartColor.GREY, text, text));
+    for (Map.Entry<String, WorkloadResult> each : new TreeMap<>(report.workloads()).entrySet()) {
+      String text = "workload %s started".formatted(each.getKey());
+      each.getValue()
+          .lateStart()
+          .map(Durations::seconds)
+          .ifPresent(at -> marks.add(new Mark(Math.round(at), ChartColor.GREY, text, text)));
     }
     for (SteeringEvent steering : report.steering()) {
       String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
@@ -94,7 +100,9 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
   public static List<Mark> marks(
       Rates rates, Duration elapsed, List<DroneLoss> losses, List<ThresholdResult> thresholds) {
     List<Mark> marks = new ArrayList<>();
-    long warmUp = Math.min(Math.round(rates.warmUpEnd().orElse(0)), elapsed.toSeconds());
+    long warmUp =
+        Math.min(
+            Math.round(rates.warmUpEnd().map(Durations::seconds).orElse(0.0)), elapsed.toSeconds());
     if (warmUp > 0) {
       marks.add(new Mark(0, warmUp, ChartColor.GREY, "warm-up, which is not judged", WARM_UP));
     }
@@ -158,7 +166,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
 
   /** Returns a percentile of each interval's requests in milliseconds; NaN where nothing ended. */
   double[] millis(double percent) {
-    return each(interval -> Formats.toMillis(interval.requestTimes().percentile(percent)));
+    return each(interval -> Formats.toMillis(interval.requestTimesMicros().percentile(percent)));
   }
 
   double[] each(ToDoubleFunction<Interval> figure) {

@@ -56,7 +56,9 @@ public record PackedTimeSeries(List<Piece> grid, List<String> series) {
         rows.stream()
             .map(StepRow::stats)
             .map(
-                all -> List.of(new Stats.Point(0, end, all.succeeded(), all.failed(), all.times())))
+                all ->
+                    List.of(
+                        new Stats.Point(0, end, all.succeeded(), all.failed(), all.timesMicros())))
             .toList(),
         Integer.MAX_VALUE);
   }
@@ -94,7 +96,7 @@ public record PackedTimeSeries(List<Piece> grid, List<String> series) {
                     places.getOrDefault(point.fromSecond(), 0),
                     point.succeeded(),
                     point.failed(),
-                    Buckets.of(point.times(), BucketScale.FINE)))
+                    Buckets.of(point.timesMicros(), BucketScale.FINE)))
         .toList();
   }
 

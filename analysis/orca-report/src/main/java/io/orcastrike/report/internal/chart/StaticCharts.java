@@ -38,9 +38,9 @@ public final class StaticCharts {
   }
 
   public HtmlWriter load() {
-    double[] due = timeline.perSecond(Interval::due);
-    double[] started = timeline.perSecond(Interval::started);
-    double[] dropped = timeline.perSecond(Interval::dropped);
+    double[] due = timeline.perSecond(Interval::dueIterations);
+    double[] started = timeline.perSecond(Interval::startedIterations);
+    double[] dropped = timeline.perSecond(Interval::droppedIterations);
     SvgChart plot =
         new SvgChart(
                 "Load over time: due, started and dropped iterations per second",
@@ -125,8 +125,8 @@ public final class StaticCharts {
 
   public HtmlWriter errors() {
     double[] failed = timeline.perSecond(Interval::failedRequests);
-    double[] iterations = timeline.perSecond(Interval::failed);
-    double[] dropped = timeline.perSecond(Interval::dropped);
+    double[] iterations = timeline.perSecond(Interval::failedIterations);
+    double[] dropped = timeline.perSecond(Interval::droppedIterations);
     Axis rate = Axis.upTo(max(failed, iterations, dropped));
     SvgChart plot =
         new SvgChart(

@@ -54,8 +54,8 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
   private static Stream<Measure> of(Selector key, RunReport report, List<Change> changes) {
     Stats figures = StatsData.select(report.measured(), key);
     String subject = Subjects.name(key);
-    double p50 = Formats.toMillis(figures.times().percentile(50));
-    double p95 = Formats.toMillis(figures.times().percentile(95));
+    double p50 = Formats.toMillis(figures.timesMicros().percentile(50));
+    double p95 = Formats.toMillis(figures.timesMicros().percentile(95));
     double errors = figures.errorRate().orElse(Double.NaN);
     double rate = figures.throughput().orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();

@@ -7,6 +7,7 @@ import static io.orcastrike.api.Threshold.Kind.LATENCY;
 import static io.orcastrike.api.Threshold.Kind.SLOWDOWN;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Notice;
@@ -170,7 +171,7 @@ public record Answer(RunReport report) {
     // Only the reason of a threshold that aborted the run has no subject.
     boolean aborted =
         report.reasons().stream().anyMatch(each -> each.isAbout(Notice.Kind.THRESHOLD, ""));
-    if (aborted || validity == Validity.PARTIAL || report.totals().notReached() > 0) {
+    if (aborted || validity == Validity.PARTIAL || report.iterationTotals().notReached() > 0) {
       load.add(
           "but it ended early, at %s, so the rest of that load was not tested"
               .formatted(Formats.clock(report.elapsed().toSeconds())));
@@ -190,7 +191,7 @@ public record Answer(RunReport report) {
             : ", %s failed (%s)"
                 .formatted(
                     Formats.count(all.failed()), Formats.percent(all.errorRate().orElseThrow())));
-    all.times()
+    all.timesMicros()
         .percentile(95)
         .ifPresent(
             p95 ->
@@ -203,7 +204,7 @@ public record Answer(RunReport report) {
         all.children().stream()
             .flatMap(scenario -> scenario.children().stream())
             .filter(each -> each.kind() == Stats.Kind.UNNAMED)
-            .mapToLong(each -> each.failed() - each.failureTimes().count())
+            .mapToLong(each -> each.failed() - each.failureTimesMicros().count())
             .sum();
     return unsent == 0
         ? List.of(text.toString())
@@ -243,7 +244,7 @@ public record Answer(RunReport report) {
       steps.add(CHECK_ADDRESS); // a firewall that drops packets looks like a service that hangs
     }
     if (hasErrors && !timedOut) {
-      double warmUpEnd = report.rates().warmUpEnd().orElse(0);
+      double warmUpEnd = report.rates().warmUpEnd().map(Durations::seconds).orElse(0.0);
       report.errors().stream()
           .filter(each -> each.lastSecond() >= warmUpEnd)
           .findFirst()

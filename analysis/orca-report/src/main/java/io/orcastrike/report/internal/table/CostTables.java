@@ -40,7 +40,7 @@ public final class CostTables {
         .number("calls", each -> each.calls() / divisor, Formats::number)
         .number("rows", each -> each.rows() / divisor, Formats::number)
         .number("blocks", each -> each.blocks() / divisor, Formats::number)
-        .number("ms", each -> each.millis() / divisor, Formats::number)
+        .number("ms", each -> each.time().toNanos() / 1e6 / divisor, Formats::number)
         .column(
             iterations > 0
                 ? "per iteration, of the statement"

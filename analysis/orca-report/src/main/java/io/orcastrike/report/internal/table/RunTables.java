@@ -3,14 +3,15 @@ package io.orcastrike.report.internal.table;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
@@ -65,15 +66,15 @@ public final class RunTables {
       return new Ranked(
           drone,
           byLag
-              ? drone.lagMicros(99).orElse(0)
-              : drone.requestTimes().percentile(95).orElse(withoutSuccess));
+              ? drone.lag(99).map(Durations::micros).orElse(0L)
+              : drone.requestTimesMicros().percentile(95).orElse(withoutSuccess));
     }
   }
 
   private RunTables() {}
 
   /** Lists why iterations did not finish, such as {@code interrupted 12}. */
-  public static List<String> unfinished(Totals totals) {
+  public static List<String> unfinished(IterationTotals totals) {
     return Stream.of(
             Map.entry("interrupted", totals.interrupted()),
             Map.entry("dropped by the in-flight limit", totals.dropped().limit()),
@@ -137,14 +138,14 @@ public final class RunTables {
         .detail()
         .count("requests", DroneResult::requests)
         .errorRate("errors", drone -> (double) drone.failedRequests() / drone.requests())
-        .latencies(List.of(95.0), " ms", DroneResult::requestTimes)
-        .count("iterations", drone -> drone.totals().started())
+        .latencies(List.of(95.0), " ms", DroneResult::requestTimesMicros)
+        .count("iterations", drone -> drone.iterationTotals().started())
         .detail()
-        .count("dropped by drone", drone -> drone.totals().dropped().generator())
+        .count("dropped by drone", drone -> drone.iterationTotals().dropped().generator())
         .detail()
-        .millisIfKnown("lag p99 ms", drone -> drone.lagMicros(99))
-        .millisIfKnown("lag max ms", drone -> drone.lagMicros(100))
-        .millisIfKnown("start skew ms", DroneResult::startSkewMicros)
+        .duration("lag p99 ms", drone -> drone.lag(99))
+        .duration("lag max ms", drone -> drone.lag(100))
+        .duration("start skew ms", DroneResult::startSkew)
         .detail()
         .share("CPU max", drone -> cpuShare(drone.health()))
         .share("GC max", drone -> gcShare(drone.health()))
@@ -211,7 +212,7 @@ public final class RunTables {
         .text("is", drone -> !drone.working() ? "silent" : drone.late() ? "late" : "working")
         .count("in flight", Progress.DroneStatus::inFlight)
         .blankIf(drone -> !drone.working())
-        .millisIfKnown("lag p99 ms", Progress.DroneStatus::lagP99Micros)
+        .duration("lag p99 ms", Progress.DroneStatus::lagP99)
         .share("CPU", drone -> cpuShare(drone.health()))
         .share("GC", drone -> gcShare(drone.health()));
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.DroneResult;
@@ -35,9 +36,9 @@ public final class SlowIterationTable {
   static Table<SlowIteration> described(RunReport report, List<SlowIteration> rows, int max) {
     return Table.first(max, rows, "more")
         .name("scenario", SlowIteration::scenario)
-        .millis("time ms", SlowIteration::tookMicros)
+        .millis("time ms", slow -> Durations.micros(slow.took()))
         .word("outcome", SlowIteration::outcome)
-        .clock("started at", slow -> slow.beganMicros() / 1_000_000)
+        .clock("started at", slow -> slow.began().toSeconds())
         .count("user no.", SlowIteration::user)
         .text("drone", slow -> drone(report.drones(), slow.drone()))
         .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps);
@@ -52,7 +53,7 @@ public final class SlowIterationTable {
   }
 
   private static Optional<Step> longest(SlowIteration slow) {
-    return slow.steps().stream().max(Comparator.comparingLong(Step::tookMicros));
+    return slow.steps().stream().max(Comparator.comparing(Step::took));
   }
 
   private static Cell steps(SlowIteration slow) {
@@ -68,7 +69,7 @@ public final class SlowIterationTable {
   }
 
   private static String brief(Step step) {
-    return "%s %s ms".formatted(step.name(), Formats.millis(step.tookMicros()));
+    return "%s %s ms".formatted(step.name(), Formats.millis(Durations.micros(step.took())));
   }
 
   private static String text(Step step) {
@@ -76,6 +77,7 @@ public final class SlowIterationTable {
         step.outcome() == IterationOutcome.SUCCEEDED
             ? ""
             : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
-    return "at %s ms: %s%s".formatted(Formats.millis(step.beganMicros()), brief(step), failed);
+    return "at %s ms: %s%s"
+        .formatted(Formats.millis(Durations.micros(step.began())), brief(step), failed);
   }
 }

@@ -56,7 +56,7 @@ public record StepRow(String scenario, Stats stats) {
             row ->
                 row.stats.kind() == Kind.REQUEST
                     || (row.stats.kind() == Kind.SCENARIO && row.stats.requests().isEmpty()))
-        .filter(row -> !row.stats.times().isEmpty())
+        .filter(row -> !row.stats.timesMicros().isEmpty())
         .sorted(Comparator.comparing((StepRow row) -> row.stats.p99().orElseThrow()).reversed())
         .limit(max)
         .toList();
@@ -69,7 +69,7 @@ public record StepRow(String scenario, Stats stats) {
       case SCENARIO -> "";
       case ITERATIONS -> "(iterations)";
       case UNNAMED -> "(unnamed requests)";
-      case GROUP, REQUEST, PHASE -> stats.name();
+      case WORKLOAD, GROUP, REQUEST, PHASE -> stats.name();
     };
   }
 

@@ -49,9 +49,9 @@ public final class StepTable {
     return withCounts(table)
         .number(
             "mean ms",
-            row -> row.stats().times().mean().orElse(Double.NaN) / 1e3,
+            row -> row.stats().timesMicros().mean().orElse(Double.NaN) / 1e3,
             Formats::threeDigits)
-        .latencies(PERCENTS, " ms", row -> row.stats().times());
+        .latencies(PERCENTS, " ms", row -> row.stats().timesMicros());
   }
 
   /**
@@ -65,7 +65,7 @@ public final class StepTable {
             .skip(1)
             .sorted(
                 Comparator.comparingLong((StepRow row) -> -row.stats().failed())
-                    .thenComparingLong(row -> -row.stats().times().percentile(99).orElse(0)))
+                    .thenComparingLong(row -> -row.stats().timesMicros().percentile(99).orElse(0)))
             .limit(max)
             .toList();
     Set<String> scenarios = worst.stream().map(StepRow::scenario).collect(toSet());
@@ -82,7 +82,7 @@ public final class StepTable {
         new Table<>(shown, Table.omitted(all.size() - shown.size(), "more"))
             .name(
                 "request", row -> row.isTotal() ? row.scenario() + row.name() : "  " + row.name());
-    return withCounts(table).latencies(MAIN_PERCENTS, " ms", row -> row.stats().times());
+    return withCounts(table).latencies(MAIN_PERCENTS, " ms", row -> row.stats().timesMicros());
   }
 
   /** Returns the times of the iterations and steps that failed. */
@@ -90,13 +90,13 @@ public final class StepTable {
     List<StepRow> rows =
         all.stream()
             .filter(row -> !row.isTotal() && row.stats().kind() != Stats.Kind.PHASE)
-            .filter(row -> !row.stats().failureTimes().isEmpty())
+            .filter(row -> !row.stats().failureTimesMicros().isEmpty())
             .toList();
     return Table.first(max, rows, "more")
         .name("scenario", StepRow::scenario)
         .name("step", StepRow::name)
         .count("failed", row -> row.stats().failed())
-        .latencies(PERCENTS, " ms", row -> row.stats().failureTimes());
+        .latencies(PERCENTS, " ms", row -> row.stats().failureTimesMicros());
   }
 
   /** Returns the statuses and the sizes of the bodies of each request that has any. */

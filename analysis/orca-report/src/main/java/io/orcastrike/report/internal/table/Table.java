@@ -1,12 +1,15 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.Distribution;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
@@ -124,6 +127,14 @@ public final class Table<R> {
   /** Adds microseconds that may be unknown as milliseconds. */
   Table<R> millisIfKnown(String title, Function<R, OptionalLong> micros) {
     return number(title, row -> Formats.toMillis(micros.apply(row)), Formats::threeDigits);
+  }
+
+  /** Adds a duration that may be unknown as milliseconds. */
+  Table<R> duration(String title, Function<R, Optional<Duration>> time) {
+    return number(
+        title,
+        row -> time.apply(row).map(each -> Durations.micros(each) / 1e3).orElse(Double.NaN),
+        Formats::threeDigits);
   }
 
   /** Adds a time since the start of the run. */

@@ -21,13 +21,17 @@ public record ProgressSummary(Progress progress) {
   /** Returns the target rate per second of the last interval that all drones reported. */
   public double target() {
     List<Interval> recent = progress.recent();
-    return recent.isEmpty() ? 0 : (double) recent.getLast().due() / recent.getLast().seconds();
+    return recent.isEmpty()
+        ? 0
+        : (double) recent.getLast().dueIterations() / recent.getLast().seconds();
   }
 
   /** Returns the iterations that started per second in that interval. */
   public double started() {
     List<Interval> recent = progress.recent();
-    return recent.isEmpty() ? 0 : (double) recent.getLast().started() / recent.getLast().seconds();
+    return recent.isEmpty()
+        ? 0
+        : (double) recent.getLast().startedIterations() / recent.getLast().seconds();
   }
 
   /** Returns the users at the end of the last interval. */
@@ -78,12 +82,14 @@ public record ProgressSummary(Progress progress) {
   public Requests requests() {
     Stats all = progress.measured();
     if (all.count() > 0 || progress.recent().isEmpty()) {
-      return new Requests(all.times(), all.failed(), all.errorRate().orElse(Double.NaN));
+      return new Requests(all.timesMicros(), all.failed(), all.errorRate().orElse(Double.NaN));
     }
     Interval recent = progress.recent().stream().reduce(Interval::join).orElseThrow();
     long failed = recent.failedRequests();
     return new Requests(
-        recent.requestTimes(), failed, (double) failed / (failed + recent.succeededRequests()));
+        recent.requestTimesMicros(),
+        failed,
+        (double) failed / (failed + recent.succeededRequests()));
   }
 
   /** Says what the run is waiting for after its load; empty unless iterations are running then. */

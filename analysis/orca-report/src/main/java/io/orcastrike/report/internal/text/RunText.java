@@ -131,11 +131,13 @@ public record RunText(RunReport report) implements Summary {
     List<String> texts =
         new ArrayList<>(
             List.of(Validity.of(report) + "; " + RunTables.generators(report.drones())));
-    List<String> unfinished = RunTables.unfinished(report.totals());
+    List<String> unfinished = RunTables.unfinished(report.iterationTotals());
     if (!unfinished.isEmpty()) {
       texts.add(
           "iterations: started %s, %s"
-              .formatted(Formats.count(report.totals().started()), String.join(", ", unfinished)));
+              .formatted(
+                  Formats.count(report.iterationTotals().started()),
+                  String.join(", ", unfinished)));
     }
     report.setup().forEach((name, value) -> texts.add(name + ": " + value));
     List<String> lines = new ArrayList<>(SummaryHead.texts(texts, TextStyle.PLAIN, capabilities));

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.ConnectionTables;
@@ -145,11 +146,13 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private Optional<String> start() {
     LongSummaryStatistics skews =
         report.drones().stream()
-            .flatMapToLong(drone -> drone.startSkewMicros().stream())
+            .flatMap(drone -> drone.startSkew().stream())
+            .mapToLong(Durations::micros)
             .summaryStatistics();
     LongSummaryStatistics bounds =
         report.drones().stream()
-            .flatMapToLong(drone -> drone.startSkewBoundMicros().stream())
+            .flatMap(drone -> drone.startSkewBound().stream())
+            .mapToLong(Durations::micros)
             .summaryStatistics();
     return skews.getCount() < 2 || bounds.getMax() == 0
         ? Optional.empty()

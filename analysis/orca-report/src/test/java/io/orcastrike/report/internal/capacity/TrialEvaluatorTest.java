@@ -68,8 +68,8 @@ class TrialEvaluatorTest {
     Interval all =
         IntervalDataBuilder.builder()
             .toSecond(end)
-            .iterationTimes(Distribution.EMPTY)
-            .requestTimes(Distribution.EMPTY)
+            .iterationTimesMicros(Distribution.EMPTY)
+            .requestTimesMicros(Distribution.EMPTY)
             .build();
     return RunReportData.builder(
             RunInfoData.builder("run", "shop").planned(ofSeconds(10)).build(), Verdict.PASSED)

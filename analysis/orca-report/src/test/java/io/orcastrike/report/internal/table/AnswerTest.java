@@ -12,6 +12,7 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ProbeResult;
@@ -22,16 +23,15 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
-import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -200,14 +200,18 @@ class AnswerTest {
   @Test
   void saysThatTheLoadEndedEarly() {
     Notice aborted = Notice.of(Kind.THRESHOLD, "threshold errorRate < 1% ended the run early");
-    Totals unreached =
-        TotalsBuilder.builder().planned(9).notReached(9).dropped(Totals.Dropped.ZERO).build();
+    IterationTotals unreached =
+        IterationTotalsBuilder.builder()
+            .planned(9)
+            .notReached(9)
+            .dropped(IterationTotals.Dropped.ZERO)
+            .build();
 
     assertThat(part(failingAndSlow(), "Load")).containsExactly(LOAD);
     assertThat(
             List.of(
                 passed().verdict(Verdict.INTERRUPTED),
-                passed().totals(unreached),
+                passed().iterationTotals(unreached),
                 failed("errorRate < 1%").reasons(List.of(aborted))))
         .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
   }

@@ -32,7 +32,7 @@ public final class Nodes {
     times.record(millis * 1_000, 10);
     return StatsData.builder(kind, name)
         .succeeded(10)
-        .times(times.build())
+        .timesMicros(times.build())
         .children(List.of(parts))
         .build();
   }

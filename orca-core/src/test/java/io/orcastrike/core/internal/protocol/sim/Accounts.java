@@ -5,7 +5,7 @@ import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ final class Accounts {
   void check(Mistake mistake, boolean complete) {
     long sum = 0;
     for (int place = 0; place < told.size(); place++) {
-      Totals totals = balance.drones().get(place);
+      IterationTotals totals = balance.drones().get(place);
       String process = truth.process(place);
       long begun = truth.part(process).started();
       truth.check(

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.protocol.sim;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import java.util.List;
 
 /** A load's counts on both sides of the end of warm-up. */
@@ -12,7 +12,7 @@ final class Sides {
 
   /** Returns both sides as if all belonged to the first, as must not be. */
   static MetricsSnapshot joined(MetricsSnapshot snapshot) {
-    Totals both = snapshot.totals();
+    IterationTotals both = snapshot.totals();
     return MetricsSnapshotBuilder.builder()
         .from(snapshot.from())
         .to(snapshot.to())

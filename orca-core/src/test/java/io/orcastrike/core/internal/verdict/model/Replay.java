@@ -20,9 +20,9 @@ import io.orcastrike.core.internal.verdict.model.History.Trip;
 import io.orcastrike.core.internal.verdict.model.History.Type;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
@@ -93,7 +93,7 @@ final class Replay {
     }
     results.aggregation().close();
 
-    Map<String, Totals> workloads = new LinkedHashMap<>();
+    Map<String, IterationTotals> workloads = new LinkedHashMap<>();
     Map<String, Long> stopped = new HashMap<>();
     for (Load load : design.loads()) {
       workloads.put(load.name(), results.aggregation().whole().totals(load.name()::equals, true));
@@ -115,7 +115,7 @@ final class Replay {
                         .drone(i)
                         .process("process")
                         .state(DroneResult.State.COMPLETE)
-                        .totals(
+                        .iterationTotals(
                             results.aggregation().drones().get(i).sums().totals(name -> true, true))
                         .build())
             .toList();

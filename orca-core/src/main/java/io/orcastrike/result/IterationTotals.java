@@ -20,7 +20,7 @@ package io.orcastrike.result;
  * @param notReached not yet due when the run ended
  * @param undelivered planned for a lost drone, with unknown outcome
  */
-public record Totals(
+public record IterationTotals(
     long planned,
     long started,
     long succeeded,
@@ -31,7 +31,7 @@ public record Totals(
     long undelivered) {
 
   /** Nothing counted. */
-  public static final Totals ZERO = new Totals(0, 0, 0, 0, 0, Dropped.ZERO, 0, 0);
+  public static final IterationTotals ZERO = new IterationTotals(0, 0, 0, 0, 0, Dropped.ZERO, 0, 0);
 
   /**
    * Iterations that were due and not begun, by cause.
@@ -56,8 +56,8 @@ public record Totals(
   }
 
   /** Returns the sum of both. */
-  public Totals plus(Totals other) {
-    return new Totals(
+  public IterationTotals plus(IterationTotals other) {
+    return new IterationTotals(
         planned + other.planned,
         started + other.started,
         succeeded + other.succeeded,

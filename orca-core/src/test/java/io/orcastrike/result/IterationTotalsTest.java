@@ -2,18 +2,18 @@ package io.orcastrike.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.internal.TotalsBuilder;
+import io.orcastrike.result.internal.IterationTotalsBuilder;
 import org.junit.jupiter.api.Test;
 
-class TotalsTest {
-  private static final Totals SOME =
-      TotalsBuilder.builder()
+class IterationTotalsTest {
+  private static final IterationTotals SOME =
+      IterationTotalsBuilder.builder()
           .planned(20)
           .started(10)
           .succeeded(6)
           .failed(3)
           .interrupted(1)
-          .dropped(new Totals.Dropped(1, 2, 3))
+          .dropped(new IterationTotals.Dropped(1, 2, 3))
           .notReached(3)
           .undelivered(1)
           .build();
@@ -22,14 +22,19 @@ class TotalsTest {
   void balancesWhenEveryIterationIsAccountedFor() {
     assertThat(SOME.balanced()).isTrue();
     assertThat(SOME.plus(SOME).balanced()).isTrue();
-    assertThat(Totals.ZERO.balanced()).isTrue();
-    assertThat(TotalsBuilder.builder().planned(1).dropped(Totals.Dropped.ZERO).build().balanced())
+    assertThat(IterationTotals.ZERO.balanced()).isTrue();
+    assertThat(
+            IterationTotalsBuilder.builder()
+                .planned(1)
+                .dropped(IterationTotals.Dropped.ZERO)
+                .build()
+                .balanced())
         .isFalse();
     assertThat(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(1)
                 .started(1)
-                .dropped(Totals.Dropped.ZERO)
+                .dropped(IterationTotals.Dropped.ZERO)
                 .build()
                 .balanced())
         .isFalse();
@@ -37,16 +42,16 @@ class TotalsTest {
 
   @Test
   void addsTotals() {
-    assertThat(SOME.plus(Totals.ZERO)).isEqualTo(SOME);
+    assertThat(SOME.plus(IterationTotals.ZERO)).isEqualTo(SOME);
     assertThat(SOME.plus(SOME))
         .isEqualTo(
-            TotalsBuilder.builder()
+            IterationTotalsBuilder.builder()
                 .planned(40)
                 .started(20)
                 .succeeded(12)
                 .failed(6)
                 .interrupted(2)
-                .dropped(new Totals.Dropped(2, 4, 6))
+                .dropped(new IterationTotals.Dropped(2, 4, 6))
                 .notReached(6)
                 .undelivered(2)
                 .build());

@@ -1,0 +1,40 @@
+package io.orcastrike.result.internal;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/**
+ * When a workload had measured load, or else its warm-up.
+ *
+ * @param fromSecond of the run
+ * @param toSecond of the run
+ */
+public record LoadPeriod(String workload, double fromSecond, double toSecond) {
+  /**
+   * Returns how long any of some periods lasted. It is rounded to nanoseconds, so that 0.4 s to 1.4
+   * s is exactly one second.
+   */
+  public static double seconds(List<LoadPeriod> periods) {
+    double seconds = 0;
+    double covered = 0;
+    for (LoadPeriod each :
+        periods.stream().sorted(Comparator.comparingDouble(LoadPeriod::fromSecond)).toList()) {
+      seconds += Math.max(0, each.toSecond - Math.max(covered, each.fromSecond));
+      covered = Math.max(covered, each.toSecond);
+    }
+    return Math.round(seconds * 1e9) / 1e9;
+  }
+
+  /** Returns the seconds by which a rate divides its count: at least one. */
+  public static double divisor(List<LoadPeriod> periods) {
+    return Math.max(1, seconds(periods));
+  }
+
+  /** Returns a count per second of some periods; empty if no time has passed. */
+  public static OptionalDouble rate(double count, List<LoadPeriod> periods) {
+    return seconds(periods) > 0
+        ? OptionalDouble.of(count / divisor(periods))
+        : OptionalDouble.empty();
+  }
+}
