@@ -14,11 +14,11 @@ import java.util.List;
  *
  * <p>Immutable.
  *
- * @param lag microseconds that iterations started late because of the drone
- * @param wakeUps microseconds that a thread woke late
+ * @param lagMicros microseconds that iterations started late because of the drone
+ * @param wakeUpsMicros microseconds that a thread woke late
  */
 @Experimental
-public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
+public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros) {
 
   /** No delay is known, or the drone was never late. */
   public static final GeneratorDelay NONE =
@@ -29,20 +29,20 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     DistributionBuilder lag = new DistributionBuilder();
     DistributionBuilder wakeUps = new DistributionBuilder();
     for (DroneResult drone : drones) {
-      lag.add(drone.lag());
-      wakeUps.add(drone.probe());
+      lag.add(drone.lagMicros());
+      wakeUps.add(drone.probeMicros());
     }
     return new GeneratorDelay(lag.build(), wakeUps.build());
   }
 
   /** Tells whether the 99th percentiles of both delays are within the limit. */
   public boolean isWithin(Duration max) {
-    return Math.max(lag.percentile(99).orElse(0), wakeUps.percentile(99).orElse(0))
+    return Math.max(lagMicros.percentile(99).orElse(0), wakeUpsMicros.percentile(99).orElse(0))
         <= max.toNanos() / 1_000;
   }
 
   /** Returns how many microseconds of a percentile of requests may be the drones' delay. */
   public long micros(double percent) {
-    return lag.percentile(percent).orElse(0) + wakeUps.percentile(percent).orElse(0);
+    return lagMicros.percentile(percent).orElse(0) + wakeUpsMicros.percentile(percent).orElse(0);
   }
 }

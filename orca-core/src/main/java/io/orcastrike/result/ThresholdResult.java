@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 /**
  * The result of evaluating a threshold.
@@ -101,7 +100,7 @@ public interface ThresholdResult {
    * windows, on one second. Once known, the time never changes. It is empty while the threshold
    * passes.
    */
-  OptionalLong firstBreach();
+  Optional<Duration> firstFailedAt();
 
   /**
    * Returns the planned load of all workloads at that time, such as {@code 120/s} or {@code 40

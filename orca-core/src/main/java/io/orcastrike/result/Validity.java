@@ -19,7 +19,7 @@ public enum Validity {
   PARTIAL("partial run"),
   /** No load was generated. */
   NO_LOAD("no load"),
-  /** The verdict is {@linkplain Verdict#UNKNOWN unknown}. */
+  /** Only another version can tell. It occurs only in results read from files. */
   UNKNOWN("validity unknown");
 
   private final String text;

@@ -69,8 +69,8 @@ final class EventDocuments {
 
   private void addBreaches(List<Document> documents, List<ThresholdResult> thresholds) {
     for (ThresholdResult threshold : thresholds) {
-      if (threshold.firstBreach().isPresent()) {
-        long second = threshold.firstBreach().getAsLong();
+      if (threshold.firstFailedAt().isPresent()) {
+        long second = threshold.firstFailedAt().orElseThrow().toSeconds();
         String message = "threshold failed: %s".formatted(threshold.expression());
         DocumentBuilder body =
             begin("threshold-crossed", "warn", message, second)

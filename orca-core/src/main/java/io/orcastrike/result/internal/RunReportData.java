@@ -10,6 +10,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ProbeResult;
@@ -23,9 +24,9 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.WorkloadResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,7 +34,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The implementation of {@link RunReport}. */
+/**
+ * The implementation of {@link RunReport}.
+ *
+ * @param workloadTotals the iteration counts by workload
+ */
 @RecordBuilder
 public record RunReportData(
     RunInfo info,
@@ -43,8 +48,8 @@ public record RunReportData(
     List<String> invalid,
     Duration elapsed,
     boolean complete,
-    Totals totals,
-    Map<String, Totals> workloads,
+    IterationTotals iterationTotals,
+    Map<String, IterationTotals> workloadTotals,
     Rates rates,
     Stats measured,
     Stats warmUp,
@@ -74,7 +79,7 @@ public record RunReportData(
   public RunReportData {
     reasons = List.copyOf(reasons);
     invalid = List.copyOf(invalid);
-    workloads = inOrder(workloads);
+    workloadTotals = inOrder(workloadTotals);
     thresholds = List.copyOf(thresholds);
     ledgers = List.copyOf(ledgers);
     errors = List.copyOf(errors);
@@ -114,9 +119,17 @@ public record RunReportData(
         .verdict(verdict)
         .validity(Validity.NO_LOAD)
         .elapsed(Duration.ZERO)
-        .totals(Totals.ZERO)
+        .iterationTotals(IterationTotals.ZERO)
         .rates(RatesData.NONE)
         .measured(StatsData.NONE)
         .warmUp(StatsData.NONE);
+  }
+
+  @Override
+  public Map<String, WorkloadResult> workloads() {
+    Map<String, WorkloadResult> all = new LinkedHashMap<>();
+    workloadTotals.forEach(
+        (name, totals) -> all.put(name, ((RatesData) rates).workload(name, totals)));
+    return Collections.unmodifiableMap(all);
   }
 }

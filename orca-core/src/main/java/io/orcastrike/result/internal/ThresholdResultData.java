@@ -12,7 +12,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/** The implementation of {@link ThresholdResult}. */
+/**
+ * The implementation of {@link ThresholdResult}.
+ *
+ * @param firstBreach the earliest second of the run at which it failed
+ */
 @RecordBuilder
 public record ThresholdResultData(
     String expression,
@@ -64,6 +68,11 @@ public record ThresholdResultData(
         .state(state)
         .loadAtBreach("")
         .explanation("");
+  }
+
+  @Override
+  public Optional<Duration> firstFailedAt() {
+    return firstBreach.stream().mapToObj(Duration::ofSeconds).findAny();
   }
 
   @Override

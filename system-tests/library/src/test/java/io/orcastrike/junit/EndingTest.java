@@ -36,16 +36,17 @@ class EndingTest {
 
       List<StubServer.Request> log = server.log();
       Duration last = Duration.ofNanos(Truth.elapsedNanos(log, log.size() - 1));
-      Duration broken = Duration.ofSeconds(report.thresholds().get(0).firstBreach().orElseThrow());
+      Duration broken =
+          Duration.ofSeconds(report.thresholds().get(0).firstFailedAt().orElseThrow().toSeconds());
       Figures.state("broken at, last request at", broken + ", " + last);
       assertThat(report).hasVerdict(Verdict.FAILED).hasReason("threshold failed").isBalanced();
       assertThat(broken).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));
       assertThat(last).isLessThan(broken.plusSeconds(2));
-      assertThat(report.totals().notReached()).isPositive();
+      assertThat(report.iterationTotals().notReached()).isPositive();
       // One that was begun may be interrupted before its request is sent.
       assertThat(report)
-          .started()
-          .isBetween((long) log.size(), log.size() + report.totals().interrupted());
+          .startedIterations()
+          .isBetween((long) log.size(), log.size() + report.iterationTotals().interrupted());
     }
   }
 
@@ -61,10 +62,10 @@ class EndingTest {
 
       assertThat(report).hasVerdict(Verdict.INTERRUPTED).hasReason("enough");
       assertThat(report).isBalanced().isComplete().hasNoErrors();
-      assertThat(report).succeeded().isEqualTo(server.log().size());
+      assertThat(report).succeededIterations().isEqualTo(server.log().size());
       assertThat(server.log()).allMatch(request -> request.repliedNanos().isPresent());
-      assertThat(report.totals().interrupted()).isZero();
-      assertThat(report.totals().notReached()).isPositive();
+      assertThat(report.iterationTotals().interrupted()).isZero();
+      assertThat(report.iterationTotals().notReached()).isPositive();
     }
   }
 
@@ -81,8 +82,9 @@ class EndingTest {
 
       assertThat(report).hasVerdict(Verdict.TERMINATED).hasReason("the machine goes down");
       assertThat(report).isBalanced().isComplete().hasNoErrors();
-      assertThat(report).succeeded().isZero();
-      assertThat(report.totals().interrupted()).isGreaterThanOrEqualTo(server.log().size());
+      assertThat(report).succeededIterations().isZero();
+      assertThat(report.iterationTotals().interrupted())
+          .isGreaterThanOrEqualTo(server.log().size());
       assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(10));
     }
   }

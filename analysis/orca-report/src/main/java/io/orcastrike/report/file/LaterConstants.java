@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
@@ -66,6 +67,9 @@ final class LaterConstants extends DeserializationProblemHandler {
   /** Returns the report in a document, with a warning if it has unknown constants. */
   static RunReport read(JsonNode document) throws IOException {
     LaterConstants later = new LaterConstants();
+    if (document instanceof ObjectNode fields && !fields.has("validity")) {
+      fields.put("validity", Validity.UNKNOWN.name()); // an earlier version did not store it
+    }
     RunReport report =
         ReportMapper.JSON.reader().withHandler(later).treeToValue(document, RunReport.class);
     if (later.unknown.isEmpty()) {

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
@@ -89,6 +90,28 @@ final class ReportMapper {
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
+  /** The components whose keys do not follow from their names and units. */
+  private static final Map<String, String> KEYS =
+      Map.of(
+          "iterationTotals",
+          "totals",
+          "workloadTotals",
+          "workloads",
+          "plannedIterations",
+          "planned",
+          "dueIterations",
+          "due",
+          "startedIterations",
+          "started",
+          "succeededIterations",
+          "succeeded",
+          "failedIterations",
+          "failed",
+          "droppedIterations",
+          "dropped",
+          "warmUpEnd",
+          "warmUpEnd");
+
   private static final Pattern HALF_A_PAIR = Pattern.compile("\\p{Cs}");
 
   private ReportMapper() {}
@@ -129,20 +152,22 @@ final class ReportMapper {
 
     @Override
     public String nameForField(MapperConfig<?> config, AnnotatedField field, String name) {
-      return name(field.getRawType(), name);
+      return name(field.getType(), name);
     }
 
     @Override
     public String nameForConstructorParameter(
         MapperConfig<?> config, AnnotatedParameter parameter, String name) {
-      return name(parameter.getRawType(), name);
+      return name(parameter.getType(), name);
     }
 
-    private static String name(Class<?> type, String name) {
-      if (type == Duration.class) {
-        return name + "Seconds";
+    private static String name(JavaType declared, String name) {
+      Class<?> type =
+          (declared.isReferenceType() ? declared.getContentType() : declared).getRawClass();
+      if (type == Distribution.class) {
+        return name.replace("Micros", "") + "Ms";
       }
-      return type == Distribution.class ? name + "Ms" : name;
+      return KEYS.getOrDefault(name, type == Duration.class ? name + "Seconds" : name);
     }
   }
 

@@ -49,7 +49,7 @@ final class ThresholdSection {
     }
     html.end();
     bar(html, judged);
-    if (threshold.firstBreach().isPresent()) {
+    if (threshold.firstFailedAt().isPresent()) {
       html.element("p", judged.breachText());
     }
     if (!threshold.explanation().isEmpty()) {

@@ -28,7 +28,7 @@ final class ValiditySummary {
     if (!report.drones().isEmpty()) {
       html.element("p", RunTables.generators(report.drones()) + ".");
     }
-    List<String> unfinished = RunTables.unfinished(report.totals());
+    List<String> unfinished = RunTables.unfinished(report.iterationTotals());
     if (!unfinished.isEmpty()) {
       html.element("p", "Iterations: " + String.join(", ", unfinished) + ".");
     }

@@ -13,9 +13,9 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Kind;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.FaultDataBuilder;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
@@ -84,7 +84,7 @@ record Causes(Measurements run) {
         .scenario(result.scenario().orElse(""))
         .step(result.step().orElse(""))
         .time(time)
-        .since(result.firstBreach().stream().mapToObj(Duration::ofSeconds).findAny())
+        .since(result.firstFailedAt())
         .build();
   }
 
@@ -108,7 +108,7 @@ record Causes(Measurements run) {
   }
 
   Fault ofDrops(Schedule workload) {
-    Totals load = run.totals(workload);
+    IterationTotals load = run.totals(workload);
     return fault(Kind.ARRIVALS_DROPPED, load.dropped().total(), load.planned())
         .workload(workload.workload().name())
         .causeCount(load.dropped().limit())
@@ -156,17 +156,13 @@ record Causes(Measurements run) {
                             .anyMatch(it -> it.lastSecond() >= from && it.firstSecond() < until))
                 .map(this::ofStep));
     // Errors beyond the limit on groups have no known cause.
-    Stats calls = run.select(new Selector(of.scenario(), of.step()));
-    return faults.isEmpty()
-        ? Stream.of(failed(of.scenario().orElse(""), of.step().orElse(""), calls))
-        : faults.stream();
-  }
-
-  static Fault failed(String scenario, String step, Stats calls) {
-    return fault(Kind.STEP_FAILED, calls.failed(), calls.count())
-        .scenario(scenario)
-        .step(step)
-        .build();
+    Kind kind = of.scope() == Selector.Scope.ITERATIONS ? Kind.ITERATIONS_FAILED : Kind.STEP_FAILED;
+    Fault unexplained =
+        fault(kind, selected.failed(), selected.count())
+            .scenario(of.scenario().orElse(""))
+            .step(of.step().orElse(""))
+            .build();
+    return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
   }
 
   /** Takes the errors of one step, the most frequent first. Their counts include the warm-up. */

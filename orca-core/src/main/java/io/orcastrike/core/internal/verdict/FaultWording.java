@@ -117,15 +117,15 @@ public record FaultWording(Measurements run) {
       case CONNECTIONS_ENDED ->
           say(
               Kind.TARGET,
-              "the target ended %s %s connections that the test was holding;"
-                  + " a normal end is not a loss, so check its log and its timeouts",
+              "the target ended %s %s connections that the test was holding; a normal end is not a"
+                  + " loss, so check its log and its timeouts",
               counts,
               subject);
       case REQUESTS_RETRIED ->
           say(
               Kind.TARGET,
-              "%s HTTP requests were retried because the target refused them or closed"
-                  + " the connection without an answer; retries are not errors, so check its log",
+              "%s HTTP requests were retried because the target refused them or closed the"
+                  + " connection without an answer; retries are not errors, so check its log",
               counts);
       case DUPLICATE_REPLIES ->
           say(
@@ -139,8 +139,8 @@ public record FaultWording(Measurements run) {
       case PACE_MISSED ->
           say(
               Kind.LOAD,
-              "%s reached only %s of its pace (%s iterations), because iterations took longer"
-                  + " than the pacing of %s; add users and lengthen the pacing",
+              "%s reached only %s of its pace (%s iterations), because iterations took longer than"
+                  + " the pacing of %s; add users and lengthen the pacing",
               workload,
               percent((double) count / fault.total().orElseThrow()),
               counts,
@@ -148,15 +148,15 @@ public record FaultWording(Measurements run) {
       case ROWS_USED_UP ->
           say(
               Kind.LOAD,
-              "the users of %s on %s used up their drone's share of the rows and"
-                  + " stopped, while other drones had rows left; add rows",
+              "the users of %s on %s used up their drone's share of the rows and stopped, while"
+                  + " other drones had rows left; add rows",
               workload,
               list(fault.names(), ", ", MAX_NAMED));
       case FEW_USERS_FAILED ->
           say(
               Kind.TEST,
-              "%,d of the %,d users of %s had %,d of its %,d errors (user %s);"
-                  + " check their data, such as passwords",
+              "%,d of the %,d users of %s had %,d of its %,d errors (user %s); check their data,"
+                  + " such as passwords",
               fault.names().size(),
               schedule(fault).users(),
               workload,
@@ -166,8 +166,8 @@ public record FaultWording(Measurements run) {
       case POOL_WAIT ->
           say(
               Kind.TEST,
-              "%s of the time was spent waiting for one of Orca's own connections; unless"
-                  + " the target stalled, raise sharedConnections or connectionsPerUser",
+              "%s of the time was spent waiting for one of Orca's own connections; unless the"
+                  + " target stalled, raise sharedConnections or connectionsPerUser",
               share);
       case SCENARIO_NOT_RUN ->
           say(
@@ -202,8 +202,8 @@ public record FaultWording(Measurements run) {
       case TIMES_INFLATED ->
           say(
               Kind.DRONE,
-              "the machine that generated the load was busy, so the p95 of \"%s\" (%s) may be up"
-                  + " to %s too high; for exact times, give Orca more free CPU",
+              "the machine that generated the load was busy, so the p95 of \"%s\" (%s) may be up to"
+                  + " %s too high; for exact times, give Orca more free CPU",
               fault.scenario(),
               time(run.measured().scenario(fault.scenario()).p95().orElseThrow()),
               time(time));
@@ -320,8 +320,8 @@ public record FaultWording(Measurements run) {
     String advice =
         !schedule(fault).hasDefaultLimit() || atLimit == 0
             ? ""
-            : ("; Orca's default limit is %s in flight on a drone (%s with those that pause), so"
-                    + " set maxInFlight(...), or add drones")
+            : ("; Orca's default limit of %s in flight on a drone (%s with those that pause)"
+                   + " applied, so set maxInFlight(...), or add drones")
                 .formatted(
                     count(Schedule.DEFAULT_LIMIT), count(Schedule.DEFAULT_LIMIT_WITH_PAUSES));
     return say(
@@ -366,7 +366,9 @@ public record FaultWording(Measurements run) {
   }
 
   private String afterWarmUp(Fault fault) {
-    return run.periods().warmUpSeconds(fault.workload()) > 0 ? " after the warm-up" : "";
+    return run.whole().count(key -> key.warmUp() && key.workload().equals(fault.workload())) > 0
+        ? " after the warm-up"
+        : "";
   }
 
   private Schedule schedule(Fault fault) {

@@ -14,7 +14,7 @@ import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Totals;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.HashMap;
@@ -59,7 +59,11 @@ record GeneratorLag(Second second, Duration maxLag) {
     return switch (reader) {
       case StatisticReader times when times.isTime() ->
           times.sample(shortened(of, measured.values.build()));
-      case ShareReader.Errors errors -> measured.minus(Sample.of(failures(of), 0));
+      case ShareReader.Errors errors -> {
+        // A call that the drones spoiled is no proof that the request can succeed.
+        long own = failures(of);
+        yield measured.minus(Sample.of(own, errors.needsSuccess() ? own : 0));
+      }
       case ShareReader.LostConnections lost -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
       case ShareReader.FailedTime time -> {
         long all =
@@ -87,7 +91,7 @@ record GeneratorLag(Second second, Duration maxLag) {
 
   /** Returns the iterations of some workloads that were due, and those that the drones dropped. */
   Sample load(List<Schedule> workloads) {
-    Totals totals = second.counts().totals(Selection.names(workloads)::contains, false);
+    IterationTotals totals = second.counts().totals(Selection.names(workloads)::contains, false);
     Sample load = new Sample();
     load.planned = totals.planned();
     load.lost = lost(totals, maxLag);
@@ -103,7 +107,7 @@ record GeneratorLag(Second second, Duration maxLag) {
   }
 
   /** Returns the iterations that the drones dropped for reasons of their own. */
-  static long lost(Totals load, Duration maxLag) {
+  static long lost(IterationTotals load, Duration maxLag) {
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
   }
 
@@ -263,7 +267,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    * default limit is never the target's fault.
    */
   private double drops(Schedule workload) {
-    Totals load = second.counts().totals(workload.workload().name()::equals, false);
+    IterationTotals load = second.counts().totals(workload.workload().name()::equals, false);
     long dropped = load.dropped().limit();
     if (dropped == 0 || workload.hasDefaultLimit()) {
       return (double) dropped;

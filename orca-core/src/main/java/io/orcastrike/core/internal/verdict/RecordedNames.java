@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.client.Traffic;

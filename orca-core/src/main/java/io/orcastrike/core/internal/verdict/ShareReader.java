@@ -11,8 +11,8 @@ import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.StatsData;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +129,7 @@ sealed interface ShareReader extends MetricReader {
     }
 
     private Sample sample(MetricsAggregator counts, long minPlanned) {
-      Totals load = counts.totals(workloads, false);
+      IterationTotals load = counts.totals(workloads, false);
       return Sample.of(
           (double) load.dropped().total(),
           (double) Math.max(minPlanned, load.planned()),

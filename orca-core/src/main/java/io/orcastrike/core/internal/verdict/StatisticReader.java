@@ -57,7 +57,7 @@ final class StatisticReader implements MetricReader {
   public Sample sample(RunPlan plan, Second second) {
     if (threshold.metric() instanceof Metric.Latency latency) {
       Stats calls = StatsData.select(second.measured(), of);
-      return sample((latency.includesFailures() ? calls.includingFailures() : calls).times());
+      return sample((latency.includesFailures() ? calls.includingFailures() : calls).timesMicros());
     }
     return sample(second.counts().distribution(threshold.metric().subject().orElseThrow()));
   }

@@ -127,7 +127,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       Figure all = figure(whole, minCases, missing).orElse(new Figure(0, false, 0, 0));
       return windows()
           .filter(any -> window.isPresent() || !all.fails)
-          .map(it -> isCountPerWindow ? it.worst : worse(all, it.worst))
+          .map(it -> isCountPerWindow ? it.worst : worse(it.worst, all))
           .orElse(all);
     }
   }
@@ -168,7 +168,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
     if (firstFailed.isEmpty()) {
       IntStream windows =
           measured.windows().stream().filter(it -> it.worst.fails).mapToInt(Windows::firstFailed);
-      firstFailed = failsWith(sample) ? OptionalLong.of(next) : windows.asLongStream().min();
+      firstFailed =
+          second.endsExactly() && failsWith(sample)
+              ? OptionalLong.of(next)
+              : windows.asLongStream().min();
     }
   }
 
@@ -186,7 +189,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Tells whether the run so far fails or, without windows, its latest second alone. */
   private boolean failsWith(Sample second) {
-    boolean judgesSeconds = threshold.over().isEmpty() && threshold.metric().kind().hasWindows();
+    // Connections are opened in one second, and lost in another.
+    boolean judgesSeconds =
+        threshold.over().isEmpty() && !(reader instanceof ShareReader.LostConnections);
     return !isMinimumTotal
         && !isCountPerWindow
         && (measured.fails(measured.sum, 1)
@@ -251,10 +256,15 @@ final class ThresholdTracker implements ThresholdEvaluator {
             .metric()
             .subject()
             .flatMap(name -> RecordedNames.of(run.whole()).unknown(threshold.metric()));
-    boolean startsAtZero = reader instanceof TotalReader total && !total.isRate();
+    boolean isUnrecorded =
+        switch (threshold.metric().kind()) {
+          case THROUGHPUT -> run.select(of).throughput().isEmpty();
+          case SHARE -> unknownName.isPresent(); // the name may be that of a distribution
+          default -> false;
+        };
     ThresholdResultDataBuilder result =
         ThresholdResultData.builder(threshold, origin, State.NO_DATA).step(of.step());
-    if (reader.read(whole, 0).isEmpty() || (unknownName.isPresent() && !startsAtZero)) {
+    if (reader.read(whole, 0).isEmpty() || isUnrecorded) {
       return new Judgement(
           result.faults(new Causes(run).ofNoData(threshold, of)),
           unknownName.orElse(Remark.Plain.NOT_MEASURED));

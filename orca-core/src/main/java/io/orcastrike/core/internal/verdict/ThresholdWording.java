@@ -19,6 +19,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,7 +50,10 @@ public record ThresholdWording(Measurements run) {
 
   private ThresholdResultDataBuilder withLoad(ThresholdResult result) {
     ThresholdResultDataBuilder builder = ThresholdResultData.toBuilder(result);
-    result.firstBreach().ifPresent(second -> builder.loadAtBreach(run.loadAt(second)));
+    result
+        .firstFailedAt()
+        .map(Duration::toSeconds)
+        .ifPresent(second -> builder.loadAtBreach(run.loadAt(second)));
     return builder;
   }
 
@@ -158,7 +162,7 @@ public record ThresholdWording(Measurements run) {
                 && result.windowEnd().isPresent()
                 && result.state() != State.PASSED
             ? "every window of the load is judged, so leave any ramps out with warmUp(...) and"
-                  + " until(...)"
+                + " until(...)"
             : "";
     return join(
         result.state() == State.UNDECIDED

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 
 /**
@@ -45,7 +45,7 @@ final class TimeCounts {
 
   /** Returns the mean of the true times, to which the floor does not apply. */
   Duration mean() {
-    return Duration.of(Math.round(sumMicros / total), ChronoUnit.MICROS);
+    return Durations.ofMicros(Math.round(sumMicros / total));
   }
 
   long count() {

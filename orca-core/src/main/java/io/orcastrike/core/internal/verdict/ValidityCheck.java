@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static io.orcastrike.result.internal.FaultData.fault;
 
 import io.orcastrike.api.Users;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -16,7 +17,6 @@ import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.Stats;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -81,13 +81,13 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       return Optional.empty();
     }
     for (Stats scenario : run.measured().children()) {
-      long p95 = scenario.times().percentile(95).orElse(0);
-      long own = Math.min(p95 - scenario.times().min().orElse(0), delay.micros(95));
+      long p95 = scenario.timesMicros().percentile(95).orElse(0);
+      long own = Math.min(p95 - scenario.timesMicros().min().orElse(0), delay.micros(95));
       if (own > MAX_SILENT_MICROS && own > p95 / 10) {
         return Optional.of(
             fault(Kind.TIMES_INFLATED)
                 .scenario(scenario.name())
-                .time(Duration.of(own, ChronoUnit.MICROS))
+                .time(Durations.ofMicros(own))
                 .build());
       }
     }
@@ -122,7 +122,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       Distribution probe = run.drones().get(i).probe();
       long late = probe.countFrom(limit);
       if (late > MAX_DELAYED * probe.count() && probe.count() >= MIN_WAKE_UPS) {
-        Duration time = Duration.of(late * DelayHistory.Delay.PROBE_MICROS, ChronoUnit.MICROS);
+        Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
         frozen.add(
             fault(Kind.DRONE_FROZEN)
                 .subject(run.names().get(i))

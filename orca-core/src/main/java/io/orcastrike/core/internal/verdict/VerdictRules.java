@@ -8,9 +8,9 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Kind;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class VerdictRules {
   /** Fixed iterations that run out of time make the run invalid if the drones are the cause. */
   private void checkTime(Schedule workload, ValidityCheck check) {
     String name = workload.workload().name();
-    Totals totals = end.workloads().getOrDefault(name, Totals.ZERO);
+    IterationTotals totals = end.workloads().getOrDefault(name, IterationTotals.ZERO);
     if (!workload.starts()) {
       notCompleted.add(fault(Kind.WORKLOAD_NOT_STARTED).workload(name).build());
     } else if (workload.profile() instanceof Iterations
@@ -167,7 +167,10 @@ final class VerdictRules {
 
   /** Returns the lost drones that the run continued without. */
   Optional<Fault> lostDrones() {
-    Totals its = end.lost().stream().map(DroneResult::totals).reduce(Totals.ZERO, Totals::plus);
+    IterationTotals its =
+        end.lost().stream()
+            .map(DroneResult::iterationTotals)
+            .reduce(IterationTotals.ZERO, IterationTotals::plus);
     String silent =
         end.lost().stream()
             .filter(each -> each.state() != DroneResult.State.COMPLETE)

@@ -20,8 +20,8 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Kind;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -272,7 +272,13 @@ record Warnings(Measurements run) {
           .filter(group -> !limited.contains(group.name()))
           .filter(group -> group.failed() >= uncaught + ThresholdTracker.MIN_CASES)
           .filter(group -> group.errorRate().orElse(0) > DefaultThresholds.MAX_ERRORS_OF_NAME)
-          .forEach(group -> warnings.add(Causes.failed(scenario.name(), group.name(), group)));
+          .forEach(
+              group ->
+                  warnings.add(
+                      fault(Kind.STEP_FAILED, group.failed(), group.count())
+                          .scenario(scenario.name())
+                          .step(group.name())
+                          .build()));
     }
     return warnings;
   }
@@ -312,9 +318,9 @@ record Warnings(Measurements run) {
 
   /** Returns a warning if one drone has nearly all the errors. */
   Optional<Fault> oneDroneFails() {
-    Totals all = run.whole().totals(workload -> true, false);
+    IterationTotals all = run.whole().totals(workload -> true, false);
     for (int i = 0; i < run.drones().size(); i++) {
-      Totals its = run.drones().get(i).sums().totals(workload -> true, false);
+      IterationTotals its = run.drones().get(i).sums().totals(workload -> true, false);
       double othersEnded = (double) all.ended() - its.ended();
       double othersFailed = (double) all.failed() - its.failed();
       if (its.failed() >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)

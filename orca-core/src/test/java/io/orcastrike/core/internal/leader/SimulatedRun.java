@@ -160,7 +160,7 @@ public final class SimulatedRun {
               .drone(i)
               .process("process")
               .state(DroneResult.State.COMPLETE)
-              .totals(balance.drone(i))
+              .iterationTotals(balance.drone(i))
               .build());
     }
     RunEnd end =

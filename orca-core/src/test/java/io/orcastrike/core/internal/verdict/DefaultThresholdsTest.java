@@ -228,12 +228,14 @@ class DefaultThresholdsTest {
 
   @Test
   void failsAScenarioThatNeverSucceededUnlessAThresholdNamesIt() {
-    journeys(0, 2).passes();
+    journeys(1, 2).passes();
+    journeys(0, 1).fails();
+    journeys(0, 2).fails();
     journeys(0, 3).fails();
     assertThat(journeys(0, 3).fails(ON_ERRORS, ON_OTHER_ERRORS))
         .isEqualTo(
-            "3 of 3 iterations failed; threshold failed: errorRate(scenario a, iterations)"
-                + " was 100% (by default, it must succeed at least once)");
+            "scenario \"a\" failed 3 of 3 times; threshold failed: errorRate(scenario a,"
+                + " iterations) was 100% (by default, it must succeed at least once)");
     journeys(1, 99).warns(ON_ERRORS);
     journeys(0, 3).warns(errorRate().scenario("a").below(0.01));
     journeys(0, 3).warns(errorRate().scenario("a").iterations().atMost(1));
@@ -252,7 +254,7 @@ class DefaultThresholdsTest {
             .with(ON_ERRORS);
     assertThat(run.verdict()).isEqualTo(FAILED);
     assertThat(run.reasons().getFirst())
-        .contains("was 98% (by default, it must succeed at least once)");
+        .contains("was 100% (by default, it must succeed at least once)");
   }
 
   @Test
@@ -271,7 +273,7 @@ class DefaultThresholdsTest {
     checks(1, 99).passes();
     assertThat(checks(0, 3).fails())
         .isEqualTo(
-            "check \"ok\" failed 3 of 3 times; threshold failed: checkRate(ok) was 0% (by"
+            "check \"ok\" of \"a\" failed 3 of 3 times; threshold failed: checkRate(ok) was 0% (by"
                 + " default, it must succeed at least once)");
     checks(0, 3).fails(errorRate().atMost(1));
     checks(0, 3).passes(checkRate("ok").atLeast(0));
@@ -340,13 +342,13 @@ class DefaultThresholdsTest {
     requests(12, 3).fails();
     assertThat(requests(94, 6).fails())
         .isEqualTo(
-            "6 of 100 requests failed; threshold failed: errorRate(scenario a) was 6%"
-                + " (default limit 5%)");
+            "6 of 100 requests of scenario \"a\" failed; threshold failed: errorRate(scenario a)"
+                + " was 6% (default limit 5%)");
     assertThat(requests(94, 6).warns(ON_ERRORS))
         .isEqualTo(
-            "6 of 100 requests failed; errorRate(scenario a) was 6% (default limit 5%);"
-                + " that is only a warning, since the plan has its own limit on errors. To fail"
-                + " such a run, add .threshold(errorRate().scenario(\"a\").atMost(0.05))");
+            "6 of 100 requests of scenario \"a\" failed; errorRate(scenario a) was 6% (default"
+                + " limit 5%); that is only a warning, since the plan has its own limit on errors."
+                + " To fail such a run, add .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6)
         .offers(
             ON_ERRORS,
@@ -412,55 +414,18 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void limitsAStall() {
-    stall(17_400, 10).passes();
-    stall(17_600, 10).passes();
-    stall(30_000, 2).passes();
-    assertThat(stall(18_400, 3).fails())
-        .startsWith(
-            "workload \"load\" stalled: nothing finished from 00:10 to 00:28, while step"
-                + " \"pay\" of \"a\" waited for a response; threshold failed: max(scenario a)"
-                + " including failures was 18,4")
-        .endsWith(" ms (default limit 18000 ms)");
-    stall(18_400, 3)
-        .offers(
-            ON_TIME,
-            max().includingFailures().scenario("a").atMost(ofSeconds(18)),
-            "max().includingFailures().scenario(\"a\").atMost(ofSeconds(18))");
-  }
-
-  @Test
-  void softensAStallByAThresholdOnAnyScenarioOfItsWorkload() {
-    assertThat(stallOfTwoScenarios(ON_ERRORS).verdict()).isEqualTo(FAILED);
-    for (String scenario : List.of("a", "b")) {
-      RunReport report = stallOfTwoScenarios(p50().scenario(scenario).below(ofSeconds(50)));
-      assertThat(report.verdict()).as(scenario).isEqualTo(PASSED);
-      assertThat(report.reasons())
-          .singleElement()
-          .returns(Notice.Kind.DEFAULT_THRESHOLD, Notice::kind);
-    }
-  }
-
-  private static RunReport stallOfTwoScenarios(Threshold own) {
-    Plan plan =
-        Plan.named("plan")
-            .load("load", USERS)
-            .scenario("a", it -> {})
-            .scenario("b", it -> {})
-            .threshold(own)
-            .build();
-    SeriesKey second = Slices.key("b", "", IterationOutcome.SUCCEEDED);
-    ScriptedRun run = new ScriptedRun(plan, 1).second(s -> s.load(9, 9, 0).series(second, 9, 5));
-    return stall(18_400, 3).script().apply(run).report();
+  void neverFailsAStall() {
+    stall(18_400, 3).passes();
+    stall(30_000, 10).passes();
   }
 
   @Test
   void explainsWhyALimitOnTimeMissedASlowdown() {
     assertThat(slowingDown(USERS, 10, 3_000).warns(ON_TIME))
         .matches(
-            "step \"pay\" of \"a\" became slower from 00:\\d\\d on, until nine in ten of"
-                + " its calls took about 3 s or more; slowdown\\(scenario a\\) was [56][.0-9]*"
-                + " times slower than before \\(default limit 2\\); a percentile can miss this.*"
+            "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s;"
+                + " slowdown\\(scenario a\\) was [56][.0-9]*, counting shorter times as 500 ms"
+                + " \\(default limit 2\\); a percentile can miss this.*"
                 + " add .over\\(ofSeconds\\(10\\)\\) .*");
   }
 

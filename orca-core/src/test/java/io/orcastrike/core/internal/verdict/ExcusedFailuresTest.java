@@ -15,6 +15,7 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -58,7 +59,7 @@ class ExcusedFailuresTest {
     assertThat(timedOut.verdict()).isEqualTo(INVALID);
     assertThat(timedOut.reasons().getFirst())
         .startsWith("threshold undecided: ")
-        .containsPattern("too busy, and its delays of up to [\\d,.]+ ms could explain this$");
+        .endsWith("it might be 0% without Orca's own delays");
   }
 
   @Test
@@ -171,8 +172,8 @@ class ExcusedFailuresTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, FAILED", "5000, INVALID"})
-  void blamesTheTargetForAStallUnlessTheDroneWasFrozen(int lateMillis, Verdict expected) {
+  @CsvSource({"0, PASSED", "5000, INVALID"})
+  void warnsOfAStallUnlessTheDroneWasFrozen(int lateMillis, Verdict expected) {
     ScriptedRun run =
         ScriptedRun.of(USERS)
             .seconds(5, s -> s.iterations(100, 0, 5))
@@ -180,6 +181,9 @@ class ExcusedFailuresTest {
             .second(s -> s.iterations(10, 0, 9_400))
             .seconds(5, s -> s.iterations(100, 0, 5));
     assertThat(run.verdict()).isEqualTo(expected);
-    assertThat(run.report().thresholds()).hasSize(expected == FAILED ? 1 : 0);
+    assertThat(run.report().warnings())
+        .flatMap(Notice::faults)
+        .filteredOn(each -> each.kind() == Fault.Kind.STALL)
+        .hasSize(lateMillis == 0 ? 1 : 0);
   }
 }

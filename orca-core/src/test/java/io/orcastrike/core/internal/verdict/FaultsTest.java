@@ -102,7 +102,7 @@ class FaultsTest {
 
     assertThat(run.report().reasons())
         .extracting(Notice::text)
-        .containsExactly("\"pay\" failed 15 of 15 times, mostly with status 500");
+        .containsExactly("\"pay\" failed 15 of 15 times, 10 of them with status 500");
   }
 
   @Test

@@ -33,21 +33,21 @@ class FirstBreachTest {
       ThresholdResult result =
           ScriptedRun.of(RAMP, threshold).seconds(40, GOOD).seconds(60, SLOW).result();
 
-      assertThat(result.firstBreach()).as("%s", threshold).hasValue(41);
+      assertThat(result.firstFailedAt()).as("%s", threshold).hasValue(ofSeconds(41));
       assertThat(result.loadAtBreach()).isEqualTo("81/s");
     }
   }
 
   @Test
-  void disregardsAColdStartUnlessOneSlowCallFailsTheRun() {
+  void keepsTheEarliestTimeAlthoughTheRunRecovers() {
     ScriptedRun run =
         ScriptedRun.of(RAMP, P95, Metric.max().below(ofMillis(100)))
             .seconds(2, SLOW)
             .seconds(38, GOOD)
             .seconds(60, SLOW);
 
-    assertThat(run.result("p95").firstBreach()).hasValue(41);
-    assertThat(run.result("max").firstBreach()).hasValue(1);
+    assertThat(run.result("p95").firstFailedAt()).hasValue(ofSeconds(1));
+    assertThat(run.result("max").firstFailedAt()).hasValue(ofSeconds(1));
   }
 
   @Test
@@ -65,15 +65,15 @@ class FirstBreachTest {
             .seconds(10, GOOD)
             .seconds(4, SLOW);
 
-    assertThat(lasting.result().firstBreach()).hasValue(11);
-    assertThat(similar.result().firstBreach()).hasValue(11);
+    assertThat(lasting.result().firstFailedAt()).hasValue(ofSeconds(11));
+    assertThat(similar.result().firstFailedAt()).hasValue(ofSeconds(11));
   }
 
   @Test
   void givesNoTimeToAThresholdThatPassed() {
     ThresholdResult result = ScriptedRun.of(RAMP, P95).second(SLOW).seconds(99, GOOD).result();
 
-    assertThat(result.firstBreach()).isEmpty();
+    assertThat(result.firstFailedAt()).isEmpty();
     assertThat(result.loadAtBreach()).isEmpty();
   }
 
@@ -88,6 +88,7 @@ class FirstBreachTest {
                 s ->
                     s.iterations(0, 100, 400)
                         .step("pay", 0, 100, 5)
+                        .error("pay", 100)
                         .check("a", "ok", 0, 9)
                         .users(43)
                         .lostToFailures(lost.addAndGet(40_000)));
@@ -97,7 +98,7 @@ class FirstBreachTest {
         .hasSize(3)
         .allSatisfy(
             result -> {
-              assertThat(result.firstBreach()).as(result.expression()).hasValue(21);
+              assertThat(result.firstFailedAt()).as(result.expression()).hasValue(ofSeconds(21));
               assertThat(result.loadAtBreach()).as("those who really ran").isEqualTo("43 users");
             });
   }
@@ -110,7 +111,8 @@ class FirstBreachTest {
             .idle(3)
             .seconds(47, s -> s.iterations(100, 0, 3_000));
 
-    assertThat(run.result("slowdown").firstBreach().orElseThrow()).isBetween(48L, 53L);
+    assertThat(run.result("slowdown").faults().getFirst().since().orElseThrow().toSeconds())
+        .isBetween(48L, 53L);
   }
 
   @Test

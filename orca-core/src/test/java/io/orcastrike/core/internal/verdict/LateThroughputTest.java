@@ -16,7 +16,8 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult.State;
-import java.util.Map;
+import io.orcastrike.result.WorkloadResult;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,10 +63,15 @@ class LateThroughputTest {
 
     Rates rates = run.report().rates();
 
-    assertThat(rates.seconds()).isEqualTo(18);
-    assertThat(rates.workloadSeconds()).isEqualTo(Map.of("load", 10.0, "other", 8.0));
-    assertThat(rates.workloadStarts()).isEqualTo(Map.of("other", 20.0));
-    assertThat(run.report().measured().throughput()).as("workloads are added").hasValue(20);
+    assertThat(rates.loadTime()).hasSeconds(18);
+    assertThat(rates.startedIterations()).hasValue(10);
+    assertThat(run.report().workloads().get("load"))
+        .returns(ofSeconds(10), WorkloadResult::loadTime)
+        .returns(Optional.empty(), WorkloadResult::lateStart);
+    assertThat(run.report().workloads().get("other"))
+        .returns(ofSeconds(8), WorkloadResult::loadTime)
+        .returns(Optional.of(ofSeconds(20)), WorkloadResult::lateStart);
+    assertThat(run.report().measured().throughput()).hasValue(10);
     assertThat(run.state()).isEqualTo(State.PASSED);
   }
 
@@ -74,7 +80,7 @@ class LateThroughputTest {
     ScriptedRun early = startingWith(iterations(200));
 
     early.seconds(10, second -> second.load(20, 20, 0).succeeded(20, 5));
-    early.idle(12).seconds(8, late(10));
+    early.seconds(12, s -> s.stopped(10)).seconds(8, s -> late(10).apply(s).stopped(10));
 
     assertThat(early.state()).isEqualTo(State.PASSED);
   }
@@ -97,9 +103,18 @@ class LateThroughputTest {
         startingWith(iterations(200), throughput().step("fill").above(perSecond(7)));
     filled.seconds(
         10, second -> second.load(20, 20, 0).succeeded(20, 5).requests("fill", 600, 0, 5));
-    filled.idle(12).seconds(8, late(10));
+    filled.seconds(12, s -> s.stopped(10)).seconds(8, s -> late(10).apply(s).stopped(10));
 
     assertThat(filled.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void judgesTheWindowsBeforeAStepFirstOccursInItsWorkload() {
+    ScriptedRun paid = startingWith(TEN, throughput().step("pay").above(perSecond(7)));
+    paid.seconds(4, first(10)).seconds(6, s -> first(10).apply(s).requests("pay", 99, 0, 5));
+
+    assertThat(paid.state()).isEqualTo(State.FAILED);
+    assertThat(paid.result().firstFailedAt()).hasValue(ofSeconds(3));
   }
 
   @Test

@@ -43,9 +43,9 @@ class LostConnectionsTest {
     assertThat(run.report().reasons())
         .map(Notice::toString)
         .containsExactly(
-            "lost 8 of 10 connections, most often: reset; threshold failed:"
+            "scenario \"a\" lost 8 of 10 connections, 7 of them with: reset; threshold failed:"
                 + " lostConnections(scenario a) was 80% (default limit 5%)");
-    assertThat(run.result().firstBreach()).hasValue(4);
+    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(4));
   }
 
   @Test

@@ -17,6 +17,7 @@ import static io.orcastrike.result.Verdict.PASSED;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Metric;
@@ -80,7 +81,7 @@ class PeriodsTest {
   @Test
   void saysWhenItFailedInSecondsOfTheRun() {
     ScriptedRun run = slow(5, 15, during(10, 20, P95));
-    assertThat(run.result().firstBreach()).hasValue(11);
+    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(11));
     assertThat(run.reasons())
         .containsExactly(
             "responses were too slow; threshold"
@@ -135,8 +136,8 @@ class PeriodsTest {
     Threshold windowed = during(10, 28, p50().below(ofMillis(100))).over(ofSeconds(5));
     assertThat(slow(0, 12, windowed).state()).as("two of five seconds").isEqualTo(State.PASSED);
     assertThat(slow(26, 30, windowed).state()).isEqualTo(State.PASSED);
-    assertThat(slow(0, 13, windowed).result().firstBreach()).hasValue(15);
-    assertThat(slow(25, 30, windowed).result().firstBreach()).hasValue(28);
+    assertThat(slow(0, 13, windowed).result().firstFailedAt()).hasValue(ofSeconds(11));
+    assertThat(slow(25, 30, windowed).result().firstFailedAt()).hasValue(ofSeconds(28));
   }
 
   @Test
@@ -246,9 +247,10 @@ class PeriodsTest {
   }
 
   @Test
-  void addsTheThroughputsOfWorkloads() {
+  void dividesByTheTimeInWhichAnyWorkloadRan() {
     Threshold rate = throughput().above(perSecond(1));
-    assertThat(observed(oneAfterTheOther(0, during(5, 12, rate)))).isEqualTo(10 + 20);
+    assertThat(observed(oneAfterTheOther(0, during(5, 12, rate))))
+        .isCloseTo((5 * 10 + 2 * 20) / 7.0, within(1e-6));
     assertThat(observed(oneAfterTheOther(0, during(10, 12, rate)))).isEqualTo(20);
   }
 }

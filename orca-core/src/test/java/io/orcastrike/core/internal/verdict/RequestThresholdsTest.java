@@ -18,13 +18,12 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
-import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Thresholds on the requests of ten visitors a second, for ten seconds. */
 class RequestThresholdsTest {
-  private static final LoadProfile USERS = LoadProfile.users(100).hold(Duration.ofSeconds(10));
+  private static final LoadProfile USERS = LoadProfile.users(100).hold(ofSeconds(10));
   private static final Threshold RATE = Metric.throughput().above(perSecond(96));
   private static final ArrivalRate LOAD = arrivalRate(perSecond(10)).hold(ofSeconds(10));
 
@@ -73,7 +72,7 @@ class RequestThresholdsTest {
             .second(s -> s.requests("pay", 10, 0, 900));
 
     assertThat(run.aborts()).isTrue();
-    assertThat(run.result().firstBreach()).hasValue(6);
+    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(6));
   }
 
   @Test
@@ -91,7 +90,7 @@ class RequestThresholdsTest {
     assertThat(carryingOn().verdict()).isEqualTo(Verdict.FAILED);
     ThresholdResult result = carryingOn(Metric.errorRate().below(0.01)).result();
     assertThat(result.observed()).hasValue(0.25);
-    assertThat(result.explanation()).isEqualTo("50 of 200 requests failed");
+    assertThat(result.explanation()).isEqualTo("50 of 200 requests of the run failed");
   }
 
   @Test
@@ -140,7 +139,7 @@ class RequestThresholdsTest {
 
   @Test
   void doesNotFailAWindowForUsersWhosePausesEndLate() {
-    Threshold windowed = RATE.over(Duration.ofSeconds(3));
+    Threshold windowed = RATE.over(ofSeconds(3));
 
     assertThat(thinking(USERS, windowed, 0).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(thinking(USERS, windowed, 70).state()).isEqualTo(State.UNDECIDED);
@@ -148,7 +147,7 @@ class RequestThresholdsTest {
 
   @Test
   void latePausesDoNotReduceTheLoadOfArrivals() {
-    var arrivals = LoadProfile.arrivalRate(perSecond(93)).hold(Duration.ofSeconds(10));
+    var arrivals = LoadProfile.arrivalRate(perSecond(93)).hold(ofSeconds(10));
 
     assertThat(thinking(arrivals, RATE, 200).verdict()).isEqualTo(Verdict.FAILED);
   }

@@ -56,7 +56,7 @@ class SlowdownTest {
     ScriptedRun run = slowingDown(load);
     assertThat(run.verdict()).isEqualTo(FAILED);
     assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
-    assertThat(run.result("slowdown").firstBreach()).hasValue(11);
+    assertThat(run.result("slowdown").faults().getFirst().since()).hasValue(ofSeconds(10));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
@@ -62,7 +63,7 @@ class ThresholdsTest {
 
     assertThat(run.state()).isEqualTo(State.FAILED);
     assertThat(run.result().observed().orElseThrow()).isCloseTo(170, within(0.2));
-    assertThat(run.result().firstBreach()).hasValue(11);
+    assertThat(run.result().firstFailedAt()).hasValue(ofSeconds(11));
     assertThat(run.aborts()).isFalse();
   }
 
@@ -112,7 +113,7 @@ class ThresholdsTest {
                         .value("v", 99, 99, 99));
 
     assertThat(run.report().thresholds().subList(0, thresholds.length))
-        .extracting(ThresholdResult::state, ThresholdResult::firstBreach)
+        .extracting(ThresholdResult::state, ThresholdResult::firstFailedAt)
         .containsOnly(tuple(State.FAILED, OptionalLong.of(4)));
   }
 
@@ -132,7 +133,8 @@ class ThresholdsTest {
     ScriptedRun run = new ScriptedRun(Slices.plan(ofSeconds(5), WINDOWED.abort()), 1);
 
     assertThat(run.seconds(7, SLOW).aborts()).isFalse();
-    assertThat(run.second(SLOW).result().firstBreach()).hasValue(8);
+    assertThat(run.second(SLOW).aborts()).isTrue();
+    assertThat(run.result().windowStart()).hasValue(ofSeconds(5));
   }
 
   @Test
@@ -144,8 +146,9 @@ class ThresholdsTest {
             .add(0, Slices.second(4).succeeded(1_000, 10));
     ScriptedRun wholly = ScriptedRun.of(WINDOWED).add(0, Slices.of(0, 3).succeeded(1_000, 900));
 
-    assertThat(partly.result().firstBreach()).hasValue(5);
-    assertThat(wholly.result().firstBreach()).hasValue(3);
+    assertThat(partly.result().windowEnd()).hasValue(ofSeconds(5));
+    assertThat(partly.result().firstFailedAt()).hasValue(ofSeconds(4));
+    assertThat(wholly.result().firstFailedAt()).hasValue(ofSeconds(3));
   }
 
   @Test
@@ -197,10 +200,15 @@ class ThresholdsTest {
     ScriptedRun standing =
         ScriptedRun.of(minimum).seconds(6, GOOD).seconds(4, s -> s.load(100, 100, 0));
 
-    assertThat(ScriptedRun.of(minimum).seconds(10, GOOD).idle(5).state()).isEqualTo(State.PASSED);
+    assertThat(
+            ScriptedRun.of(LoadProfile.users(1).hold(ofSeconds(60)), minimum)
+                .seconds(10, GOOD)
+                .seconds(5, s -> s.stopped(10))
+                .state())
+        .isEqualTo(State.PASSED);
     assertThat(standing.state()).isEqualTo(State.FAILED);
     assertThat(standing.result().observed()).hasValue(0);
-    assertThat(standing.result().firstBreach()).hasValue(7);
+    assertThat(standing.result().firstFailedAt()).hasValue(ofSeconds(7));
   }
 
   @Test

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,25 @@ class ValidityCheckTest {
   }
 
   @Test
+  void warnsOfInflatedTimesUnlessTheLagIsAllowed() {
+    Plan plan =
+        ScriptedRun.plan(LoadProfile.arrivalRate(Rate.perSecond(2)).hold(Duration.ofSeconds(1)));
+    UnaryOperator<Slices> late = s -> s.iterations(1, 0, 5).iterations(1, 0, 24).late(12);
+
+    RunReport warned = new ScriptedRun(plan, 1, Duration.ofMillis(10)).second(late).report();
+    RunReport allowed = new ScriptedRun(plan, 1, Duration.ofMillis(20)).second(late).report();
+
+    assertThat(warned.validity()).isEqualTo(Validity.LATE);
+    assertThat(warned.warnings())
+        .map(Notice::text)
+        .containsExactly(
+            "the machine that generated the load was busy, so the p95 of \"a\" (24 ms) may"
+                + " be up to 12 ms too high; for exact times, give Orca more free CPU");
+    assertThat(allowed.validity()).isEqualTo(Validity.AS_PLANNED);
+    assertThat(allowed.warnings()).isEmpty();
+  }
+
+  @Test
   void isInvalidRatherThanFailedIfADroneWasFrozen() {
     RunReport report =
         ScriptedRun.of(Metric.p95().below(ofMillis(100)))
@@ -61,8 +83,8 @@ class ValidityCheckTest {
         .singleElement()
         .asString()
         .isEqualTo(
-            "the machine that generated the load was too busy: Orca stood still for 3 of 10 s;"
-                + " give Orca more free CPU or more machines, or reduce the load");
+            "the machine that generated the load was too busy: Orca stood still for 3 s, or 30% of"
+                + " the time; give Orca more free CPU or more machines, or reduce the load");
   }
 
   @Test
@@ -96,7 +118,7 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .contains("2,200 of 30,000 iterations never started, most of them on d3", "more free CPU");
+        .contains("2,200 of 30,000 iterations never started, 2,000 of them on d3", "more free CPU");
   }
 
   @Test

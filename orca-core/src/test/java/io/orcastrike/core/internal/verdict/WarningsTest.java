@@ -145,8 +145,8 @@ class WarningsTest {
         .isEqualTo(report.warnings())
         .map(Notice::toString)
         .containsExactly(
-            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of"
-                + " \"a\" waited for a response");
+            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
+                + " for a response");
   }
 
   @Test
@@ -160,7 +160,7 @@ class WarningsTest {
   void warnsOfACheckThatMostlyFailsUnlessThePlanLimitsIt() {
     UnaryOperator<Slices> mostly = s -> s.iterations(10, 0, 5).check("a", "ok", 4, 6);
     assertThat(ScriptedRun.of(USERS).second(mostly).reasons())
-        .containsExactly("check \"ok\" of \"a\" failed 6 of 10 times");
+        .containsExactly("check \"ok\" failed 6 of 10 times");
     assertThat(ScriptedRun.of(USERS, Metric.checkRate("ok").atLeast(0.1)).second(mostly).reasons())
         .isEmpty();
   }
@@ -211,7 +211,7 @@ class WarningsTest {
   @Test
   void onlyWarnsOfAGroupThatOftenFailsWhileTheTestCatchesIt() {
     assertThat(polls(4, 6).verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(polls(4, 6).reasons()).containsExactly("step \"job\" of \"a\" failed 6 of 10 times");
+    assertThat(polls(4, 6).reasons()).containsExactly("\"job\" failed 6 of 10 times");
     assertThat(polls(7, 3).reasons()).isEmpty();
     assertThat(polls(1, 2).reasons()).isEmpty();
   }

@@ -170,7 +170,7 @@ public final class LiveBlock {
     } else if (now.failedIterations() > 0) {
       counts.add(Formats.plural(now.failedIterations(), "iteration"));
     }
-    long dropped = progress.totals().dropped().total();
+    long dropped = progress.iterationTotals().dropped().total();
     if (dropped > 0) {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
@@ -212,8 +212,8 @@ public final class LiveBlock {
 
   private static String text(ThresholdResult result) {
     String since =
-        result.state() == State.FAILED && result.firstBreach().isPresent()
-            ? " since " + Formats.clock(result.firstBreach().getAsLong())
+        result.state() == State.FAILED && result.firstFailedAt().isPresent()
+            ? " since " + Formats.clock(result.firstFailedAt().orElseThrow().toSeconds())
             : "";
     return "%s (%s)%s".formatted(result.expression(), result.observedText(), since);
   }
@@ -229,7 +229,7 @@ public final class LiveBlock {
     List<String> names = slowest.stream().map(row -> row.stats().name()).toList();
     for (StepRow row : slowest) {
       String name = TerminalText.brief(row.stats().name(), names, 24);
-      String piece = "%s%s %s ms".formatted(separator, name, millis(row.stats().times(), 99));
+      String piece = "%s%s %s ms".formatted(separator, name, millis(row.stats().timesMicros(), 99));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
       }

@@ -7,6 +7,7 @@ import static io.orcastrike.api.Threshold.Kind.LATENCY;
 import static io.orcastrike.api.Threshold.Kind.SLOWDOWN;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Notice;
@@ -145,7 +146,7 @@ public record Answer(RunReport report) {
   private String onset(Notice reason) {
     return report.thresholds().stream()
         .filter(each -> reason.isAbout(Notice.Kind.THRESHOLD, each.expression()))
-        .filter(each -> each.state() == State.FAILED && each.firstBreach().isPresent())
+        .filter(each -> each.state() == State.FAILED && each.firstFailedAt().isPresent())
         .map(each -> each.metric() + " " + new ThresholdRow(each).breachText())
         .map(text -> reason.explanation().isEmpty() ? text : "; " + text)
         .findFirst()
@@ -167,7 +168,7 @@ public record Answer(RunReport report) {
     if (report.steering().stream().anyMatch(SteeringEvent::accepted)) {
       load.add("but it was changed by hand during the run");
     }
-    if (validity == Validity.PARTIAL || report.totals().notReached() > 0) {
+    if (validity == Validity.PARTIAL || report.iterationTotals().notReached() > 0) {
       load.add(
           "but it ended early, at %s, so the rest of that load was not tested"
               .formatted(Formats.clock(report.elapsed().toSeconds())));
@@ -187,7 +188,7 @@ public record Answer(RunReport report) {
             : ", %s failed (%s)"
                 .formatted(
                     Formats.count(all.failed()), Formats.percent(all.errorRate().orElseThrow())));
-    all.times()
+    all.timesMicros()
         .percentile(95)
         .ifPresent(
             p95 ->
@@ -200,7 +201,7 @@ public record Answer(RunReport report) {
         all.children().stream()
             .flatMap(scenario -> scenario.children().stream())
             .filter(each -> each.kind() == Stats.Kind.UNNAMED)
-            .mapToLong(each -> each.failed() - each.failureTimes().count())
+            .mapToLong(each -> each.failed() - each.failureTimesMicros().count())
             .sum();
     return unsent == 0
         ? List.of(text.toString())
@@ -240,7 +241,7 @@ public record Answer(RunReport report) {
       steps.add(CHECK_ADDRESS); // a firewall that drops packets looks like a service that hangs
     }
     if (hasErrors && !timedOut) {
-      double warmUpEnd = report.rates().warmUpEnd().orElse(0);
+      double warmUpEnd = report.rates().warmUpEnd().map(Durations::seconds).orElse(0.0);
       report.errors().stream()
           .filter(each -> each.lastSecond() >= warmUpEnd)
           .findFirst()

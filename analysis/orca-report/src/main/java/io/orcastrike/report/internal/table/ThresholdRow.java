@@ -9,10 +9,10 @@ public record ThresholdRow(ThresholdResult result) {
 
   /** Returns when it first failed, such as {@code 00:41 (120/s)}; empty if that is not known. */
   public String breach() {
-    if (result.firstBreach().isEmpty()) {
+    if (result.firstFailedAt().isEmpty()) {
       return "";
     }
-    String time = Formats.clock(result.firstBreach().getAsLong());
+    String time = Formats.clock(result.firstFailedAt().orElseThrow().toSeconds());
     return result.loadAtBreach().isEmpty()
         ? time
         : "%s (%s)".formatted(time, result.loadAtBreach());

@@ -14,7 +14,9 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,14 +24,22 @@ import java.util.List;
 class ReasonsTest extends Cases {
   @Case
   void excusesNoMoreThanTheLag(int drones) throws Exception {
-    // 235 ms are too many, even if 25 ms of them were lag.
+    // A freeze of 25 ms can delay both the start and the end of a call, but cannot explain 85 ms.
     run.throttle(ofMillis(25), ofMillis(188), ofSeconds(30));
     plan.load("api", open(30, 15).warmUp(ofSeconds(3)))
         .scenario("call", it -> call(it, "catalog", it.number() % 12 == 0 ? 235 : 40))
-        .threshold(p95().below(ofMillis(200)));
+        .threshold(p95().below(ofMillis(150)))
+        .threshold(p95().below(ofMillis(220)));
 
-    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().observed().orElseThrow())
-        .isBetween(235.0, 262.0);
+    RunReport report = assertFails(drones, Kind.LATENCY);
+
+    assertThat(failed(report)).singleElement().returns(150.0, ThresholdResult::bound);
+    ThresholdResult near = report.thresholds().get(1);
+    assertThat(near.state()).isEqualTo(ThresholdResult.State.UNDECIDED);
+    assertThat(near.observedTime().orElseThrow()).isBetween(ofMillis(235), ofMillis(262));
+    assertThat(near.bestCaseTime().orElseThrow()).isBetween(ofMillis(150), ofMillis(220));
+    assertThat(near.explanation()).contains(near.text(near.bestCase().orElseThrow()));
+    assertThat(report.validity()).isEqualTo(Validity.UNDECIDED);
   }
 
   @Case
@@ -51,7 +61,14 @@ class ReasonsTest extends Cases {
   @Case
   void keepsTheEarliestTimeOfAFailure(int drones) throws Exception {
     List<Long> live = new ArrayList<>();
-    run.watch(progress -> progress.thresholds().getFirst().firstBreach().ifPresent(live::add));
+    run.watch(
+        progress ->
+            progress
+                .thresholds()
+                .getFirst()
+                .firstFailedAt()
+                .map(Duration::toSeconds)
+                .ifPresent(live::add));
     plan.load("people", users(10).hold(ofSeconds(10)))
         .scenario(
             "visit",
@@ -63,7 +80,8 @@ class ReasonsTest extends Cases {
             })
         .threshold(p95().eachRequest().below(ofMillis(500)));
 
-    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().firstBreach()).hasValue(1);
+    assertThat(failed(assertFails(drones, Kind.LATENCY)).getFirst().firstFailedAt())
+        .hasValue(ofSeconds(1));
     assertThat(live).containsOnly(1L);
   }
 
@@ -90,7 +108,7 @@ class ReasonsTest extends Cases {
 
     RunReport report = assertFails(drones, Kind.DROPPED);
 
-    assertThat(reasons(report)).contains(report.totals().dropped().limit() + " of 450");
+    assertThat(reasons(report)).contains(report.iterationTotals().dropped().limit() + " of 450");
     assertThat(report.validity()).isEqualTo(Validity.NOT_AS_PLANNED);
   }
 

@@ -28,7 +28,7 @@ class JudgeTest {
   @ValueSource(longs = {88, 1077})
   void warnsOfAPollThatTimesOutAlthoughItsRequestsSucceed(long seed) {
     assertThat(ModelRun.of(seed).report().reasons())
-        .anyMatch(each -> each.text().matches("step .* failed [\\d,]+ of [\\d,]+ times"));
+        .anyMatch(each -> each.text().matches(".* group. failed [\\d,]+ of [\\d,]+ times"));
   }
 
   @ParameterizedTest
