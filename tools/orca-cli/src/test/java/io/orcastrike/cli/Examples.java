@@ -21,6 +21,7 @@ import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
@@ -260,6 +261,7 @@ public final class Examples {
 
   public static RunReport report() {
     return RunReportData.builder(INFO, Verdict.FAILED)
+        .validity(Validity.AS_PLANNED)
         .reasons(
             List.of(
                 new Notice(

@@ -321,7 +321,7 @@ public record FaultWording(Measurements run) {
         !schedule(fault).hasDefaultLimit() || atLimit == 0
             ? ""
             : ("; Orca's default limit of %s in flight on a drone (%s with those that pause)"
-                   + " applied, so set maxInFlight(...), or add drones")
+                    + " applied, so set maxInFlight(...), or add drones")
                 .formatted(
                     count(Schedule.DEFAULT_LIMIT), count(Schedule.DEFAULT_LIMIT_WITH_PAUSES));
     return say(
@@ -366,7 +366,13 @@ public record FaultWording(Measurements run) {
   }
 
   private String afterWarmUp(Fault fault) {
-    return run.whole().count(key -> key.warmUp() && key.workload().equals(fault.workload())) > 0
+    return run.whole()
+                .count(
+                    key ->
+                        key.warmUp()
+                            && (key.isRequest() || key.isIteration())
+                            && key.workload().equals(fault.workload()))
+            > 0
         ? " after the warm-up"
         : "";
   }

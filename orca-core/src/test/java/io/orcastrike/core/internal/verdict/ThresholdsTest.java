@@ -15,7 +15,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -114,7 +114,7 @@ class ThresholdsTest {
 
     assertThat(run.report().thresholds().subList(0, thresholds.length))
         .extracting(ThresholdResult::state, ThresholdResult::firstFailedAt)
-        .containsOnly(tuple(State.FAILED, OptionalLong.of(4)));
+        .containsOnly(tuple(State.FAILED, Optional.of(ofSeconds(4))));
   }
 
   @Test
