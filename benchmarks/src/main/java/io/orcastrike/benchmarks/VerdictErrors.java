@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
 
 /**
  * Counts wrong verdicts on simulated runs whose truth is known, healthy runs that failed, and
- * broken targets that passed. Prints each run whose verdict is wrong, or whose broken target passed
- * without a warning.
+ * broken targets that passed. Prints each run whose verdict is wrong, whose healthy target failed
+ * by default, or whose broken target passed without a warning.
  */
 public final class VerdictErrors {
   /** Slowdown and the drones' share in a failure are estimates, which are wrong now and then. */
@@ -33,6 +33,10 @@ public final class VerdictErrors {
     for (Finding each : all) {
       each.problem()
           .or(() -> Optional.of("no warning").filter(any -> each.isMissed() && !each.isWarned()))
+          .or(
+              () ->
+                  Optional.of("healthy")
+                      .filter(any -> each.isHealthyButFailed() && !each.breaksALimit()))
           .ifPresent(problem -> System.out.println(problem + "; was " + each.description()));
     }
     count("runs", all, each -> true);

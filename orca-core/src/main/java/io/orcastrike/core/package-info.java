@@ -9,7 +9,7 @@
  *     .sink(new ResultJson(folder))
  *     .start();
  * while (run.await(Duration.ofSeconds(1)).isEmpty()) {
- *   run.progress().ifPresent(progress -> show(progress.elapsed(), progress.totals()));
+ *   run.progress().ifPresent(progress -> show(progress.elapsed(), progress.iterationTotals()));
  * }
  * RunReport report = run.await();
  * if (report.verdict() != Verdict.PASSED) {

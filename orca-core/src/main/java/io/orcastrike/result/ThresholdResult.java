@@ -98,7 +98,7 @@ public interface ThresholdResult {
   /**
    * Returns the earliest time at which it failed: on the run up to then, on a window or, without
    * windows, on one second. Once known, the time never changes. It is empty while the threshold
-   * passes.
+   * passes, and for a metric without such a time, such as a slowdown.
    */
   Optional<Duration> firstFailedAt();
 

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -147,14 +148,12 @@ record Causes(Measurements run) {
     }
     long from = threshold.from().toSeconds();
     long until = threshold.until().map(Duration::toSeconds).orElse(Long.MAX_VALUE);
+    Predicate<ErrorGroup> inPeriod = it -> it.lastSecond() >= from && it.firstSecond() < until;
     List<Fault> faults =
         sorted(
             byStep.values().stream()
-                .filter(
-                    errors ->
-                        errors.stream()
-                            .anyMatch(it -> it.lastSecond() >= from && it.firstSecond() < until))
-                .map(this::ofStep));
+                .flatMap(
+                    all -> all.stream().filter(inPeriod).limit(1).map(most -> ofStep(most, all))));
     // Errors beyond the limit on groups have no known cause.
     Kind kind = of.scope() == Selector.Scope.ITERATIONS ? Kind.ITERATIONS_FAILED : Kind.STEP_FAILED;
     Fault unexplained =
@@ -165,12 +164,12 @@ record Causes(Measurements run) {
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
   }
 
-  /** Takes the errors of one step, the most frequent first. Their counts include the warm-up. */
-  private Fault ofStep(List<ErrorGroup> errors) {
-    ErrorKey key = errors.getFirst().key();
+  /** Takes the errors of one step, and the one to name. Their counts include the warm-up. */
+  private Fault ofStep(ErrorGroup named, List<ErrorGroup> errors) {
+    ErrorKey key = named.key();
     Stats scenario = run.measured().scenario(key.scenario());
     long own = errors.stream().mapToLong(ErrorGroup::count).sum();
-    FaultDataBuilder fault = cause(errors.getFirst());
+    FaultDataBuilder fault = cause(named);
     long alike =
         errors.stream()
             .filter(each -> cause(each).build().equals(fault.build()))
@@ -189,7 +188,9 @@ record Causes(Measurements run) {
       failed = step.kind() == Stats.Kind.GROUP ? Math.min(own, step.failed()) : step.failed();
       fault.total(step.count());
     }
-    if (own == failed || (own > failed && alike == own)) {
+    boolean hasOneMessage = named.samples().size() == 1;
+    if ((fault.build().status().isPresent() || hasOneMessage)
+        && (own == failed || (own > failed && alike == own))) {
       fault.causeCount(Math.min(alike, failed));
     }
     long since = errors.stream().mapToLong(ErrorGroup::firstSecond).min().orElseThrow();

@@ -11,7 +11,7 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Fault;
+import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -19,12 +19,9 @@ import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
@@ -80,10 +77,19 @@ final class DefaultThresholds {
    *
    * @param isWarning whether the plan has a limit of its own on that subject
    */
-  record Breach(Threshold threshold, Judgement judgement, boolean isWarning) {}
-
-  /** What defaults have in common if they differ only in their limit, or in how they count. */
-  private record Cause(Kind kind, List<Fault> faults, Optional<Metric> withoutFaults) {}
+  record Breach(Threshold threshold, Judgement judgement, boolean isWarning) {
+    /** Tells whether this says all that another says. Error rates overlap within a scenario. */
+    boolean covers(Breach other) {
+      ThresholdResult its = judgement.result();
+      ThresholdResult theirs = other.judgement.result();
+      boolean overlaps =
+          its.kind() == Kind.ERROR_RATE
+              && theirs.kind() == Kind.ERROR_RATE
+              && its.scenario().equals(theirs.scenario());
+      return threshold.metric().equals(other.threshold.metric())
+          || (overlaps && (theirs.state() != State.FAILED || its.faults().equals(theirs.faults())));
+    }
+  }
 
   DefaultThresholds(Plan plan, ThresholdEvaluators evaluators) {
     this.plan = plan;
@@ -191,7 +197,7 @@ final class DefaultThresholds {
    * @param missing iterations that may have ended without being reported
    */
   List<Breach> breaches(Measurements run, long missing) {
-    Map<Cause, Breach> breaches = new LinkedHashMap<>();
+    List<Breach> all = new ArrayList<>();
     for (Rule rule : rules) {
       Judgement judgement = rule.evaluator.result(run, missing);
       ThresholdResult result = judgement.result();
@@ -200,18 +206,24 @@ final class DefaultThresholds {
       }
       boolean isWarning = isSoftened(rule.scenarios, rule.softenedBy, run);
       if (!isWarning || result.state() == State.FAILED) {
-        Optional<Metric> metric =
-            Optional.of(rule.threshold.metric()).filter(any -> result.faults().isEmpty());
-        breaches.merge(
-            new Cause(result.kind(), result.faults(), metric),
-            new Breach(rule.threshold, judgement, isWarning),
-            BinaryOperator.minBy(Comparator.comparing(Breach::isWarning)));
+        all.add(new Breach(rule.threshold, judgement, isWarning));
       }
     }
-    return List.copyOf(breaches.values());
+    all.sort(
+        Comparator.comparing(Breach::isWarning)
+            .thenComparing(each -> each.judgement.result().state()));
+    List<Breach> distinct = new ArrayList<>();
+    for (Breach breach : all) {
+      if (distinct.stream().noneMatch(each -> each.covers(breach))) {
+        distinct.add(breach);
+      }
+    }
+    return distinct;
   }
 
-  /** Returns how many bad cases a default needs: three, or fewer if it had fewer iterations. */
+  /**
+   * Returns how many bad cases a default needs: three, or fewer if it ended with fewer iterations.
+   */
   static long minCases(Metric metric, Measurements run) {
     String subject = metric.subject().orElse("");
     Predicate<SeriesKey> covered =
@@ -221,7 +233,8 @@ final class DefaultThresholds {
           default -> key -> metric.selector().covers(key.scenario());
         };
     long iterations = run.whole().count(key -> key.isIteration() && covered.test(key));
-    return iterations == 0
+    IterationTotals all = run.whole().totals(workload -> true, true);
+    return iterations == 0 || all.ended() < all.started()
         ? ThresholdTracker.MIN_CASES
         : Math.min(ThresholdTracker.MIN_CASES, iterations);
   }

@@ -57,7 +57,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    */
   Sample bestCase(MetricReader reader, Selector of, List<Schedule> workloads, Sample measured) {
     return switch (reader) {
-      case StatisticReader times when times.isTime() ->
+      case StatisticReader times when times.isTime() && (measured.badCases > 0 || times.isMean()) ->
           times.sample(shortened(of, measured.values.build()));
       case ShareReader.Errors errors -> {
         // A call that the drones spoiled is no proof that the request can succeed.
@@ -83,6 +83,8 @@ record GeneratorLag(Second second, Duration maxLag) {
       case TotalReader total -> {
         Sample best = new Sample().add(measured);
         best.idleSeconds = idleSeconds(of, workloads);
+        DelayHistory.Delay earlier = during(longest(second.whole(), of));
+        best.earlierGap = Math.max(earlier.start(), earlier.wakeUp()) / 1e6;
         yield best;
       }
       default -> new Sample().add(measured);

@@ -26,6 +26,9 @@ final class Sample {
   /** For how much of that time no load was generated. */
   double idleSeconds;
 
+  /** The longest earlier gap in the load that long iterations can have carried into this time. */
+  double earlierGap;
+
   /** Iterations that were due. */
   long planned;
 
@@ -58,6 +61,7 @@ final class Sample {
     badCases += other.badCases;
     seconds += other.seconds;
     idleSeconds += other.idleSeconds;
+    earlierGap = Math.max(earlierGap, other.earlierGap);
     planned += other.planned;
     lost += other.lost;
     return this;

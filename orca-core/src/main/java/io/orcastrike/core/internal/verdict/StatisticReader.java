@@ -49,6 +49,10 @@ final class StatisticReader implements MetricReader {
     return isTime() ? recorded / 1e3 : CustomValuesData.value(recorded);
   }
 
+  boolean isMean() {
+    return statistic instanceof Statistic.Mean;
+  }
+
   boolean isTime() {
     return threshold.metric().kind() == Threshold.Kind.LATENCY;
   }
@@ -65,7 +69,7 @@ final class StatisticReader implements MetricReader {
   Sample sample(Distribution values) {
     double count = (double) values.count();
     double above = (double) values.countFrom(limit);
-    double sum = statistic instanceof Statistic.Mean ? sum(values) : 0;
+    double sum = isMean() ? sum(values) : 0;
     Sample sample =
         Sample.of(sum, count, threshold.comparison().isMinimum() ? count - above : above);
     sample.values.add(values);

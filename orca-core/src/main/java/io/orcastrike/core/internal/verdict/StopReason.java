@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import java.util.List;
@@ -100,6 +101,7 @@ public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boole
             "set grace(...) to the length of the longest journey");
     return RunReportData.toBuilder(report)
         .verdict(Verdict.NOT_COMPLETED)
+        .validity(Validity.PARTIAL)
         .reasons(List.of(reason))
         .build();
   }

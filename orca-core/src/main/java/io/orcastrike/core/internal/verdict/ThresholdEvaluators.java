@@ -58,7 +58,8 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
     Metric metric = threshold.metric();
     return switch (metric.kind()) {
       case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
-      case THROUGHPUT, COUNT, COUNTER -> new TotalReader(metric, of);
+      case THROUGHPUT, COUNT, COUNTER ->
+          new TotalReader(metric, of, ThresholdTracker.hasPeriod(threshold));
       case ERROR_RATE -> new ShareReader.Errors(of, false);
       case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
       case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);

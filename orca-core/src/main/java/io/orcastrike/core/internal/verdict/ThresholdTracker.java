@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -70,6 +71,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
     /** By the workload that must turn out to make the requests for those windows to count. */
     final Map<String, Windows> judged = new HashMap<>();
 
+    /** Whether a window was beyond the bound, but had too few bad cases to fail. */
+    boolean hasOutliers;
+
     Track(ToDoubleFunction<MetricReading> side) {
       this.side = side;
     }
@@ -89,7 +93,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
     }
 
     private void judge(String owner, Sample sample, int from) {
-      figure(sample, MIN_CASES, 0)
+      Optional<Figure> figure = figure(sample, MIN_CASES, 0);
+      hasOutliers |= figure.filter(it -> !it.fails && !passes(it.value)).isPresent();
+      figure
           .filter(it -> it.fails || passes(it.value))
           .map(it -> new Figure(it.value, it.fails, from, next))
           .ifPresent(
@@ -110,21 +116,24 @@ final class ThresholdTracker implements ThresholdEvaluator {
     }
 
     boolean fails(Sample sample, long minCases) {
-      return figure(sample, minCases, 0).filter(Figure::fails).isPresent();
+      return hasCases(sample, minCases)
+          && figure(sample, minCases, 0).filter(Figure::fails).isPresent();
+    }
+
+    private boolean hasCases(Sample sample, long minCases) {
+      return reader instanceof TotalReader || minCases == 0 || sample.badCases > minCases - 1e-6;
     }
 
     private Optional<Figure> figure(Sample sample, long minCases, long missing) {
-      boolean hasCases =
-          reader instanceof TotalReader || minCases == 0 || sample.badCases > minCases - 1e-6;
       return reader
           .read(sample, missing)
           .map(side::applyAsDouble)
-          .map(value -> new Figure(value, hasCases && !passes(value), 0, 0));
+          .map(value -> new Figure(value, hasCases(sample, minCases) && !passes(value), 0, 0));
     }
 
     /** Returns the figure that decides: that of the whole run, or of the worst window. */
     Figure deciding(Sample whole, long minCases, long missing) {
-      Figure all = figure(whole, minCases, missing).orElse(new Figure(0, false, 0, 0));
+      Figure all = figure(whole, minCases, missing).orElse(new Figure(Double.NaN, false, 0, 0));
       return windows()
           .filter(any -> window.isPresent() || !all.fails)
           .map(it -> isCountPerWindow ? it.worst : worse(it.worst, all))
@@ -192,9 +201,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
     // Connections are opened in one second, and lost in another.
     boolean judgesSeconds =
         threshold.over().isEmpty() && !(reader instanceof ShareReader.LostConnections);
+    long minCases = origin == Origin.DEFAULT || threshold.over().isPresent() ? MIN_CASES : 1;
     return !isMinimumTotal
         && !isCountPerWindow
-        && (measured.fails(measured.sum, 1)
+        && (measured.fails(measured.sum, minCases)
             || (judgesSeconds && measured.fails(second, MIN_CASES)));
   }
 
@@ -246,15 +256,17 @@ final class ThresholdTracker implements ThresholdEvaluator {
   public Judgement result(Measurements run, long missing) {
     Optional<Sample> totals = hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
     Sample whole = whole(measured, totals, run);
+    boolean isDefault = origin == Origin.DEFAULT;
     long minCases =
-        origin == Origin.DEFAULT ? DefaultThresholds.minCases(threshold.metric(), run) : 0;
-    if (whole.badCases < minCases) {
+        isDefault && whole.badCases > 0 ? DefaultThresholds.minCases(threshold.metric(), run) : 0;
+    if (isDefault && whole.badCases < Math.max(1, minCases)) {
       return Judgement.of(threshold, origin, State.PASSED, Remark.Plain.NONE);
     }
     Optional<Remark> unknownName =
         threshold
             .metric()
             .subject()
+            .filter(name -> !isDefault)
             .flatMap(name -> RecordedNames.of(run.whole()).unknown(threshold.metric()));
     boolean isUnrecorded =
         switch (threshold.metric().kind()) {
@@ -269,10 +281,19 @@ final class ThresholdTracker implements ThresholdEvaluator {
           result.faults(new Causes(run).ofNoData(threshold, of)),
           unknownName.orElse(Remark.Plain.NOT_MEASURED));
     }
-    Sample best = whole(bestCase, totals, run);
     Figure figure = measured.deciding(whole, minCases, 0);
-    State state = state(figure, whole, bestCase.deciding(best, minCases, 0), 0);
-    result.state(state).observed(OptionalDouble.of(figure.value));
+    LongFunction<Figure> best =
+        unknown ->
+            figure.fails
+                ? bestCase.deciding(whole(bestCase, totals, run), minCases, unknown)
+                : figure;
+    State state = state(figure, whole, best.apply(0), 0);
+    result
+        .state(state)
+        .observed(
+            reader instanceof ShareReader.Errors errors && errors.needsSuccess()
+                ? run.select(errors.of()).errorRate()
+                : OptionalDouble.of(figure.value));
     if (figure.until > 0) {
       result.windowStart(Optional.of(Duration.ofSeconds(figure.from)));
       result.windowEnd(Optional.of(Duration.ofSeconds(figure.until)));
@@ -280,15 +301,14 @@ final class ThresholdTracker implements ThresholdEvaluator {
     if (figure.fails) {
       result.firstBreach(firstFailed);
     }
-    if (missing > 0
-        && state != state(figure, whole, bestCase.deciding(best, minCases, missing), missing)) {
+    if (missing > 0 && state != state(figure, whole, best.apply(missing), missing)) {
       return new Judgement(result.state(State.INCONCLUSIVE), Remark.Plain.DATA_MISSING);
     }
     if (state == State.FAILED) {
       result.faults(new Causes(run).of(threshold, reader, result.build()));
-    } else if (figure.fails) {
+    } else if (figure.fails && !bestCase.hasOutliers) {
       result.bestCase(
-          DoubleStream.of(bestCase.deciding(best, minCases, 0).value)
+          DoubleStream.of(best.apply(0).value)
               .filter(value -> Double.isFinite(value) && passes(value))
               .findAny());
     }
@@ -314,7 +334,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   private State state(Figure figure, Sample whole, Figure best, long missing) {
     boolean couldFail =
         !isCountPerWindow && !passes(reader.read(whole, missing).orElseThrow().worst(threshold));
-    return Judgement.state(figure.fails || couldFail, figure.fails && best.fails);
+    return Judgement.state(figure.fails || couldFail, best.fails);
   }
 
   private Figure worse(Figure one, Figure other) {

@@ -20,6 +20,8 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,8 +83,9 @@ public record ThresholdWording(Measurements run) {
                 state,
                 FaultWording.list(
                     told.stream().map(ThresholdWording::describe).toList(), ", ", MAX_THRESHOLDS));
-    String details =
-        hasCause(told.getFirst()) ? requests(told.getFirst()) : told.getFirst().explanation();
+    ThresholdResult finest =
+        Collections.max(told, Comparator.comparingInt(each -> each.requests().size()));
+    String details = hasCause(finest) ? requests(finest) : finest.explanation();
     String subject = told.getFirst().expression();
     return faults.isEmpty()
         ? new Notice(Notice.Kind.THRESHOLD, subject, outcome, details)
@@ -179,6 +182,9 @@ public record ThresholdWording(Measurements run) {
         result.bestCase().isPresent()
             ? "be " + result.text(result.bestCase().getAsDouble())
             : "pass";
+    if (result.kind() == Kind.THROUGHPUT && result.comparison().isMinimum()) {
+      return "it might %s in the time in which Orca itself was running".formatted(best);
+    }
     return "it might %s without Orca's own %s"
         .formatted(best, result.kind() == Kind.DROPPED ? "delays and limits" : "delays");
   }

@@ -11,7 +11,7 @@ import io.orcastrike.result.internal.StatsData;
 import java.util.Optional;
 
 /** Reads a throughput, a count or a custom counter. If nothing happened, a count is 0. */
-record TotalReader(Metric metric, Selector of) implements MetricReader {
+record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements MetricReader {
   @Override
   public Sample sample(RunPlan plan, Second second) {
     return sample(StatsData.select(second.measured(), of), second.counts());
@@ -51,7 +51,7 @@ record TotalReader(Metric metric, Selector of) implements MetricReader {
     // Rounding removes floating-point error, so that a rate can equal its bound exactly.
     double value =
         isRate() ? Math.rint(sample.amount / divisor(sample.seconds) * 1e9) / 1e9 : sample.amount;
-    double idle = sample.idleSeconds / Math.max(1, sample.seconds);
+    double idle = Math.max(sample.idleSeconds, sample.earlierGap) / Math.max(1, sample.seconds);
     double generated = sample.known(missing) * (1 - idle);
     boolean isOpen = generated <= 0 || (missing > 0 && !isRate());
     // Load that catches up after an idle time crowds into a window.
@@ -67,7 +67,7 @@ record TotalReader(Metric metric, Selector of) implements MetricReader {
       return Remark.Plain.NEVER_COUNTED;
     }
     Stats calls = run.select(of);
-    return passed || !isRate() || calls.afterLoad() == 0
+    return passed || hasPeriod || !isRate() || calls.afterLoad() == 0
         ? Remark.Plain.NONE
         : new Remark.AfterLoad(calls.afterLoad(), calls.count());
   }

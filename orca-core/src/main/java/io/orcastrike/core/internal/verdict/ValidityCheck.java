@@ -56,8 +56,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** Returns why the run is invalid; empty if it is valid. */
   List<Fault> faults() {
     List<Fault> faults = new ArrayList<>(late().stream().toList());
+    boolean othersResolve = unresolved(run.drones()) > 0;
     for (int i = 0; i < run.drones().size(); i++) {
-      addOfDrone(faults, run.drones().get(i), run.names().get(i));
+      addOfDrone(faults, run.drones().get(i), run.names().get(i), othersResolve);
     }
     Optional<Fault> frozen = frozen();
     frozen.ifPresent(faults::add);
@@ -159,12 +160,12 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return lost > Math.max(FEW, MAX_LOST * planned);
   }
 
-  private void addOfDrone(List<Fault> faults, DroneAggregator drone, String name) {
+  private void addOfDrone(
+      List<Fault> faults, DroneAggregator drone, String name, boolean othersResolve) {
     long planned = drone.sums().totals(workload -> true, true).planned();
     for (Shortage shortage : Shortage.values()) {
       long times = drone.last().shortages().getOrDefault(shortage, 0L);
-      if (isTooMuch(times, planned)
-          && (shortage != Shortage.NAME || unresolved(run.drones()) > 0)) {
+      if (isTooMuch(times, planned) && (shortage != Shortage.NAME || othersResolve)) {
         faults.add(
             fault(Kind.DRONE_SHORTAGE).subject(name).count(times).cause(shortage.name()).build());
       }

@@ -133,12 +133,17 @@ final class VerdictRules {
     if (!end.isRegular() || !notCompleted.isEmpty()) {
       return Validity.PARTIAL;
     }
-    if (!invalid.isEmpty() || fellShort || end.isAltered() || end.totals().dropped().total() > 0) {
+    if (invalid.isEmpty() && !end.complete()) {
+      return Validity.INCOMPLETE;
+    }
+    if (!invalid.isEmpty()
+        || fellShort
+        || !end.lost().isEmpty()
+        || end.isAltered()
+        || end.totals().dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }
-    if (!end.lost().isEmpty()) {
-      return end.complete() ? Validity.NOT_AS_PLANNED : Validity.INCOMPLETE;
-    }
+
     if (any(State.UNDECIDED)) {
       return Validity.UNDECIDED;
     }

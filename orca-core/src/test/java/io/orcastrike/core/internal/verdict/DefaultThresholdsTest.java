@@ -254,7 +254,7 @@ class DefaultThresholdsTest {
             .with(ON_ERRORS);
     assertThat(run.verdict()).isEqualTo(FAILED);
     assertThat(run.reasons().getFirst())
-        .contains("was 100% (by default, it must succeed at least once)");
+        .contains("was 98% (by default, it must succeed at least once)");
   }
 
   @Test

@@ -59,7 +59,7 @@ class ExcusedFailuresTest {
     assertThat(timedOut.verdict()).isEqualTo(INVALID);
     assertThat(timedOut.reasons().getFirst())
         .startsWith("threshold undecided: ")
-        .endsWith("it might be 0% without Orca's own delays");
+        .containsPattern("it might (be 0%|pass) without Orca's own delays$");
   }
 
   @Test

@@ -14,6 +14,7 @@ import static java.time.Duration.ofSeconds;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 
@@ -206,7 +207,7 @@ class BrokenTargetsTest extends Cases {
             it -> call(it, "call", now() > 6 && now() < 16 ? (long) ((16 - now()) * 1000) : 50))
         .threshold(p99().below(ofMillis(500)));
 
-    assertFailsOrWarns(drones);
+    assertPasses(drones, Notice.Kind.TARGET);
   }
 
   @Case

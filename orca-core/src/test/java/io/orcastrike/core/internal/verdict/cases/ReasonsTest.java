@@ -9,13 +9,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +43,21 @@ class ReasonsTest extends Cases {
     assertThat(near.bestCaseTime().orElseThrow()).isBetween(ofMillis(150), ofMillis(220));
     assertThat(near.explanation()).contains(near.text(near.bestCase().orElseThrow()));
     assertThat(report.validity()).isEqualTo(Validity.UNDECIDED);
+  }
+
+  @Case
+  void doesNotBlameTheTargetForTheGapThatAFreezeLeavesAJourneyLater(int drones) throws Exception {
+    run.throttle(ofMillis(900), ofSeconds(15), ofSeconds(20));
+    plan.load("guests", open(20, 40).warmUp(ofSeconds(12)))
+        .scenario(
+            "stay",
+            it -> {
+              call(it, "home", 5);
+              it.pause(ofMillis(10_500));
+            })
+        .threshold(Metric.throughput().iterations().above(Rate.perSecond(19)).over(ofSeconds(3)));
+
+    assertVerdict(drones, Verdict.INVALID);
   }
 
   @Case
