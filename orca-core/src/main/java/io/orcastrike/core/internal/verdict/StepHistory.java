@@ -22,7 +22,10 @@ final class StepHistory {
   private static final int MIN_CALLS = 5;
   private static final int MAX_SLOTS = 256;
 
-  /** A slowdown begins where it reaches this factor, whatever the limit of a threshold is. */
+  /**
+   * A slowdown begins where it reaches this factor or half of its rise, whatever the limit of a
+   * threshold is.
+   */
   private static final double ONSET_FACTOR = 2;
 
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
@@ -85,7 +88,7 @@ final class StepHistory {
         long slow = Math.min(tenth.times.percentile(10), next.times.percentile(10));
         long certain = Math.min(tenth.withoutLag.percentile(10), next.withoutLag.percentile(10));
         double before = (double) normal.get().percentile(90);
-        double onset = Math.min(ONSET_FACTOR * before, (double) slow);
+        double onset = Math.min(ONSET_FACTOR * before, (before + slow) / 2);
         int from = firstSlow(tenths.get(Math.max(0, i - 1)).from, onset);
         found.add(
             new Slowdown(
@@ -103,7 +106,7 @@ final class StepHistory {
 
   /** Dates the worst period back to the first one in which the slowdown had begun. */
   private static Slowdown datedBack(Slowdown worst, List<Slowdown> periods) {
-    double onset = Math.min(ONSET_FACTOR, worst.factor());
+    double onset = Math.min(ONSET_FACTOR, (1 + worst.factor()) / 2);
     Stream<Slowdown> slow = periods.stream().filter(each -> each.factor() >= onset);
     int from = slow.mapToInt(Slowdown::from).min().orElseThrow();
     return new Slowdown(
