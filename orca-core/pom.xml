@@ -72,6 +72,7 @@
                 <include>io/orcastrike/core/loader/Jar.class</include>
                 <include>io/orcastrike/core/loader/Packed.class</include>
                 <include>io/orcastrike/core/internal/leader/NotedRecordSink*</include>
+                <include>io/orcastrike/core/internal/leader/Simulated*</include>
               </includes>
             </configuration>
           </execution>

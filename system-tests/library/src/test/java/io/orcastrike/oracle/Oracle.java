@@ -38,6 +38,14 @@ final class Oracle {
 
   /** The values that agree with the log. */
   record Range(double low, double high) {
+    static Range around(double value, double error) {
+      return new Range(value - error, value + error);
+    }
+
+    Range minus(Range other) {
+      return new Range(low - other.high, high - other.low);
+    }
+
     Range dividedBy(double divisor) {
       return new Range(low / divisor, high / divisor);
     }
@@ -244,7 +252,7 @@ final class Oracle {
         .mapToDouble(row -> number(row.cells, "elapsed"));
   }
 
-  private static Range time(double low, double high) {
+  static Range time(double low, double high) {
     return new Range((low - 0.501) * 0.999, (high + 0.5) * 1.001);
   }
 }

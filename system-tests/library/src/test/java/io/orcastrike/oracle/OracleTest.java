@@ -320,7 +320,7 @@ class OracleTest {
     return time.stream().mapToDouble(each -> each.toNanos() / 1e6).findAny();
   }
 
-  private static void check(String what, OptionalDouble actual, Optional<Range> expected) {
+  static void check(String what, OptionalDouble actual, Optional<Range> expected) {
     assertThat(actual.isPresent())
         .as("%s is known: %s, %s", what, actual, expected)
         .isEqualTo(expected.isPresent());
@@ -328,7 +328,7 @@ class OracleTest {
   }
 
   /** Allows for the order in which floating-point numbers are added. */
-  private static void check(String what, double actual, Range expected) {
+  static void check(String what, double actual, Range expected) {
     assertThat(actual).as(what).isBetween(expected.low() - 1e-9, expected.high() + 1e-9);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.engine.DroneLoad;
 import io.orcastrike.core.internal.engine.Lease;
+import io.orcastrike.core.internal.engine.RequestLog;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -14,6 +15,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
@@ -26,6 +28,7 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.spi.Clock;
 import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,6 +60,12 @@ public final class SimulatedRun {
   private LongUnaryOperator thawed = nanos -> nanos;
 
   private Optional<Consumer<Progress>> watcher = Optional.empty();
+  private Optional<Path> logFolder = Optional.empty();
+
+  /** Writes request logs, in which the run starts at the epoch. */
+  public void requestLog(Path folder) {
+    logFolder = Optional.of(folder);
+  }
 
   /** Shows the progress to a watcher at each tick. */
   public void watch(Consumer<Progress> given) {
@@ -112,6 +121,9 @@ public final class SimulatedRun {
       for (Drone drone : team) {
         drone.load.abort();
         drone.load.tick(time.get());
+        if (drone.log.isPresent()) {
+          assertThat(drone.log.get().close()).isEmpty();
+        }
       }
     }
     results.aggregation().close();
@@ -182,6 +194,7 @@ public final class SimulatedRun {
     private final int number;
     private final MetricsRecorder recorder;
     private final DroneLoad load;
+    private final Optional<RequestLog> log;
     private long probeDue;
     private int cut;
 
@@ -194,6 +207,18 @@ public final class SimulatedRun {
       // The drone's own probe would use a real pipe 100 times in each simulated second, so tick()
       // records the lag instead.
       this.probeDue = ((AtomicLong) field(field(load, "probe"), "next")).getAndSet(Long.MAX_VALUE);
+      this.log =
+          logFolder
+              .map(folder -> RequestLog.path(folder, "run", number))
+              .map(
+                  path ->
+                      new RequestLog(
+                          path,
+                          "drone-" + (number + 1),
+                          new ErrorReader("", text -> text),
+                          load.users(),
+                          -T0));
+      log.ifPresent(load::logTo);
       load.start();
       clock.awaitDrivers(load);
     }

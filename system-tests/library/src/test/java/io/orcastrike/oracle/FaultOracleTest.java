@@ -1,0 +1,189 @@
+package io.orcastrike.oracle;
+
+import static io.orcastrike.api.Rate.perSecond;
+import static io.orcastrike.oracle.OracleTest.check;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.RandomCases;
+import io.orcastrike.oracle.Oracle.Range;
+import io.orcastrike.oracle.Oracle.Row;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The faults, warnings and breaches of a troubled run have the figures of its request log. */
+@Timeout(120)
+class FaultOracleTest {
+  private static final int WINDOW = 3;
+  private static final Predicate<Row> SLOW =
+      row -> row.succeeded() && Long.parseLong(row.cells().get("elapsed")) > 501;
+  private static final List<Rule> RULES =
+      List.of(
+          new Rule(Metric.errorRate().atMost(0.05), Oracle::errorRate, Row::failed),
+          new Rule(
+              Metric.errorRate().atMost(0.15).over(ofSeconds(WINDOW)),
+              Oracle::errorRate,
+              Row::failed),
+          new Rule(
+              Metric.p90().scenario("late").below(ofMillis(500)).over(ofSeconds(WINDOW)),
+              log -> log.percentile(90),
+              SLOW),
+          new Rule(
+              Metric.p95().scenario("short").below(ofMillis(500)), log -> log.percentile(95), SLOW),
+          throughput(Metric.throughput().scenario("short").above(perSecond(18))),
+          throughput(
+              Metric.throughput().scenario("late").above(perSecond(12)).over(ofSeconds(WINDOW))));
+
+  /** A threshold, its figure in a log, and the requests that count against it. */
+  private record Rule(
+      Threshold threshold, Function<Oracle, Optional<Range>> figure, Predicate<Row> isBad) {
+    Stream<Double> extremes(Oracle log) {
+      return figure.apply(log).stream().flatMap(range -> Stream.of(range.low(), range.high()));
+    }
+
+    boolean fails(double value) {
+      return !threshold.comparison().passes(value, threshold.bound());
+    }
+  }
+
+  private static Rule throughput(Threshold threshold) {
+    return new Rule(
+        threshold,
+        log -> log.rows().isEmpty() ? Optional.empty() : Optional.of(log.throughput()),
+        row -> false);
+  }
+
+  static LongStream seeds() {
+    return LongStream.range(0, RandomCases.times(16));
+  }
+
+  @Tag("machine")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void faultsOfMorePlansAgreeWithTheRequestLog(long seed, @TempDir Path logs) throws Exception {
+    faultsAgreeWithTheRequestLog(seed, logs);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 14, 71, 76}) // 76 slows down by barely a factor of 2
+  void faultsAgreeWithTheRequestLog(long seed, @TempDir Path logs) throws Exception {
+    TroubledPlan drawn = new TroubledPlan(seed);
+    RULES.forEach(rule -> drawn.plan.threshold(rule.threshold));
+    drawn.plan.threshold(Metric.interrupted().atMost(0));
+    drawn.run.requestLog(logs);
+
+    RunReport report = drawn.run.run(drawn.plan.build(), seed % 3 == 0 ? 1 : 3);
+
+    Oracle log = Oracle.read(logs, Instant.EPOCH, 0, drawn.loads);
+    List<Notice> notices =
+        Stream.concat(report.reasons().stream(), report.warnings().stream()).toList();
+    assertThat(notices).flatMap(Notice::faults).isNotEmpty();
+    notices.forEach(each -> checkFaults(drawn, log, each.faults(), each.text()));
+    report.thresholds().forEach(each -> checkFaults(drawn, log, each.faults(), each.explanation()));
+    for (Rule rule : RULES) {
+      ThresholdResult result =
+          report.thresholds().stream()
+              .filter(each -> each.expression().equals(rule.threshold.toString()))
+              .findAny()
+              .orElseThrow();
+      Oracle its = result.scenario().map(name -> log.where("scenario", name)).orElse(log);
+      checkObserved(rule, result, its, notices);
+      checkFirstFailure(rule, result, its, drawn);
+    }
+  }
+
+  /** A sentence has all the figures of its first fault. */
+  private static void checkFaults(
+      TroubledPlan drawn, Oracle log, List<Fault> faults, String sentence) {
+    List<List<String>> figures =
+        faults.stream().map(each -> new FaultOracle(drawn, log, each).verify()).toList();
+    figures.stream()
+        .limit(1)
+        .flatMap(List::stream)
+        .forEach(
+            each ->
+                assertThat(sentence)
+                    .containsPattern("(?<![\\d.,])" + Pattern.quote(each) + "(?![.,]?\\d)"));
+  }
+
+  private static void checkObserved(
+      Rule rule, ThresholdResult result, Oracle log, List<Notice> notices) {
+    Oracle period = log;
+    String shown = result.metric() + " was " + result.observedText();
+    if (result.windowEnd().isPresent()) {
+      int end = (int) result.windowEnd().get().toSeconds();
+      assertThat(result.windowStart()).contains(ofSeconds(end - WINDOW));
+      period = log.period(end - WINDOW, end);
+      shown += " in the window from " + Formats.clock(end - WINDOW) + " to " + Formats.clock(end);
+    }
+    check(shown, result.observed(), rule.figure.apply(period));
+    for (Notice notice : notices) {
+      if (notice.subject().equals(result.expression()) && result.observed().isPresent()) {
+        assertThat(notice.toString()).contains(shown);
+      }
+    }
+    for (Fault fault : result.faults()) {
+      if (fault.kind() == Fault.Kind.TOO_SLOW) {
+        assertThat(fault.time()).isEqualTo(result.observedTime());
+        assertThat(fault.since()).isEqualTo(result.firstFailedAt());
+      }
+    }
+  }
+
+  /**
+   * The rule may have failed at that time, and did not surely fail before. The seconds of a freeze
+   * are reported together, so no period begins or ends within one.
+   */
+  private static void checkFirstFailure(
+      Rule rule, ThresholdResult result, Oracle log, TroubledPlan drawn) {
+    Oracle.Load load = drawn.loads.get(result.scenario().orElse("steady"));
+    boolean isMinimum = result.comparison().isMinimum();
+    int length = rule.threshold.over().isPresent() ? WINDOW : 1;
+    if (result.observed().stream().noneMatch(rule::fails) || (isMinimum && length == 1)) {
+      assertThat(result.firstFailedAt()).as(result.expression()).isEmpty();
+      return;
+    }
+    assertThat(result.firstFailedAt()).as(result.expression()).isPresent();
+    int first = (int) result.firstFailedAt().orElseThrow().toSeconds();
+    assertThat(
+            Stream.of(isMinimum ? first - length : 0, first - length)
+                .flatMap(from -> rule.extremes(log.period(from, first))))
+        .as("%s at %s s", result.expression(), first)
+        .anyMatch(rule::fails);
+    for (int end = 1; end < first; end++) {
+      Oracle soFar = log.period(0, end);
+      Oracle window = log.period(end - length, end);
+      boolean isJudged =
+          (end - length) * 1e3 >= load.warmUpEnd()
+              && !drawn.isFrozenAt((end - length) * 1e3)
+              && (isMinimum || window.count(rule.isBad).low() >= 3);
+      boolean failed =
+          (isJudged && rule.extremes(window).allMatch(rule::fails))
+              || (soFar.count(rule.isBad).low() > 0 && rule.extremes(soFar).allMatch(rule::fails));
+      assertThat(failed && !drawn.isFrozenAt(end * 1e3))
+          .as("%s failed at %s s, before %s s", result.expression(), end, first)
+          .isFalse();
+    }
+  }
+}
