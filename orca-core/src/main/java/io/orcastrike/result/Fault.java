@@ -21,7 +21,10 @@ public interface Fault {
      * requests.
      */
     STEP_FAILED,
-    /** Count of total iterations failed outside of a step. The subject is the line in the test. */
+    /**
+     * Count of total iterations failed outside of a step, or in an unknown one. The subject is the
+     * line in the test.
+     */
     ITERATIONS_FAILED,
     /** The check that is the subject failed count of total times. */
     CHECK_FAILED,

@@ -49,7 +49,8 @@ final class ThresholdSection {
     }
     html.end();
     bar(html, judged);
-    if (threshold.firstFailedAt().isPresent()) {
+    if (threshold.state() == ThresholdResult.State.FAILED
+        && threshold.firstFailedAt().isPresent()) {
       html.element("p", judged.breachText());
     }
     if (!threshold.explanation().isEmpty()) {

@@ -135,12 +135,16 @@ record GeneratorLag(Second second, Duration maxLag) {
   }
 
   /**
-   * Returns for how long the drones did not run some workloads: through stalls, or through pauses
-   * that ended late. Those count by each workload's part of the selected requests.
+   * Returns for how long the drones did not run some workloads' users: through stalls, or through
+   * pauses that ended late. Those count by each workload's part of the selected requests. Arrivals
+   * lose no time, since a late one is either caught up or dropped.
    */
   private double idleSeconds(Selector of, List<Schedule> all) {
     List<Schedule> workloads =
-        all.stream().filter(each -> each.starts() && each.start() / 1e9 < second.end()).toList();
+        all.stream()
+            .filter(
+                each -> !each.hasArrivals() && each.starts() && each.start() / 1e9 < second.end())
+            .toList();
     long requests = second.whole().count(key -> Selection.matches(of, key));
     double paused = 0;
     for (Schedule workload : workloads) {
@@ -174,9 +178,7 @@ record GeneratorLag(Second second, Duration maxLag) {
    */
   private long lostByStalls(List<Schedule> workloads) {
     DelayHistory.Delay delay = last(1);
-    if (delay.stalled() == 0 || workloads.stream().anyMatch(Schedule::hasArrivals)) {
-      return delay.stalled();
-    }
+
     double mostPerUser = 0;
     for (Schedule workload : workloads) {
       double seconds = second.end() - workload.start() / 1e9;

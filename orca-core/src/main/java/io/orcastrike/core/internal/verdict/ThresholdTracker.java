@@ -307,14 +307,21 @@ final class ThresholdTracker implements ThresholdEvaluator {
     if (state == State.FAILED) {
       result.faults(new Causes(run).of(threshold, reader, result.build()));
     } else if (figure.fails && !bestCase.hasOutliers) {
-      result.bestCase(
-          DoubleStream.of(best.apply(0).value)
-              .filter(value -> Double.isFinite(value) && passes(value))
-              .findAny());
+      result.bestCase(shown(best.apply(0).value, whole));
     }
     Remark remark =
         figure.until > 0 ? Remark.Plain.NONE : reader.remark(whole, run, state == State.PASSED);
     return new Judgement(result, unknownName.orElse(remark));
+  }
+
+  /** Returns the figure of a best case. If it can, it stays above the fastest call measured. */
+  private OptionalDouble shown(double best, Sample whole) {
+    DoubleStream figures =
+        threshold.metric().kind() == Threshold.Kind.LATENCY
+            ? DoubleStream.of(Math.max(best, whole.values.build().min().orElse(0) / 1e3), best)
+                .filter(millis -> millis > 0)
+            : DoubleStream.of(best);
+    return figures.filter(value -> Double.isFinite(value) && passes(value)).findFirst();
   }
 
   /** Returns the sum of a track's seconds, with what only the run's totals have. */

@@ -52,7 +52,7 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
     double value =
         isRate() ? Math.rint(sample.amount / divisor(sample.seconds) * 1e9) / 1e9 : sample.amount;
     double idle = Math.max(sample.idleSeconds, sample.earlierGap) / Math.max(1, sample.seconds);
-    double generated = sample.known(missing) * (1 - idle);
+    double generated = Math.min(sample.known(missing), 1 - idle);
     boolean isOpen = generated <= 0 || (missing > 0 && !isRate());
     // Load that catches up after an idle time crowds into a window.
     double low = isRate() ? value / (1 + idle) : value;

@@ -168,7 +168,8 @@ public record Answer(RunReport report) {
     if (report.steering().stream().anyMatch(SteeringEvent::accepted)) {
       load.add("but it was changed by hand during the run");
     }
-    if (validity == Validity.PARTIAL || report.iterationTotals().notReached() > 0) {
+    boolean wasShort = report.elapsed().compareTo(report.info().planned()) < 0;
+    if ((validity == Validity.PARTIAL && wasShort) || report.iterationTotals().notReached() > 0) {
       load.add(
           "but it ended early, at %s, so the rest of that load was not tested"
               .formatted(Formats.clock(report.elapsed().toSeconds())));

@@ -79,7 +79,7 @@ public final class RunTables {
             Map.entry("interrupted", totals.interrupted()),
             Map.entry("dropped by the in-flight limit", totals.dropped().limit()),
             Map.entry("dropped by a busy drone", totals.dropped().generator()),
-            Map.entry("dropped by late commands", totals.dropped().late()),
+            Map.entry("dropped by a drone that was told too late", totals.dropped().late()),
             Map.entry("not reached", totals.notReached()),
             Map.entry("undelivered (no results received)", totals.undelivered()))
         .filter(count -> count.getValue() > 0)

@@ -18,8 +18,17 @@ public record ThresholdRow(ThresholdResult result) {
         : "%s (%s)".formatted(time, result.loadAtBreach());
   }
 
-  /** Returns {@link #breach} as a phrase. */
+  /** Returns {@link #breach} as a phrase or, for an undecided threshold, its best case. */
   public String breachText() {
+    if (result.state() == ThresholdResult.State.UNDECIDED) {
+      String best =
+          result.bestCase().isEmpty()
+              ? "pass"
+              : "be " + result.text(result.bestCase().getAsDouble());
+      return result.comparison().passes(result.observed().orElse(0), result.bound())
+          ? ""
+          : "might " + best + " without Orca's own delays";
+    }
     return breach().isEmpty() ? "" : "first failed at " + breach();
   }
 

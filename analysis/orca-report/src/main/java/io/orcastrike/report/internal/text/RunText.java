@@ -133,8 +133,9 @@ public record RunText(RunReport report) implements Summary {
     List<String> unfinished = RunTables.unfinished(report.iterationTotals());
     if (!unfinished.isEmpty()) {
       texts.add(
-          "iterations: started %s, %s"
+          "iterations%s: started %s, %s"
               .formatted(
+                  report.warmUp().count() > 0 ? " including the warm-up" : "",
                   Formats.count(report.iterationTotals().started()),
                   String.join(", ", unfinished)));
     }
