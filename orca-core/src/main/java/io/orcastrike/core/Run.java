@@ -61,7 +61,10 @@ public interface Run extends AutoCloseable {
   /**
    * Like {@link #stop}, but interrupts running iterations, and the verdict is {@link
    * Verdict#NOT_COMPLETED}. A request that has hung for seconds, and far longer than its step has
-   * ever needed, counts as failed. May be called after {@code stop}.
+   * ever needed, counts as failed.
+   *
+   * <p>Call it alone when something went wrong. To cancel a sound run at once, call {@code stop}
+   * first, so that the verdict is {@link Verdict#INTERRUPTED}.
    */
   void abort(String reason);
 

@@ -1,12 +1,19 @@
 package io.orcastrike.result;
 
+import java.time.Duration;
+
 /**
  * A drone that was lost during a run.
  *
  * <p>Immutable.
- *
- * @param drone its name
- * @param second the second of the run in which the leader declared it lost
- * @param reason in plain words
  */
-public record DroneLoss(String drone, long second, String reason) {}
+public interface DroneLoss {
+  /** Returns its name. */
+  String drone();
+
+  /** Returns when the leader declared it lost, in whole seconds from the start of the run. */
+  Duration at();
+
+  /** Returns why, in plain words. */
+  String reason();
+}

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -15,11 +16,11 @@ public interface ErrorGroup {
   /** Returns how often they occurred. */
   long count();
 
-  /** Returns the second of the run in which the first occurred. */
-  long firstSecond();
+  /** Returns when the first occurred, in whole seconds from the start of the run. */
+  Duration firstAt();
 
-  /** Returns the second of the run in which the last occurred. */
-  long lastSecond();
+  /** Returns when the last occurred, in whole seconds from the start of the run. */
+  Duration lastAt();
 
   /**
    * Returns the first message, verbatim, and up to two that differ from it in more than numbers and

@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
 import java.util.List;
 
@@ -41,8 +42,9 @@ public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros)
         <= max.toNanos() / 1_000;
   }
 
-  /** Returns how many microseconds of a percentile of requests may be the drones' delay. */
-  public long micros(double percent) {
-    return lagMicros.percentile(percent).orElse(0) + wakeUpsMicros.percentile(percent).orElse(0);
+  /** Returns how much of a percentile of requests may be the drones' delay. */
+  public Duration percentile(double percent) {
+    return Durations.ofMicros(
+        lagMicros.percentile(percent).orElse(0) + wakeUpsMicros.percentile(percent).orElse(0));
   }
 }

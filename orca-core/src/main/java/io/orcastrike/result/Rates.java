@@ -22,8 +22,8 @@ public interface Rates {
   Optional<Duration> warmUpEnd();
 
   /** Returns the iterations per second that were due. For paced users, that is their pace. */
-  OptionalDouble plannedIterations();
+  OptionalDouble plannedPerSecond();
 
   /** Returns the iterations per second that started. */
-  OptionalDouble startedIterations();
+  OptionalDouble startedPerSecond();
 }

@@ -90,8 +90,8 @@ public interface Stats {
   /**
    * Returns the successes per second that ended between the end of the warm-up and the end of the
    * load, whenever they began; for the warm-up, those that ended in it. They are divided by the
-   * {@link #loadTime}, or by one second if that is longer. It is empty if nothing was recorded, or
-   * no time has passed.
+   * {@linkplain #loadTime time under load}, or by one second if that is longer. It is empty if
+   * nothing was recorded, or no time has passed.
    */
   OptionalDouble throughput();
 
@@ -146,7 +146,9 @@ public interface Stats {
     }
   }
 
-  /** Returns the part of the run or the scenario that a workload recorded. */
+  /**
+   * Returns the part of the run or the scenario that a workload recorded, without {@link #points}.
+   */
   Stats workload(String name);
 
   /** Returns each {@linkplain #workload workload} of the run or the scenario, sorted by name. */

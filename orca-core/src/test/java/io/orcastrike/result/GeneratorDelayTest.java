@@ -8,7 +8,7 @@ class GeneratorDelayTest {
 
   @Test
   void addsLateStartsAndLateWakeUps() {
-    assertThat(new GeneratorDelay(micros(700), micros(200)).micros(95)).isEqualTo(900);
+    assertThat(new GeneratorDelay(micros(700), micros(200)).percentile(95)).hasNanos(900_000);
   }
 
   private static Distribution micros(long value) {

@@ -61,7 +61,7 @@ final class EventDocuments {
   private void addLosses(List<Document> documents, List<DroneLoss> losses) {
     for (DroneLoss loss : losses) {
       String message = "drone %s was lost: %s".formatted(loss.drone(), loss.reason());
-      DocumentBuilder body = begin("drone-lost", "warn", message, loss.second());
+      DocumentBuilder body = begin("drone-lost", "warn", message, loss.at().toSeconds());
       body.put(Fields.AGENT_NAME, loss.drone());
       addNew(documents, run.end(Dataset.EVENT, body, "drone-lost", loss.drone()));
     }
@@ -92,13 +92,13 @@ final class EventDocuments {
   /** Returns the event for an error's first occurrence. Its count is known only at the end. */
   private Document first(ErrorGroup error) {
     DocumentBuilder body =
-        begin(Datasets.EVENT_OF_ERROR, "error", text(error), error.firstSecond());
+        begin(Datasets.EVENT_OF_ERROR, "error", text(error), error.firstAt().toSeconds());
     return run.end(Dataset.EVENT, put(body, error), "error", error.key());
   }
 
   private Document whole(ErrorGroup error) {
     DocumentBuilder body =
-        begin(Datasets.EVENT_OF_ERROR_TOTAL, "error", text(error), error.lastSecond())
+        begin(Datasets.EVENT_OF_ERROR_TOTAL, "error", text(error), error.lastAt().toSeconds())
             .put(Fields.ERROR_COUNT, error.count());
     return run.end(Dataset.EVENT, put(body, error), "error-total", error.key());
   }

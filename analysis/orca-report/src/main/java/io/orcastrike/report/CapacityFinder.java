@@ -244,7 +244,9 @@ public final class CapacityFinder {
       return this;
     }
 
-    /** Sets how long each load is measured; 30 s by default. */
+    /**
+     * Sets how long each load is measured; 30 s by default. A threshold's longer window extends it.
+     */
     public Builder hold(Duration time) {
       hold = time;
       return this;

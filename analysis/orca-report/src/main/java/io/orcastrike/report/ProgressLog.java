@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.LoadUnit;
@@ -14,7 +15,6 @@ import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
@@ -112,9 +112,9 @@ public final class ProgressLog implements ResultSink {
                 isUsers ? "requests" : "achieved",
                 rate(trial.achieved().orElse(Double.NaN)),
                 Formats.percent(trial.errorRate().orElse(Double.NaN)),
-                millis(trial.p50Micros()),
-                millis(trial.p95Micros()),
-                millis(trial.p99Micros()));
+                millis(trial.p50()),
+                millis(trial.p95()),
+                millis(trial.p99()));
     return trial.reason().isEmpty() ? line : line + " reason=" + quoted(trial.reason());
   }
 
@@ -131,9 +131,9 @@ public final class ProgressLog implements ResultSink {
       line.add(
           "p50=%s p95=%s p99=%s"
               .formatted(
-                  millis(times.percentile(50)),
-                  millis(times.percentile(95)),
-                  millis(times.percentile(99))));
+                  millis(Durations.ofMicros(times.percentile(50))),
+                  millis(Durations.ofMicros(times.percentile(95))),
+                  millis(Durations.ofMicros(times.percentile(99)))));
     }
     addIfAny(line, "failed_iterations", now.failedIterations());
     addIfAny(line, "failed_thresholds", now.failedThresholds().size());
@@ -183,8 +183,9 @@ public final class ProgressLog implements ResultSink {
     return Formats.ungrouped(Formats.number(perSecond)) + "/s";
   }
 
-  private static String millis(OptionalLong micros) {
-    return micros.isEmpty() ? Formats.NONE : Formats.ungrouped(Formats.millis(micros)) + "ms";
+  private static String millis(Optional<Duration> time) {
+    return time.map(each -> Formats.ungrouped(Formats.millis(Durations.micros(each))) + "ms")
+        .orElse(Formats.NONE);
   }
 
   private static String value(String text) {

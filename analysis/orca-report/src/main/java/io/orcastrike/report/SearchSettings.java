@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** The settings of a capacity search, completed from the plan and checked against it. */
 record SearchSettings(
@@ -31,9 +32,13 @@ record SearchSettings(
 
   static SearchSettings of(CapacityFinder.Builder asked, Plan plan) {
     List<Threshold> thresholds = thresholds(asked.thresholds, plan);
-    CapacitySearch search = search(asked, thresholds, plan);
+    Duration hold =
+        thresholds.stream()
+            .flatMap(threshold -> threshold.over().stream())
+            .reduce(asked.hold, BinaryOperator.maxBy(Duration::compareTo));
+    CapacitySearch search = search(asked, hold, thresholds, plan);
     try {
-      SteadyLoad first = new SteadyLoad(search.from(), asked.settle, asked.hold);
+      SteadyLoad first = new SteadyLoad(search.from(), asked.settle, hold);
       return new SearchSettings(
           plan, thresholds, search, first.settle(), first.hold(), Journey.BRIEF);
     } catch (IllegalArgumentException e) {
@@ -77,25 +82,25 @@ record SearchSettings(
   }
 
   private static CapacitySearch search(
-      CapacityFinder.Builder asked, List<Threshold> thresholds, Plan plan) {
+      CapacityFinder.Builder asked, Duration hold, List<Threshold> thresholds, Plan plan) {
     double planned;
     try {
       planned = SteadyLoad.highest(plan);
     } catch (IllegalArgumentException e) {
       throw new InvalidSearchException(Subject.PLAN, String.valueOf(e.getMessage()));
     }
-    double preferred = new TrialLength(asked.hold, thresholds, Journey.BRIEF).minRate(plan);
+    double preferred = new TrialLength(hold, thresholds, Journey.BRIEF).minRate(plan);
     double begin = asked.from.orElse(Math.min(asked.to, Math.max(planned, preferred)));
     // Only a run shows how many requests an iteration makes.
     Journey longest = new Journey(Duration.ZERO, Double.POSITIVE_INFINITY);
-    double enough = new TrialLength(asked.hold, thresholds, longest).minRate(plan);
+    double enough = new TrialLength(hold, thresholds, longest).minRate(plan);
     if (begin < enough) {
       throw new InvalidSearchException(
           Subject.SAMPLES,
           "%s/s yields too few samples for the percentiles in %s; at least %s/s is required"
               .formatted(
                   Formats.number(begin),
-                  Formats.argument(asked.hold),
+                  Formats.argument(hold),
                   Formats.number(Math.ceil(enough))));
     }
     try {

@@ -5,7 +5,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -21,7 +20,6 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -29,6 +27,7 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
 import io.orcastrike.result.internal.ErrorGroupData;
@@ -44,6 +43,7 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.StatsDataBuilder;
+import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,8 +158,8 @@ public final class SampleReports {
       return RatesDataBuilder.builder()
           .seconds(time)
           .workloadSeconds(Map.of(name, time))
-          .plannedIterations(OptionalDouble.of(totals.planned() / time))
-          .startedIterations(OptionalDouble.of(totals.started() / time))
+          .plannedPerSecond(OptionalDouble.of(totals.planned() / time))
+          .startedPerSecond(OptionalDouble.of(totals.started() / time))
           .build();
     }
 
@@ -170,8 +170,10 @@ public final class SampleReports {
 
     RunReport report(Verdict verdict, List<Notice> reasons) {
       boolean began = drones > 0;
+      boolean lostDrone = began && verdict != Verdict.PASSED;
+      Validity ofLoad = lostDrone ? Validity.NOT_AS_PLANNED : Validity.AS_PLANNED;
       return RunReportData.builder(info(), verdict)
-          .validity(began ? Validity.AS_PLANNED : Validity.NO_LOAD)
+          .validity(began ? ofLoad : Validity.NO_LOAD)
           .reasons(reasons)
           .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
           .complete(began)
@@ -186,12 +188,10 @@ public final class SampleReports {
           .counters(began ? Map.of(name, 1_000L) : Map.of())
           .distributions(began ? distributions() : Map.of())
           .drones(IntStream.range(0, drones).mapToObj(this::drone).toList())
-          .losses(
-              began && verdict != Verdict.PASSED
-                  ? List.of(new DroneLoss(name, 1, name))
-                  : List.of())
+          .losses(lostDrone ? List.of(new DroneLossData(name, 1, name)) : List.of())
           .timeline(IntStream.range(0, seconds).mapToObj(Canned::interval).toList())
-          .steering(began ? List.of(new SteeringEvent(3, "rate 1.5", name, true, name)) : List.of())
+          .steering(
+              began ? List.of(new SteeringEventData(3, "rate 1.5", name, true, name)) : List.of())
           .warnings(began ? List.of(Notice.of(Kind.TEST, name)) : List.of())
           .build();
     }

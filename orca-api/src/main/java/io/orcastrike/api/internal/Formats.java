@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,6 +94,11 @@ public final class Formats {
   /** Converts microseconds to milliseconds; NaN if they are unknown. */
   public static double toMillis(OptionalLong micros) {
     return orNaN(micros) / 1e3;
+  }
+
+  /** Returns a time in milliseconds, or NaN if it is unknown. */
+  public static double toMillis(Optional<Duration> time) {
+    return time.map(each -> Durations.micros(each) / 1e3).orElse(Double.NaN);
   }
 
   /** Returns microseconds as milliseconds, without the unit. */

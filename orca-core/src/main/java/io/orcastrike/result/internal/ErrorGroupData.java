@@ -2,9 +2,15 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import java.time.Duration;
 import java.util.List;
 
-/** The implementation of {@link ErrorGroup}. */
+/**
+ * The implementation of {@link ErrorGroup}.
+ *
+ * @param firstSecond the second of the run in which the first occurred
+ * @param lastSecond the second of the run in which the last occurred
+ */
 public record ErrorGroupData(
     ErrorKey key,
     long count,
@@ -29,5 +35,15 @@ public record ErrorGroupData(
       List<String> samples,
       String response) {
     this(key, count, firstSecond, lastSecond, samples, response, List.of());
+  }
+
+  @Override
+  public Duration firstAt() {
+    return Duration.ofSeconds(firstSecond);
+  }
+
+  @Override
+  public Duration lastAt() {
+    return Duration.ofSeconds(lastSecond);
   }
 }

@@ -37,8 +37,8 @@ public record RatesData(
     Map<String, Double> workloadUsers,
     Map<String, Double> workloadArrivals,
     Map<String, Map<String, Double>> workloadScenarios,
-    OptionalDouble plannedIterations,
-    OptionalDouble startedIterations)
+    OptionalDouble plannedPerSecond,
+    OptionalDouble startedPerSecond)
     implements Rates {
   /** The rates of a run without measured load. */
   public static final Rates NONE = RatesDataBuilder.builder().build();

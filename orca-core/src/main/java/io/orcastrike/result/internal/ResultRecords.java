@@ -10,6 +10,7 @@ public final class ResultRecords {
           ConnectionResultData.class,
           DroneHealthData.class,
           DroneIntervalData.class,
+          DroneLossData.class,
           DroneResultData.class,
           DroneStatsData.class,
           DroneStatusData.class,
@@ -29,6 +30,7 @@ public final class ResultRecords {
           SlowIterationData.class,
           SlowStepData.class,
           StatementResultData.class,
+          SteeringEventData.class,
           SwarmIntervalData.class,
           ThresholdResultData.class,
           WorkloadResultData.class);

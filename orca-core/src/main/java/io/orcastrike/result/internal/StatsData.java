@@ -139,6 +139,14 @@ public record StatsData(
         .toList();
   }
 
+  /** Returns a tree without its figures over time. */
+  public static Stats withoutPoints(Stats root) {
+    return toBuilder(root)
+        .points(List.of())
+        .children(root.children().stream().map(StatsData::withoutPoints).toList())
+        .build();
+  }
+
   /** Returns the count behind the throughput, if there is one, without the error of dividing it. */
   private DoubleStream served() {
     return throughput.stream()
@@ -206,7 +214,7 @@ public record StatsData(
     List<Stats> its =
         scenarios()
             .filter(each -> workloadNames(each).anyMatch(wanted::equals))
-            .map(each -> data(each).byWorkload.getOrDefault(wanted, each))
+            .map(each -> withoutPoints(data(each).byWorkload.getOrDefault(wanted, each)))
             .toList();
     return sum(Kind.WORKLOAD, wanted, its).children(its).build();
   }
@@ -237,7 +245,6 @@ public record StatsData(
 
   @Override
   public Stats iterations() {
-
     return kind == Kind.ITERATIONS
         ? this
         : find(scenarios().flatMap(parent -> parent.children().stream()), Kind.ITERATIONS, "");

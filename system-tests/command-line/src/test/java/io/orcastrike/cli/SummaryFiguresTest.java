@@ -89,8 +89,8 @@ class SummaryFiguresTest {
     assertThat(Durations.seconds(report.rates().loadTime())).isCloseTo(2, within(0.005));
     assertThat(
             List.of(
-                report.rates().plannedIterations(),
-                report.rates().startedIterations(),
+                report.rates().plannedPerSecond(),
+                report.rates().startedPerSecond(),
                 report.measured().iterations().throughput()))
         .allSatisfy(rate -> assertThat(rate).hasValueCloseTo(10.0, within(0.05)));
     assertThat(console.out())

@@ -36,8 +36,7 @@ class EndingTest {
 
       List<StubServer.Request> log = server.log();
       Duration last = Duration.ofNanos(Truth.elapsedNanos(log, log.size() - 1));
-      Duration broken =
-          Duration.ofSeconds(report.thresholds().get(0).firstFailedAt().orElseThrow().toSeconds());
+      Duration broken = report.thresholds().get(0).firstFailedAt().orElseThrow();
       Figures.state("broken at, last request at", broken + ", " + last);
       assertThat(report).hasVerdict(Verdict.FAILED).hasReason("threshold failed").isBalanced();
       assertThat(broken).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));

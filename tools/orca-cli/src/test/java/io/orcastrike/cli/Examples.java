@@ -170,8 +170,8 @@ public final class Examples {
       RatesDataBuilder.builder()
           .seconds(72)
           .workloadSeconds(Map.of("shoppers", 72.0))
-          .plannedIterations(OptionalDouble.of(144_300 / 72.0))
-          .startedIterations(OptionalDouble.of(2_000))
+          .plannedPerSecond(OptionalDouble.of(144_300 / 72.0))
+          .startedPerSecond(OptionalDouble.of(2_000))
           .build();
 
   public static Progress progress() {
@@ -261,7 +261,7 @@ public final class Examples {
 
   public static RunReport report() {
     return RunReportData.builder(INFO, Verdict.FAILED)
-        .validity(Validity.AS_PLANNED)
+        .validity(Validity.INCOMPLETE)
         .reasons(
             List.of(
                 new Notice(

@@ -171,7 +171,7 @@ final class RunSamples {
    * drone's wait for a CPU, since a target on the same machine waits as well.
    */
   private double delay(double percent) {
-    return 2.0 * delay.micros(percent);
+    return 2.0 * Durations.micros(delay.percentile(percent));
   }
 
   /** Returns the latencies of each time span that has data. */
@@ -208,6 +208,12 @@ final class RunSamples {
     Stats requests = report.measured().workload(workload);
     double seconds = seconds(requests);
     return new EventRate((requests.count() - requests.afterLoad()) / seconds, seconds);
+  }
+
+  /** Tells whether the figures can be split by workload. Those of older files cannot. */
+  boolean hasWorkloads() {
+    Stats run = report.measured();
+    return run.count() == 0 || !run.workloads().isEmpty();
   }
 
   /** Returns the time behind a rate; that of the run for figures that have none. */

@@ -183,7 +183,7 @@ final class SetupDifferences {
   static String steering(RunReport report) {
     return report.steering().stream()
         .filter(SteeringEvent::accepted)
-        .map(each -> "%s at %s s".formatted(each.command(), each.second()))
+        .map(each -> "%s at %s s".formatted(each.command(), each.at().toSeconds()))
         .collect(Collectors.joining(", "));
   }
 }

@@ -96,7 +96,8 @@ final class Shortfalls {
     }
     EventRate earlier = was.requestRate(workload);
     EventRate now = is.requestRate(workload);
-    return now.value() > 0
+    return was.hasWorkloads()
+        && is.hasWorkloads()
         && now.value() <= (1 - settings.minChange()) * earlier.value()
         && earlier.isAbove(now, RunSamples.SURE)
         && reasons.add(

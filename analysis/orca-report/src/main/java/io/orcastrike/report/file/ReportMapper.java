@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -34,7 +35,11 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
+import io.orcastrike.result.internal.DroneResultData;
+import io.orcastrike.result.internal.IntervalData;
+import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.ResultRecords;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -91,26 +96,25 @@ final class ReportMapper {
           .build();
 
   /** The components whose keys do not follow from their names and units. */
-  private static final Map<String, String> KEYS =
+  private static final Map<Class<?>, Map<String, String>> KEYS =
       Map.of(
-          "iterationTotals",
-          "totals",
-          "workloadTotals",
-          "workloads",
-          "plannedIterations",
-          "planned",
-          "dueIterations",
-          "due",
-          "startedIterations",
-          "started",
-          "succeededIterations",
-          "succeeded",
-          "failedIterations",
-          "failed",
-          "droppedIterations",
-          "dropped",
-          "warmUpEnd",
-          "warmUpEnd");
+          RunReportData.class, Map.of("iterationTotals", "totals", "workloadTotals", "workloads"),
+          DroneResultData.class, Map.of("iterationTotals", "totals"),
+          RatesData.class,
+              Map.of(
+                  "plannedPerSecond",
+                  "planned",
+                  "startedPerSecond",
+                  "started",
+                  "warmUpEnd",
+                  "warmUpEnd"),
+          IntervalData.class,
+              Map.of(
+                  "dueIterations", "due",
+                  "startedIterations", "started",
+                  "succeededIterations", "succeeded",
+                  "failedIterations", "failed",
+                  "droppedIterations", "dropped"));
 
   private static final Pattern HALF_A_PAIR = Pattern.compile("\\p{Cs}");
 
@@ -152,22 +156,24 @@ final class ReportMapper {
 
     @Override
     public String nameForField(MapperConfig<?> config, AnnotatedField field, String name) {
-      return name(field.getType(), name);
+      return name(field, name);
     }
 
     @Override
     public String nameForConstructorParameter(
         MapperConfig<?> config, AnnotatedParameter parameter, String name) {
-      return name(parameter.getType(), name);
+      return name(parameter, name);
     }
 
-    private static String name(JavaType declared, String name) {
+    private static String name(AnnotatedMember member, String name) {
+      JavaType declared = member.getType();
       Class<?> type =
           (declared.isReferenceType() ? declared.getContentType() : declared).getRawClass();
       if (type == Distribution.class) {
         return name.replace("Micros", "") + "Ms";
       }
-      return KEYS.getOrDefault(name, type == Duration.class ? name + "Seconds" : name);
+      return KEYS.getOrDefault(member.getDeclaringClass(), Map.of())
+          .getOrDefault(name, type == Duration.class ? name + "Seconds" : name);
     }
   }
 

@@ -63,12 +63,9 @@ final class CapacitySection {
 
   private static HtmlWriter curve(List<Capacity.Trial> trials, String by) {
     double[] loads = trials.stream().mapToDouble(Capacity.Trial::load).toArray();
-    double[] p50 =
-        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p50Micros())).toArray();
-    double[] p95 =
-        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p95Micros())).toArray();
-    double[] p99 =
-        trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p99Micros())).toArray();
+    double[] p50 = trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p50())).toArray();
+    double[] p95 = trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p95())).toArray();
+    double[] p99 = trials.stream().mapToDouble(trial -> Formats.toMillis(trial.p99())).toArray();
     double min = Arrays.stream(p50).filter(Double::isFinite).min().orElse(1);
     double max = Arrays.stream(p99).filter(Double::isFinite).max().orElse(1);
     SvgChart plot =

@@ -54,7 +54,7 @@ final class DronesSection {
 
   static String text(DroneLoss loss) {
     return "%s was lost at %s: %s"
-        .formatted(loss.drone(), Formats.clock(loss.second()), loss.reason());
+        .formatted(loss.drone(), Formats.clock(loss.at().toSeconds()), loss.reason());
   }
 
   private static void begin(HtmlWriter html, boolean isOpen) {

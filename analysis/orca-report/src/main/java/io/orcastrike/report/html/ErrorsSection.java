@@ -26,9 +26,9 @@ final class ErrorsSection {
         group ->
             new String[] {
               "data-first",
-              Long.toString(group.firstSecond()),
+              Long.toString(group.firstAt().toSeconds()),
               "data-last",
-              Long.toString(group.lastSecond())
+              Long.toString(group.lastAt().toSeconds())
             });
     html.end();
   }

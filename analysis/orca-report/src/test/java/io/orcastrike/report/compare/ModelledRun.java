@@ -6,6 +6,7 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats.Kind;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -107,7 +108,7 @@ final class ModelledRun {
     loadEnd = seconds;
     for (int user = 0; user < users; user++) {
       double paused = 0;
-      for (double at = 0; at < seconds; at = steps("visit", at)) {
+      for (double at = 0; at < seconds; at = steps(workload, "visit", at)) {
         paused += pauseSeconds;
       }
       Tally iterations = measured.part(Kind.SCENARIO, "visit").part(Kind.ITERATIONS, "");
@@ -132,7 +133,7 @@ final class ModelledRun {
 
   private double iterate(String workload, double start, double lag) {
     String scenario = random.nextDouble() < searching ? "search" : "visit";
-    double end = steps(scenario, start + lag);
+    double end = steps(workload, scenario, start + lag);
     Tally run = end < warmUp ? warm : measured;
     Tally iterations = run.part(Kind.SCENARIO, scenario).part(Kind.ITERATIONS, "");
     record(iterations, end, end - start - pauseSeconds);
@@ -142,11 +143,11 @@ final class ModelledRun {
     return end;
   }
 
-  private double steps(String scenario, double start) {
-    double end = step(scenario, "", "list", start) + (pausesLast ? 0 : pauseSeconds);
+  private double steps(String workload, String scenario, double start) {
+    double end = step(workload, scenario, "", "list", start) + (pausesLast ? 0 : pauseSeconds);
     if (scenario.equals("visit") && random.nextDouble() < buying) {
       for (int i = 0; i < purchases; i++) {
-        end = step(scenario, i == 0 ? group : "", "buy", end);
+        end = step(workload, scenario, i == 0 ? group : "", "buy", end);
         checks += random.nextDouble() < checking && end >= warmUp ? 1 : 0;
       }
     }
@@ -165,25 +166,27 @@ final class ModelledRun {
     elapsed = Math.max(elapsed, end);
   }
 
-  private double step(String scenario, String parent, String name, double start) {
+  private double step(String workload, String scenario, String parent, String name, double start) {
     double seconds = stepSeconds * Math.exp(0.3 * random.nextGaussian());
     double end = start + seconds;
-    path(start < warmUp ? warm : measured, scenario, parent, name)
+    path(start < warmUp ? warm : measured, workload, scenario, parent, name)
         .forEach(step -> record(step, end, seconds));
     if (isInLoad(end)) {
-      path(measured, scenario, parent, name).forEach(step -> step.succeededInLoad++);
+      path(measured, workload, scenario, parent, name).forEach(step -> step.succeededInLoad++);
     }
     return end;
   }
 
-  /** Returns a request, and the group around it if there is one. */
-  private static List<Tally> path(Tally run, String scenario, String parent, String name) {
+  /** Returns a request, its workload's share of it, and the group around it if there is one. */
+  private static List<Tally> path(
+      Tally run, String workload, String scenario, String parent, String name) {
     Tally within = run.part(Kind.SCENARIO, scenario);
+    Tally share = within.workload(workload).part(Kind.REQUEST, name);
     if (parent.isEmpty()) {
-      return List.of(within.part(Kind.REQUEST, name));
+      return List.of(share, within.part(Kind.REQUEST, name));
     }
     Tally around = within.part(Kind.GROUP, parent);
-    return List.of(around, around.part(Kind.REQUEST, name));
+    return List.of(share, around, around.part(Kind.REQUEST, name));
   }
 
   private boolean isInLoad(double end) {
@@ -214,6 +217,7 @@ final class ModelledRun {
             .build();
     return RunReportData.builder(info, Verdict.PASSED)
         .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
+        .validity(Validity.AS_PLANNED)
         .complete(true)
         .workloadTotals(workloads)
         .rates(rates)

@@ -7,7 +7,11 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.SteeringEventData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +100,7 @@ class ShortfallsTest {
   void reportsLowerScaleAndSteering() {
     assertNotComparable(
         shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");
-    SteeringEvent slower = new SteeringEvent(3, "rate 0.5", "terminal", true, "");
+    SteeringEvent slower = new SteeringEventData(3, "rate 0.5", "terminal", true, "");
     Comparison steered =
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(slower).report());
     assertThat(steered.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
@@ -127,6 +131,41 @@ class ShortfallsTest {
             .with(run -> run.parameters = Map.of("think", "1s"))
             .users("a", 10, 20),
         "workload a made fewer requests");
+  }
+
+  @Test
+  void reportsFewerRequestsOnlyOfTheWorkloadThatMadeThem() {
+    RunReport before = new ModelledRun(1).users("a", 50, 20).users("b", 2, 20).report();
+    RunReport after =
+        thinking().users("a", 50, 20).with(run -> run.pauseSeconds = 1).users("b", 2, 20).report();
+
+    assertThat(shortfalls(before, after))
+        .singleElement()
+        .asString()
+        .startsWith("workload b made fewer requests");
+  }
+
+  @Test
+  void reportsRequestsThatFellToZero() {
+    RunReport before = new ModelledRun(1).users("a", 10, 20).report();
+    RunReport after =
+        RunReportData.toBuilder(thinking().users("a", 10, 20).report())
+            .measured(StatsData.NONE)
+            .build();
+
+    assertThat(shortfalls(before, after))
+        .anyMatch(each -> each.startsWith("workload a made fewer requests"));
+  }
+
+  @Test
+  void doesNotTakeTheUnknownRateOfAnOlderFileForZero() {
+    RunReport before = new ModelledRun(1).users("a", 10, 20).report();
+    RunReport same = thinking().users("a", 10, 20).report();
+    RunReport older =
+        RunReportData.toBuilder(same).measured(withoutPeriods(same.measured())).build();
+
+    assertThat(shortfalls(before, older)).isEmpty();
+    assertThat(shortfalls(older, before)).isEmpty();
   }
 
   @Test
@@ -230,13 +269,28 @@ class ShortfallsTest {
     for (int seed = 0; seed < 50; seed++) {
       RunReport first = one.apply(new ModelledRun(2 * seed)).report();
       RunReport second = other.apply(new ModelledRun(2 * seed + 1)).report();
-      alarms.add(new Shortfalls(first, second, CompareSettings.DEFAULT).reasons());
-      alarms.add(new Shortfalls(second, first, CompareSettings.DEFAULT).reasons());
+      alarms.add(shortfalls(first, second));
+      alarms.add(shortfalls(second, first));
     }
     assertThat(alarms).filteredOn(reasons -> !reasons.isEmpty()).hasSizeLessThanOrEqualTo(1);
   }
 
   private static Comparison compare(RunReport before, RunReport after) {
     return RunComparer.runs(before, after, CompareSettings.DEFAULT);
+  }
+
+  private static ModelledRun thinking() {
+    return new ModelledRun(2).with(run -> run.parameters = Map.of("think", "1s"));
+  }
+
+  private static Stats withoutPeriods(Stats node) {
+    return StatsData.toBuilder(node)
+        .periods(List.of())
+        .children(node.children().stream().map(ShortfallsTest::withoutPeriods).toList())
+        .build();
+  }
+
+  private static List<String> shortfalls(RunReport before, RunReport after) {
+    return new Shortfalls(before, after, CompareSettings.DEFAULT).reasons();
   }
 }

@@ -16,6 +16,7 @@ import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -272,6 +273,7 @@ public final class SimulatedRun {
 
   private RunReport report(Stats measured, Stats warm) {
     return RunReportData.builder(info(), verdict)
+        .validity(Validity.AS_PLANNED)
         .reasons(
             verdict == Verdict.PASSED
                 ? List.of()
@@ -295,8 +297,8 @@ public final class SimulatedRun {
     return RatesDataBuilder.builder()
         .seconds(measured)
         .workloadSeconds(Map.of("shoppers", measured))
-        .plannedIterations(OptionalDouble.of(started))
-        .startedIterations(OptionalDouble.of(started))
+        .plannedPerSecond(OptionalDouble.of(started))
+        .startedPerSecond(OptionalDouble.of(started))
         .build();
   }
 

@@ -23,6 +23,7 @@ final class Tally {
   private final Map<Part, Tally> parts = new LinkedHashMap<>();
   private final Map<Integer, Span> spans = new TreeMap<>();
   private final Map<Span, DistributionBuilder> successes = new LinkedHashMap<>();
+  private final Map<String, Tally> workloads = new LinkedHashMap<>();
   final DistributionBuilder failures = new DistributionBuilder();
   long interrupted;
   long afterLoad;
@@ -33,6 +34,11 @@ final class Tally {
     return parts.computeIfAbsent(new Part(kind, name), first -> new Tally());
   }
 
+  /** Returns a workload's part of a scenario. A scenario without any belongs to all workloads. */
+  Tally workload(String name) {
+    return workloads.computeIfAbsent(name, first -> new Tally());
+  }
+
   /** Returns the times of the successes in some seconds, to add to. */
   DistributionBuilder successes(int from, int to) {
     return successes.computeIfAbsent(
@@ -41,9 +47,9 @@ final class Tally {
   }
 
   /** Returns the tree of a run whose load lasted so long. */
-  Stats build(double seconds, Set<String> workloads) {
+  Stats build(double seconds, Set<String> names) {
     List<LoadPeriod> periods =
-        workloads.stream().map(name -> new LoadPeriod(name, 0, seconds)).toList();
+        names.stream().map(name -> new LoadPeriod(name, 0, seconds)).toList();
     return StatsData.run(children(periods));
   }
 
@@ -55,7 +61,15 @@ final class Tally {
 
   private Stats node(Part part, List<LoadPeriod> periods) {
     if (part.kind == Kind.SCENARIO) {
-      return StatsData.scenario(part.name, children(periods));
+      Map<String, Stats> shares = new TreeMap<>();
+      List<LoadPeriod> own =
+          periods.stream().filter(each -> workloads.containsKey(each.workload())).toList();
+      own.forEach(
+          each -> shares.put(each.workload(), workload(each.workload()).node(part, List.of(each))));
+      return StatsData.toBuilder(
+              StatsData.scenario(part.name, children(own.isEmpty() ? periods : own)))
+          .byWorkload(own.size() > 1 ? shares : Map.of())
+          .build();
     }
     DistributionBuilder all = new DistributionBuilder();
     List<Stats.Point> points = new ArrayList<>();

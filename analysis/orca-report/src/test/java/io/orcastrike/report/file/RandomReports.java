@@ -7,10 +7,10 @@ import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
@@ -21,23 +21,27 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +86,7 @@ final class RandomReports {
     List<DroneResult> drones = list(full ? max : random.nextInt(max + 1), this::drone);
     return RunReportData.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
         .reasons(list(this::notice))
+        .validity(max == 0 ? Validity.NO_LOAD : any(Validity.values()))
         .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
         .complete(random.nextBoolean())
@@ -92,14 +97,14 @@ final class RandomReports {
                 .seconds(amount())
                 .workloadSeconds(map(this::amount))
                 .workloadUsers(map(this::amount))
-                .plannedIterations(OptionalDouble.of(amount()))
-                .startedIterations(OptionalDouble.of(amount()))
+                .plannedPerSecond(OptionalDouble.of(amount()))
+                .startedPerSecond(OptionalDouble.of(amount()))
                 .workloadArrivals(map(this::amount))
                 .workloadScenarios(map(() -> map(this::amount)))
                 .build())
         .measured(tree(full ? max : few()))
         .warmUp(tree(few()))
-        .thresholds(list(this::threshold))
+        .thresholds(list(() -> threshold(1)))
         .errors(list(full ? max : few(), this::error))
         .slowest(list(full ? max : few(), this::slow))
         .slowestTraced(list(full ? max : few(), this::slow))
@@ -117,10 +122,11 @@ final class RandomReports {
         .counters(map(random::nextLong))
         .distributions(map(() -> new CustomValuesData(random.nextBoolean(), distribution())))
         .drones(drones)
-        .losses(list(() -> new DroneLoss(text(), whole(), text())))
+        .losses(list(() -> new DroneLossData(text(), whole(), text())))
         .timeline(list(full ? 3 * max : random.nextInt(max + 1), this::interval))
         .steering(
-            list(() -> new SteeringEvent(whole(), text(), text(), random.nextBoolean(), text())))
+            list(
+                () -> new SteeringEventData(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
         .warnings(list(this::notice))
         .ledgers(list(this::ledger))
@@ -197,6 +203,7 @@ final class RandomReports {
         .scale(random.nextDouble() * 10)
         .parameters(map(this::text))
         .tags(map(this::text))
+        .command(maybe(this::text))
         .note(text())
         .traceUrl(Optional.of(text()))
         .maxLag(Duration.ofNanos(random.nextLong(1L << 52)))
@@ -241,11 +248,12 @@ final class RandomReports {
         .sentBytes(micros())
         .receivedBytes(micros())
         .points(list(() -> new Stats.Point(few(), max + few(), micros(), micros(), distribution())))
+        .periods(list(() -> new LoadPeriod(text(), few(), max + amount())))
         .children(list(random.nextInt(depth + 1), () -> node(depth - 1)))
         .build();
   }
 
-  private ThresholdResult threshold() {
+  private ThresholdResult threshold(int depth) {
     return ThresholdResultDataBuilder.builder()
         .expression(text())
         .metric(text())
@@ -262,11 +270,43 @@ final class RandomReports {
         .firstBreach(random.nextBoolean() ? OptionalLong.of(whole()) : OptionalLong.empty())
         .loadAtBreach(text())
         .explanation(text())
+        .scenario(maybe(this::text))
+        .step(maybe(this::text))
+        .windowStart(maybe(this::time))
+        .windowEnd(maybe(this::time))
+        .bestCase(random.nextBoolean() ? OptionalDouble.of(amount()) : OptionalDouble.empty())
+        .faults(list(this::fault))
+        .requests(list(depth * few(), () -> threshold(0)))
         .build();
   }
 
   private Notice notice() {
-    return new Notice(any(Notice.Kind.values()), text(), text(), text());
+    return new Notice(any(Notice.Kind.values()), text(), text(), text(), list(this::fault));
+  }
+
+  private Fault fault() {
+    return FaultData.fault(any(Fault.Kind.values()), whole(), whole())
+        .workload(text())
+        .scenario(text())
+        .step(text())
+        .subject(text())
+        .names(list(this::text))
+        .share(random.nextDouble())
+        .time(maybe(this::time))
+        .earlierTime(maybe(this::time))
+        .since(maybe(this::time))
+        .status(whole())
+        .cause(text())
+        .causeCount(whole())
+        .build();
+  }
+
+  private Duration time() {
+    return Duration.ofNanos(micros());
+  }
+
+  private <T> Optional<T> maybe(Supplier<T> value) {
+    return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
   }
 
   private <T> T any(T[] values) {

@@ -248,7 +248,7 @@ class ResultJsonTest {
             .rates(
                 RatesDataBuilder.builder()
                     .seconds(10)
-                    .startedIterations(OptionalDouble.of(0))
+                    .startedPerSecond(OptionalDouble.of(0))
                     .build())
             .ledgers(
                 List.of(

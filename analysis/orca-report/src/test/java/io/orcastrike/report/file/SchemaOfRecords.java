@@ -235,7 +235,8 @@ final class SchemaOfRecords {
     return Pattern.compile("\\{@value #(\\w+)}")
         .matcher(meaning)
         .replaceAll(constant -> firstGroup(" " + constant.group(1) + " = (.*);", text))
-        .replaceAll("\\{@(?:code|link|linkplain \\S+) ([^}]*)}", "$1");
+        .replaceAll("\\{@link(?:plain)? (?:[^\\s}]+ |\\w*#)?([^}]*)}", "$1")
+        .replaceAll("\\{@code ([^}]*)}", "$1");
   }
 
   private static String parameter(String source, Class<?> record, String name) {

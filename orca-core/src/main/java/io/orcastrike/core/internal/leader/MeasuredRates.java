@@ -45,8 +45,8 @@ final class MeasuredRates {
         .workloadUsers(byName(each -> each.users() > 0, periods::meanTarget))
         .workloadArrivals(byName(Schedule::hasArrivals, periods::meanTarget))
         .workloadScenarios(byName(each -> true, MeasuredRates::shares))
-        .plannedIterations(perSecond(run::planned))
-        .startedIterations(perSecond(each -> (double) run.totals(each).started()))
+        .plannedPerSecond(perSecond(run::planned))
+        .startedPerSecond(perSecond(each -> (double) run.totals(each).started()))
         .build();
   }
 

@@ -278,7 +278,6 @@ final class MessageLimits {
     last.endless().keySet().forEach(names::requireWorkload);
     micros("startSkewMicros", last.startSkewMicros());
     micros("startSkewBoundMicros", last.startSkewBoundMicros());
-
     micros("loadMicros", last.loadMicros());
   }
 

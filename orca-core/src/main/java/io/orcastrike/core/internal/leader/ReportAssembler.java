@@ -201,7 +201,6 @@ final class ReportAssembler {
     List<DroneResult> drones = new ArrayList<>();
     boolean complete = true;
     long loadMicros = 0;
-
     List<DroneAggregator> received = results.aggregation().drones();
     IntPredicate agrees = i -> lasts.containsKey(i) && received.get(i).agrees(lasts.get(i).sums());
     IterationBalance balance =
@@ -373,7 +372,7 @@ final class ReportAssembler {
           "the load was changed during the run and differs from the plan: %s, the first at %s s (%s, by %s)"
               .formatted(
                   Formats.plural(accepted.size(), "command"),
-                  first.second(),
+                  first.at().toSeconds(),
                   first.command(),
                   first.by()));
     }

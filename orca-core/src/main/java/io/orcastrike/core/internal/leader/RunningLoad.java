@@ -14,6 +14,7 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.internal.DroneLossData;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -84,7 +85,7 @@ final class RunningLoad {
   void lose(Effect.Lost effect) {
     Loss loss = effect.loss();
     String name = team.get(loss.drone()).name();
-    lost.add(new DroneLoss(name, Math.max(0, loss.instant()) / SECOND, effect.reason()));
+    lost.add(new DroneLossData(name, Math.max(0, loss.instant()) / SECOND, effect.reason()));
     intervals.lost(loss.drone());
     results.aggregation().finish(loss.drone());
   }

@@ -4,6 +4,7 @@ import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.internal.SteeringEventData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,7 @@ final class SteeringQueue {
       if (isListed) {
         listed++;
         record.accept(
-            new SteeringEvent(
+            new SteeringEventData(
                 second, request.command().text(), request.by(), answer.accepted(), answer.text()));
       }
       answers.add(() -> request.answer(answer));

@@ -66,8 +66,8 @@ public final class ErrorAggregator {
     return new ErrorGroupData(
         a.key(),
         a.count() + b.count(),
-        Math.min(a.firstSecond(), b.firstSecond()),
-        Math.max(a.lastSecond(), b.lastSecond()),
+        Math.min(a.firstAt().toSeconds(), b.firstAt().toSeconds()),
+        Math.max(a.lastAt().toSeconds(), b.lastAt().toSeconds()),
         samples,
         a.response().isEmpty() ? b.response() : a.response(),
         ErrorSamples.merge(a.examples(), b.examples()));

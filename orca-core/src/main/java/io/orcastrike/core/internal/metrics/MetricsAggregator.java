@@ -43,7 +43,6 @@ public final class MetricsAggregator {
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private final Map<ScenarioKey, Unfinished> unfinished = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
-
   private int to;
 
   private record ScenarioKey(String workload, String scenario) {}
@@ -80,7 +79,6 @@ public final class MetricsAggregator {
                 unfinished.merge(
                     new ScenarioKey(each.workload(), each.scenario()), each, Unfinished::plus));
     delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
-
     to = Math.max(to, snapshot.to());
   }
 

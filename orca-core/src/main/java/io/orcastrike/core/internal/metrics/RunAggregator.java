@@ -129,7 +129,7 @@ public final class RunAggregator {
           new Second(
               covered,
               counts,
-              new StatsTree(counts.series(key -> true)).measured(1),
+              new StatsTree(counts.series(key -> true)).second(),
               whole,
               delays,
               losses,

@@ -69,6 +69,11 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
     return measured(workload -> new LoadPeriod(workload, 0, seconds));
   }
 
+  /** Returns the figures of one second of measured load, without telling the workloads apart. */
+  Stats second() {
+    return measured(workload -> new LoadPeriod("", 0, 1));
+  }
+
   /**
    * Returns the figures of the warm-up.
    *
@@ -99,7 +104,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
                 .build();
         scenarios
             .computeIfAbsent(key.scenario(), first -> new ArrayList<>())
-            .add(new Leaf(key.workload(), Place.of(key), leaf));
+            .add(new Leaf(period.getFirst().workload(), Place.of(key), leaf));
       }
     }
     return StatsData.run(
@@ -117,7 +122,8 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
         leaves.stream().collect(Collectors.groupingBy(Leaf::workload));
     Map<String, Stats> shared = new HashMap<>();
     if (workloads.size() > 1) {
-      workloads.forEach((workload, its) -> shared.put(workload, scenario(name, its)));
+      workloads.forEach(
+          (workload, its) -> shared.put(workload, StatsData.withoutPoints(scenario(name, its))));
     }
     return StatsData.toBuilder(StatsData.scenario(name, parts(places))).byWorkload(shared).build();
   }

@@ -277,7 +277,6 @@ public sealed interface Message {
     public FinalReport {
       notReached = Map.copyOf(notReached);
       endless = Map.copyOf(endless);
-
       setup =
           setup.entrySet().stream()
               .collect(

@@ -42,11 +42,14 @@ public record RunSettings(
     tags = Map.copyOf(tags);
   }
 
-  /** Returns these settings for an output: without the passwords in the parameters' URLs. */
+  /** Returns these settings for an output: without the passwords in URLs. */
   public RunSettings masked() {
     Map<String, String> shown = new HashMap<>(parameters);
     shown.replaceAll((name, value) -> Addresses.maskPasswords(value));
-    return RunSettingsBuilder.builder(this).parameters(shown).build();
+    return RunSettingsBuilder.builder(this)
+        .parameters(shown)
+        .command(Addresses.maskPasswords(command))
+        .build();
   }
 
   /**

@@ -137,7 +137,7 @@ record Causes(Measurements run) {
     Map<List<String>, List<ErrorGroup>> byStep = new LinkedHashMap<>();
     for (ErrorGroup error : run.whole().errors()) {
       ErrorKey key = error.key();
-      if (error.lastSecond() >= run.plan().measuredFrom()
+      if (error.lastAt().toSeconds() >= run.plan().measuredFrom()
           && of.covers(key.scenario())
           && (of.step().isEmpty() || steps.contains(key.step()))) {
         byStep
@@ -153,7 +153,10 @@ record Causes(Measurements run) {
                 .filter(
                     errors ->
                         errors.stream()
-                            .anyMatch(it -> it.lastSecond() >= from && it.firstSecond() < until))
+                            .anyMatch(
+                                it ->
+                                    it.lastAt().toSeconds() >= from
+                                        && it.firstAt().toSeconds() < until))
                 .map(this::ofStep));
     // Errors beyond the limit on groups have no known cause.
     Kind kind = of.scope() == Selector.Scope.ITERATIONS ? Kind.ITERATIONS_FAILED : Kind.STEP_FAILED;
@@ -192,7 +195,8 @@ record Causes(Measurements run) {
     if (own == failed || (own > failed && alike == own)) {
       fault.causeCount(Math.min(alike, failed));
     }
-    long since = errors.stream().mapToLong(ErrorGroup::firstSecond).min().orElseThrow();
+    long since =
+        errors.stream().mapToLong(group -> group.firstAt().toSeconds()).min().orElseThrow();
     return fault
         .scenario(key.scenario())
         .step(key.step())

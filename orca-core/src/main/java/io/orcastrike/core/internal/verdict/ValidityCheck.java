@@ -82,7 +82,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     for (Stats scenario : run.measured().children()) {
       long p95 = scenario.timesMicros().percentile(95).orElse(0);
-      long own = Math.min(p95 - scenario.timesMicros().min().orElse(0), delay.micros(95));
+      long own =
+          Math.min(
+              p95 - scenario.timesMicros().min().orElse(0), Durations.micros(delay.percentile(95)));
       if (own > MAX_SILENT_MICROS && own > p95 / 10) {
         return Optional.of(
             fault(Kind.TIMES_INFLATED)

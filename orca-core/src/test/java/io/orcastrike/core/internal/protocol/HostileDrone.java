@@ -123,11 +123,7 @@ final class HostileDrone {
         any(Math.max(1, batch - random.nextInt(3))),
         ends ? null : snapshot(from, second),
         random.nextInt(10) > 0,
-        ends ? last() : null);
-  }
-
-  private Message.FinalReport last() {
-    return FinalReportBuilder.builder(Slices.last(Slices.sums())).build();
+        ends ? Slices.last(Slices.sums()) : null);
   }
 
   private MetricsSnapshot snapshot(int from, int to) {

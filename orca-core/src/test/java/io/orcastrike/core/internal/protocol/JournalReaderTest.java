@@ -8,12 +8,12 @@ import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneIntervalData;
 import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -174,7 +174,7 @@ class JournalReaderTest {
 
   @Test
   void rejectsEntryThatIsNotInterval() throws IOException {
-    write(codec.encode(new JournalEntry.Steered(new SteeringEvent(1, "", "", true, ""))));
+    write(codec.encode(new JournalEntry.Steered(new SteeringEventData(1, "", "", true, ""))));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("interval file is corrupt")

@@ -13,8 +13,8 @@ import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.SteeringEventData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class Messages {
                 .max(1_000)
                 .build()),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
-        new JournalEntry.Steered(new SteeringEvent(7, "rate 1.5", HOSTILE, false, HOSTILE)),
+        new JournalEntry.Steered(new SteeringEventData(7, "rate 1.5", HOSTILE, false, HOSTILE)),
         new JournalEntry.Probed(
             new ProbeBatch(
                 List.of(

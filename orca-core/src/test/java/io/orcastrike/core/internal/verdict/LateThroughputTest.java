@@ -64,7 +64,7 @@ class LateThroughputTest {
     Rates rates = run.report().rates();
 
     assertThat(rates.loadTime()).hasSeconds(18);
-    assertThat(rates.startedIterations()).hasValue(10);
+    assertThat(rates.startedPerSecond()).hasValue(10);
     assertThat(run.report().workloads().get("load"))
         .returns(ofSeconds(10), WorkloadResult::loadTime)
         .returns(Optional.empty(), WorkloadResult::lateStart);

@@ -163,8 +163,8 @@ class MetricValuesTest {
     assertThat(run.report().workloads().get("load").loadTime()).hasSeconds(10);
     assertThat(run.report().rates())
         .returns(Duration.ofSeconds(10), Rates::loadTime)
-        .returns(OptionalDouble.of(10), Rates::plannedIterations)
-        .returns(OptionalDouble.of(10), Rates::startedIterations);
+        .returns(OptionalDouble.of(10), Rates::plannedPerSecond)
+        .returns(OptionalDouble.of(10), Rates::startedPerSecond);
   }
 
   @Test

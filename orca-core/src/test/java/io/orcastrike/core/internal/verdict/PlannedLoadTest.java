@@ -43,8 +43,8 @@ class PlannedLoadTest {
 
     assertThat(report.validity()).isEqualTo(Validity.AS_PLANNED);
     assertThat(report.warnings()).isEmpty();
-    assertThat(report.rates().plannedIterations().orElseThrow()).isBetween(19.99, 20.01);
-    assertThat(report.rates().startedIterations()).hasValue(17);
+    assertThat(report.rates().plannedPerSecond().orElseThrow()).isBetween(19.99, 20.01);
+    assertThat(report.rates().startedPerSecond()).hasValue(17);
     assertThat(report.workloads().get("load").plannedUsers().orElseThrow()).isBetween(19.99, 20.01);
   }
 

@@ -211,11 +211,11 @@ public final class LiveBlock {
   }
 
   private static String text(ThresholdResult result) {
-    String since =
+    String first =
         result.state() == State.FAILED && result.firstFailedAt().isPresent()
-            ? " since " + Formats.clock(result.firstFailedAt().orElseThrow().toSeconds())
+            ? " first at " + Formats.clock(result.firstFailedAt().orElseThrow().toSeconds())
             : "";
-    return "%s (%s)%s".formatted(result.expression(), result.observedText(), since);
+    return "%s (%s)%s".formatted(result.expression(), result.observedText(), first);
   }
 
   private String slowest() {

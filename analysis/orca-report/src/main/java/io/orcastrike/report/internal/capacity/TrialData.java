@@ -1,9 +1,12 @@
 package io.orcastrike.report.internal.capacity;
 
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -25,5 +28,20 @@ public record TrialData(
   /** Copies the diagnosis. */
   public TrialData {
     diagnosis = List.copyOf(diagnosis);
+  }
+
+  @Override
+  public Optional<Duration> p50() {
+    return Durations.ofMicros(p50Micros);
+  }
+
+  @Override
+  public Optional<Duration> p95() {
+    return Durations.ofMicros(p95Micros);
+  }
+
+  @Override
+  public Optional<Duration> p99() {
+    return Durations.ofMicros(p99Micros);
   }
 }

@@ -194,7 +194,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         ended
             / (byRequests ? journey.requests() : 1)
             / Durations.seconds(report.rates().loadTime());
-    return report.rates().startedIterations().stream()
+    return report.rates().startedPerSecond().stream()
         .map(started -> Math.min(Math.min(rate, started), served))
         .findAny();
   }

@@ -42,8 +42,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
 
   private DoubleStream minRate(Threshold threshold, Plan plan) {
     Selector of = threshold.metric().selector();
-    if (threshold.over().isPresent()
-        || !(threshold.metric() instanceof Metric.Latency latency)
+    if (!(threshold.metric() instanceof Metric.Latency latency)
         || !(latency.statistic().orElseThrow() instanceof Statistic.Percentile(double percent))
         || percent >= 100) {
       return DoubleStream.empty();

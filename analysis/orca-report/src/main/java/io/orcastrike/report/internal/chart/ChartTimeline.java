@@ -59,7 +59,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     for (SteeringEvent steering : report.steering()) {
       String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
       String label = steering.accepted() ? came : "refused: " + came;
-      marks.add(new Mark(steering.second(), ChartColor.PURPLE, label, ""));
+      marks.add(new Mark(steering.at().toSeconds(), ChartColor.PURPLE, label, ""));
     }
     Stream.of(
             periods(report, "lost", ChartColor.RED, LedgerResult::lost),
@@ -108,7 +108,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     }
     for (DroneLoss loss : losses) {
       String text = "drone %s lost: %s".formatted(loss.drone(), loss.reason());
-      marks.add(new Mark(loss.second(), ChartColor.RED, text, ""));
+      marks.add(new Mark(loss.at().toSeconds(), ChartColor.RED, text, ""));
     }
     for (ThresholdResult threshold : thresholds) {
       if (threshold.kind() == Threshold.Kind.LEDGER) {

@@ -228,7 +228,8 @@ public record Answer(RunReport report) {
           .formatted(warnings().size() == 1 ? "warning says" : "warnings say");
     }
     return count(each -> each.origin() == Origin.PLAN) == 0
-        ? "Add thresholds to the plan, such as .threshold(p95().below(ofMillis(500)))."
+        ? "Add thresholds to the plan, such as"
+            + " .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))."
         : "To search for the highest load that still passes, use orca find.";
   }
 
@@ -243,7 +244,7 @@ public record Answer(RunReport report) {
     if (hasErrors && !timedOut) {
       double warmUpEnd = report.rates().warmUpEnd().map(Durations::seconds).orElse(0.0);
       report.errors().stream()
-          .filter(each -> each.lastSecond() >= warmUpEnd)
+          .filter(each -> each.lastAt().toSeconds() >= warmUpEnd)
           .findFirst()
           .map(this::afterError)
           .ifPresent(steps::add);

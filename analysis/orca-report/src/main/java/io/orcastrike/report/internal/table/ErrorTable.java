@@ -24,8 +24,8 @@ public final class ErrorTable {
         .name("step", group -> group.key().step())
         .text("line", group -> group.key().place())
         .column("message and response", Kind.TEXT, ErrorTable::message)
-        .clock("first seen", ErrorGroup::firstSecond)
-        .clock("last seen", ErrorGroup::lastSecond)
+        .clock("first seen", group -> group.firstAt().toSeconds())
+        .clock("last seen", group -> group.lastAt().toSeconds())
         .column("repeat it", Kind.TEXT, group -> example(group, command));
   }
 
@@ -35,7 +35,10 @@ public final class ErrorTable {
     return counted(report.errors(), "count", max)
         .text(
             "seen",
-            group -> Formats.clock(group.firstSecond()) + "-" + Formats.clock(group.lastSecond()))
+            group ->
+                Formats.clock(group.firstAt().toSeconds())
+                    + "-"
+                    + Formats.clock(group.lastAt().toSeconds()))
         .text("where", group -> where(group.key()))
         .column(
             hasExamples ? "iteration to repeat" : "", Kind.TEXT, group -> example(group, id -> ""));

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -124,17 +123,9 @@ public final class Table<R> {
     return number(title, row -> micros.applyAsLong(row) / 1e3, Formats::threeDigits);
   }
 
-  /** Adds microseconds that may be unknown as milliseconds. */
-  Table<R> millisIfKnown(String title, Function<R, OptionalLong> micros) {
-    return number(title, row -> Formats.toMillis(micros.apply(row)), Formats::threeDigits);
-  }
-
   /** Adds a duration that may be unknown as milliseconds. */
   Table<R> duration(String title, Function<R, Optional<Duration>> time) {
-    return number(
-        title,
-        row -> time.apply(row).map(each -> Durations.micros(each) / 1e3).orElse(Double.NaN),
-        Formats::threeDigits);
+    return number(title, row -> Formats.toMillis(time.apply(row)), Formats::threeDigits);
   }
 
   /** Adds a time since the start of the run. */
@@ -164,7 +155,9 @@ public final class Table<R> {
    */
   Table<R> latencies(List<Double> percents, String suffix, Function<R, Distribution> micros) {
     for (double percent : percents) {
-      millisIfKnown(title(percent) + suffix, row -> micros.apply(row).percentile(percent));
+      duration(
+          title(percent) + suffix,
+          row -> Durations.ofMicros(micros.apply(row).percentile(percent)));
     }
     return this;
   }

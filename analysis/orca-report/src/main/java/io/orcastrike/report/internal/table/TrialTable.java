@@ -18,9 +18,9 @@ public final class TrialTable {
             trial -> trial.achieved().orElse(Double.NaN),
             Formats::threeDigits)
         .errorRate("errors", trial -> trial.errorRate().orElse(Double.NaN))
-        .millisIfKnown("p50 ms", Trial::p50Micros)
-        .millisIfKnown("p95 ms", Trial::p95Micros)
-        .millisIfKnown("p99 ms", Trial::p99Micros)
+        .duration("p50 ms", Trial::p50)
+        .duration("p95 ms", Trial::p95)
+        .duration("p99 ms", Trial::p99)
         .word("thresholds", Trial::outcome)
         .detail()
         .text("why", Trial::reason)

@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -105,7 +106,12 @@ public record CapacityText(
         result.capacity().trials().stream()
             .sorted(Comparator.comparingDouble(Trial::load))
             .toList();
-    long max = trials.stream().flatMapToLong(trial -> trial.p95Micros().stream()).max().orElse(0);
+    long max =
+        trials.stream()
+            .flatMap(trial -> trial.p95().stream())
+            .mapToLong(Duration::toNanos)
+            .max()
+            .orElse(0);
     Table<Trial> table =
         TrialTable.addTo(
                 Table.of(trials).text("", trial -> mark(trial.outcome(), capabilities)),
@@ -114,7 +120,9 @@ public record CapacityText(
             .text(
                 "p95",
                 trial ->
-                    bar(max == 0 ? 0 : (double) trial.p95Micros().orElse(0) / max, capabilities));
+                    bar(
+                        max == 0 ? 0 : (double) trial.p95().orElse(Duration.ZERO).toNanos() / max,
+                        capabilities));
     return TextTable.layOut(table, capabilities, BAR, trial -> paint(trial.outcome()));
   }
 

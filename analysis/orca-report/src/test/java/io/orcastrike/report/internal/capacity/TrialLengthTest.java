@@ -32,6 +32,7 @@ class TrialLengthTest {
     Threshold p99 = Metric.p99().below(ofSeconds(1));
     Threshold ofShare = Metric.percentile(99.9).scenario("checkout").below(ofSeconds(1));
     assertThat(minRate(p99)).isCloseTo(10, within(1e-6));
+    assertThat(minRate(p99.over(ofSeconds(5)))).isCloseTo(10, within(1e-6));
     assertThat(minRate(ofShare)).isCloseTo(1_000 / 0.15 / 10, within(1e-6));
     assertThat(minRate(p99, ofShare)).isCloseTo(1_000 / 0.15 / 10, within(1e-6));
   }

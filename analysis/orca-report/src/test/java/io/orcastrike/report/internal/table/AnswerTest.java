@@ -23,6 +23,7 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.FindingData;
@@ -31,6 +32,7 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.SteeringEventData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
@@ -210,7 +212,7 @@ class AnswerTest {
     assertThat(part(failingAndSlow(), "Load")).containsExactly(LOAD);
     assertThat(
             List.of(
-                passed().verdict(Verdict.INTERRUPTED),
+                passed().verdict(Verdict.INTERRUPTED).validity(Validity.PARTIAL),
                 passed().iterationTotals(unreached),
                 failed("errorRate < 1%").reasons(List.of(aborted))))
         .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
@@ -218,8 +220,8 @@ class AnswerTest {
 
   @Test
   void saysThatTheLoadWasSteeredUnlessTheCommandWasRefused() {
-    SteeringEvent accepted = new SteeringEvent(3, "rate 1.5", "ann", true, "");
-    SteeringEvent refused = new SteeringEvent(3, "rate 1.5", "ann", false, "");
+    SteeringEvent accepted = new SteeringEventData(3, "rate 1.5", "ann", true, "");
+    SteeringEvent refused = new SteeringEventData(3, "rate 1.5", "ann", false, "");
 
     assertThat(part(passed().steering(List.of(accepted)), "Load"))
         .containsExactly(LOAD, "but it was changed by hand during the run");
