@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 @Experimental
 public interface Profile {
-  /** Returns the JVM, as in {@link TargetMetric#source}. */
+  /** Returns the JVM, as in {@linkplain TargetMetric#source a metric's source}. */
   String source();
 
   /** Returns how many dumps of the slow seconds the profile has. */

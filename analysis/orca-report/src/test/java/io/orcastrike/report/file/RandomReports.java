@@ -248,7 +248,7 @@ final class RandomReports {
         .sentBytes(micros())
         .receivedBytes(micros())
         .points(list(() -> new Stats.Point(few(), max + few(), micros(), micros(), distribution())))
-        .periods(list(() -> new LoadPeriod(text(), few(), max + amount())))
+        .periods(list(() -> new LoadPeriod(PIECES.get(2 + random.nextInt(2)), few(), max + 0.5)))
         .children(list(random.nextInt(depth + 1), () -> node(depth - 1)))
         .build();
   }

@@ -13,6 +13,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RatesDataBuilder;
@@ -91,7 +92,8 @@ class ReportPageTest {
 
   @Test
   void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
-    RunReport withoutLoss = RunReportData.toBuilder(REPORT).losses(List.of()).build();
+    RunReport withoutLoss =
+        RunReportData.toBuilder(REPORT).losses(List.of()).validity(Validity.LATE).build();
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")

@@ -214,7 +214,7 @@ class AnswerTest {
             List.of(
                 passed().verdict(Verdict.INTERRUPTED).validity(Validity.PARTIAL),
                 passed().iterationTotals(unreached),
-                failed("errorRate < 1%").reasons(List.of(aborted))))
+                failed("errorRate < 1%").reasons(List.of(aborted)).validity(Validity.PARTIAL)))
         .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
   }
 
