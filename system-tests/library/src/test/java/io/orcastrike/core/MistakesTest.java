@@ -164,8 +164,7 @@ class MistakesTest {
         .isEqualTo(report.warnings())
         .containsExactly(
             Notice.of(Notice.Kind.TEST, noStep),
-            Notice.of(
-                Notice.Kind.TARGET, "check \"has items\" of \"scenario\" failed 7 of 12 times"));
+            Notice.of(Notice.Kind.TARGET, "check \"has items\" failed 7 of 12 times"));
     assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
   }
 

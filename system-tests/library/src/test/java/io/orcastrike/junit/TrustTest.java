@@ -124,12 +124,11 @@ class TrustTest {
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
         .hasReason("threshold undecided: p95")
-        .hasReason("ms could explain this");
+        .hasReason("ms without Orca's own delays");
     assertThat(report).isBalanced().startedIterations().isEqualTo(400);
     ThresholdResult p95 = report.thresholds().getFirst();
     assertThat(p95.state()).isEqualTo(ThresholdResult.State.UNDECIDED);
-    assertThat(p95.explanation())
-        .matches("the machine .* too busy, and its delays of up to [\\d,.]+ ms could explain this");
+    assertThat(p95.explanation()).matches("it might be [\\d,.]+ ms without Orca's own delays");
   }
 
   /** Wakes those who start arrivals 0.4 s late. */

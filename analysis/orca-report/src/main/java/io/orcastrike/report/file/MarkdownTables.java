@@ -49,7 +49,10 @@ record MarkdownTables(RunReport report) {
               mark,
               plain(threshold.expression()),
               threshold.observed().isPresent() ? threshold.observedText() : "",
-              plain(new ThresholdRow(threshold).breach())));
+              plain(
+                  threshold.state() == ThresholdResult.State.UNDECIDED
+                      ? new ThresholdRow(threshold).breachText()
+                      : new ThresholdRow(threshold).breach())));
     }
     if (!thresholds.folded().isEmpty()) {
       table.append(row("✅", thresholds.foldedText(), "", ""));

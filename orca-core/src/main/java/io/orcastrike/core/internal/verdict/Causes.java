@@ -138,7 +138,7 @@ record Causes(Measurements run) {
     Map<List<String>, List<ErrorGroup>> byStep = new LinkedHashMap<>();
     for (ErrorGroup error : run.whole().errors()) {
       ErrorKey key = error.key();
-      if (error.lastSecond() >= run.plan().measuredFrom()
+      if (error.lastAt().toSeconds() >= run.plan().measuredFrom()
           && of.covers(key.scenario())
           && (of.step().isEmpty() || steps.contains(key.step()))) {
         byStep
@@ -148,7 +148,8 @@ record Causes(Measurements run) {
     }
     long from = threshold.from().toSeconds();
     long until = threshold.until().map(Duration::toSeconds).orElse(Long.MAX_VALUE);
-    Predicate<ErrorGroup> inPeriod = it -> it.lastSecond() >= from && it.firstSecond() < until;
+    Predicate<ErrorGroup> inPeriod =
+        it -> it.lastAt().toSeconds() >= from && it.firstAt().toSeconds() < until;
     List<Fault> faults =
         sorted(
             byStep.values().stream()
@@ -193,13 +194,8 @@ record Causes(Measurements run) {
         && (own == failed || (own > failed && alike == own))) {
       fault.causeCount(Math.min(alike, failed));
     }
-    long since = errors.stream().mapToLong(ErrorGroup::firstSecond).min().orElseThrow();
-    return fault
-        .scenario(key.scenario())
-        .step(key.step())
-        .count(failed)
-        .since(Duration.ofSeconds(since))
-        .build();
+    Optional<Duration> since = errors.stream().map(ErrorGroup::firstAt).min(Duration::compareTo);
+    return fault.scenario(key.scenario()).step(key.step()).count(failed).since(since).build();
   }
 
   /** An HTTP error is known by its number. Other codes, such as a WebSocket's, need the message. */
