@@ -404,7 +404,7 @@ class ArchitectureTest {
         .extracting(JavaClass::getSimpleName)
         .containsOnly(
             """
-            CheckResult Delivery Distribution Bucket DroneLoss Example ErrorKey LockedFile Notice \
+            CheckResult Delivery Distribution Bucket Example ErrorKey LockedFile Notice \
             Point IterationTotals Dropped\
             """
                 .split(" "));
