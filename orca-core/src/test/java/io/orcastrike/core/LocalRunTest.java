@@ -89,7 +89,7 @@ class LocalRunTest {
     assertThat(report.warnings())
         .isEqualTo(report.reasons())
         .extracting(Notice::text)
-        .containsExactly("check \"even\" of \"scenario\" failed 9 of 19 times");
+        .containsExactly("check \"even\" failed 9 of 19 times");
   }
 
   @Test

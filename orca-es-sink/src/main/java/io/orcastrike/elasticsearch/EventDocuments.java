@@ -69,7 +69,8 @@ final class EventDocuments {
 
   private void addBreaches(List<Document> documents, List<ThresholdResult> thresholds) {
     for (ThresholdResult threshold : thresholds) {
-      if (threshold.firstFailedAt().isPresent()) {
+      if (threshold.state() == ThresholdResult.State.FAILED
+          && threshold.firstFailedAt().isPresent()) {
         long second = threshold.firstFailedAt().orElseThrow().toSeconds();
         String message = "threshold failed: %s".formatted(threshold.expression());
         DocumentBuilder body =

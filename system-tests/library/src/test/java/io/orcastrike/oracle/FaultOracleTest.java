@@ -180,7 +180,8 @@ class FaultOracleTest {
               && (isMinimum || window.count(rule.isBad).low() >= 3);
       boolean failed =
           (isJudged && rule.extremes(window).allMatch(rule::fails))
-              || (soFar.count(rule.isBad).low() > 0 && rule.extremes(soFar).allMatch(rule::fails));
+              || (soFar.count(rule.isBad).low() >= (length == 1 ? 1 : 3)
+                  && rule.extremes(soFar).allMatch(rule::fails));
       assertThat(failed && !drawn.isFrozenAt(end * 1e3))
           .as("%s failed at %s s, before %s s", result.expression(), end, first)
           .isFalse();

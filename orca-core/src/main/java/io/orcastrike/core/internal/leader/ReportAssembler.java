@@ -167,7 +167,10 @@ final class ReportAssembler {
         .pauseScale(settings.overrides().pauseScale())
         .parameters(settings.masked().parameters())
         .tags(settings.tags())
-        .command(Optional.of(settings.command()).filter(line -> !line.isEmpty()).map(test.mask()))
+        .command(
+            Optional.of(settings.masked().command())
+                .filter(line -> !line.isEmpty())
+                .map(test.mask()))
         .note(settings.note())
         .traceUrl(Optional.of(settings.traceUrl()).filter(url -> !url.isEmpty()))
         .maxLag(settings.maxLag())

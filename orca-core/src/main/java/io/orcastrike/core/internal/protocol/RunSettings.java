@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings that a run was started with. The journal holds them {@linkplain #masked masked}.
@@ -42,13 +44,19 @@ public record RunSettings(
     tags = Map.copyOf(tags);
   }
 
+  /** A word of a command, without its quotes. */
+  private static final Pattern WORD = Pattern.compile("[^\\s'\"]+");
+
   /** Returns these settings for an output: without the passwords in URLs. */
   public RunSettings masked() {
     Map<String, String> shown = new HashMap<>(parameters);
     shown.replaceAll((name, value) -> Addresses.maskPasswords(value));
     return RunSettingsBuilder.builder(this)
         .parameters(shown)
-        .command(Addresses.maskPasswords(command))
+        .command(
+            WORD.matcher(command)
+                .replaceAll(
+                    word -> Matcher.quoteReplacement(Addresses.maskPasswords(word.group()))))
         .build();
   }
 

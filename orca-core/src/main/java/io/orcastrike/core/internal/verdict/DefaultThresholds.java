@@ -86,8 +86,8 @@ final class DefaultThresholds {
           its.kind() == Kind.ERROR_RATE
               && theirs.kind() == Kind.ERROR_RATE
               && its.scenario().equals(theirs.scenario());
-      return threshold.metric().equals(other.threshold.metric())
-          || (overlaps && (theirs.state() != State.FAILED || its.faults().equals(theirs.faults())));
+      return (overlaps || threshold.metric().equals(other.threshold.metric()))
+          && (theirs.state() != State.FAILED || its.faults().equals(theirs.faults()));
     }
   }
 
@@ -233,7 +233,8 @@ final class DefaultThresholds {
           default -> key -> metric.selector().covers(key.scenario());
         };
     long iterations = run.whole().count(key -> key.isIteration() && covered.test(key));
-    IterationTotals all = run.whole().totals(workload -> true, true);
+    List<String> workloads = Selection.names(Selection.workloads(run.plan(), metric.selector()));
+    IterationTotals all = run.whole().totals(workloads::contains, true);
     return iterations == 0 || all.ended() < all.started()
         ? ThresholdTracker.MIN_CASES
         : Math.min(ThresholdTracker.MIN_CASES, iterations);

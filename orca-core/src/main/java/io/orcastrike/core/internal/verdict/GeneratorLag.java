@@ -85,6 +85,7 @@ record GeneratorLag(Second second, Duration maxLag) {
         best.idleSeconds = idleSeconds(of, workloads);
         DelayHistory.Delay earlier = during(longest(second.whole(), of));
         best.earlierGap = Math.max(earlier.start(), earlier.wakeUp()) / 1e6;
+        best.lost = Math.round(workloads.stream().mapToDouble(this::drops).sum());
         yield best;
       }
       default -> new Sample().add(measured);

@@ -182,9 +182,7 @@ public record ThresholdWording(Measurements run) {
         result.bestCase().isPresent()
             ? "be " + result.text(result.bestCase().getAsDouble())
             : "pass";
-    if (result.kind() == Kind.THROUGHPUT && result.comparison().isMinimum()) {
-      return "it might %s in the time in which Orca itself was running".formatted(best);
-    }
+
     return "it might %s without Orca's own %s"
         .formatted(best, result.kind() == Kind.DROPPED ? "delays and limits" : "delays");
   }

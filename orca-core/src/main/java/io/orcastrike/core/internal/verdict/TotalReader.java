@@ -52,7 +52,8 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
     double value =
         isRate() ? Math.rint(sample.amount / divisor(sample.seconds) * 1e9) / 1e9 : sample.amount;
     double idle = Math.max(sample.idleSeconds, sample.earlierGap) / Math.max(1, sample.seconds);
-    double generated = Math.min(sample.known(missing), 1 - idle);
+    // The arrivals that were lost were due in the idle time, so only the larger loss counts.
+    double generated = sample.known(missing) * Math.min(1, (1 - idle) / sample.known(0));
     boolean isOpen = generated <= 0 || (missing > 0 && !isRate());
     // Load that catches up after an idle time crowds into a window.
     double low = isRate() ? value / (1 + idle) : value;

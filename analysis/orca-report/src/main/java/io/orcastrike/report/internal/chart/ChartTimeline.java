@@ -119,6 +119,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       String label = "failed at " + new ThresholdRow(threshold).breach();
       threshold
           .firstFailedAt()
+          .filter(any -> threshold.state() == ThresholdResult.State.FAILED)
           .map(Duration::toSeconds)
           .ifPresent(second -> marks.add(new Mark(second, ChartColor.ORANGE, text, label)));
     }

@@ -23,6 +23,7 @@ import io.orcastrike.result.Verdict;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,7 +169,9 @@ public record Answer(RunReport report) {
     if (report.steering().stream().anyMatch(SteeringEvent::accepted)) {
       load.add("but it was changed by hand during the run");
     }
-    boolean wasShort = report.elapsed().compareTo(report.info().planned()) < 0;
+    Duration loaded =
+        report.rates().warmUpEnd().orElse(Duration.ZERO).plus(report.rates().loadTime());
+    boolean wasShort = loaded.compareTo(report.info().planned()) < 0;
     if ((validity == Validity.PARTIAL && wasShort) || report.iterationTotals().notReached() > 0) {
       load.add(
           "but it ended early, at %s, so the rest of that load was not tested"

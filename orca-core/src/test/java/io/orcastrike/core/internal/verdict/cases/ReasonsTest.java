@@ -61,6 +61,16 @@ class ReasonsTest extends Cases {
   }
 
   @Case
+  void doesNotBlameTheTargetForArrivalsDroppedWhileCatchingUp(int drones) throws Exception {
+    run.throttle(ofMillis(400), ofSeconds(5), ofSeconds(40));
+    plan.load("api", open(60, 40).maxInFlight(6, ArrivalRate.WhenFull.DROP))
+        .scenario("call", it -> call(it, "home", 20))
+        .threshold(Metric.throughput().above(Rate.perSecond(59)));
+
+    assertVerdict(drones, Verdict.INVALID);
+  }
+
+  @Case
   void saysThatAFigureIsThatOfAWindow(int drones) throws Exception {
     plan.load("shoppers", users(20).hold(ofSeconds(21)))
         .scenario(
