@@ -29,8 +29,7 @@ public enum Validity {
   }
 
   /** Returns a short description. */
-  @Override
-  public String toString() {
+  public String description() {
     return text;
   }
 }

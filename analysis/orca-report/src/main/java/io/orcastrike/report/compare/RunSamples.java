@@ -213,7 +213,8 @@ final class RunSamples {
   /** Tells whether the figures can be split by workload. Those of older files cannot. */
   boolean hasWorkloads() {
     Stats run = report.measured();
-    return run.count() == 0 || !run.workloads().isEmpty();
+    return (run.count() == 0 && report.rates().loadTime().isPositive())
+        || !run.workloads().isEmpty();
   }
 
   /** Returns the time behind a rate; that of the run for figures that have none. */

@@ -134,7 +134,7 @@ public final class SummaryMarkdown implements ResultSink {
     if (!report.drones().isEmpty()) {
       document.append(
           "\nValidity: %s; %s.\n"
-              .formatted(report.validity(), RunTables.generators(report.drones())));
+              .formatted(report.validity().description(), RunTables.generators(report.drones())));
     }
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"

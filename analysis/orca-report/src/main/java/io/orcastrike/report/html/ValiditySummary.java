@@ -20,7 +20,7 @@ final class ValiditySummary {
           case NOT_AS_PLANNED -> StatusStyle.BAD;
           case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD, UNKNOWN -> StatusStyle.DOUBTFUL;
         };
-    String text = validity.toString();
+    String text = validity.description();
     html.begin("section", "class", "answer " + tone.styled(), "id", "trust");
     html.element("h2", "Is it valid?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);

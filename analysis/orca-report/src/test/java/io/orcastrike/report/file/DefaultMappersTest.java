@@ -38,11 +38,11 @@ class DefaultMappersTest {
     JsonNode parts = json(Reports.full()).at("/measured/children/0/children");
 
     assertThat(parts.at("/0/count").asLong()).isEqualTo(3);
-    assertThat(parts.at("/0/times/p50").asDouble()).isCloseTo(7_000, within(10.0));
-    assertThat(parts.at("/0/times/max").asDouble()).isCloseTo(9_000, within(10.0));
+    assertThat(parts.at("/0/timesMicros/p50").asDouble()).isCloseTo(7_000, within(10.0));
+    assertThat(parts.at("/0/timesMicros/max").asDouble()).isCloseTo(9_000, within(10.0));
     assertThat(parts.at("/1/errorRate").asDouble()).isEqualTo(1);
-    assertThat(parts.at("/1/times/p95").isNull()).as("without successes").isTrue();
-    assertThat(parts.at("/1/failureTimes/p95").asDouble()).isCloseTo(3_000, within(10.0));
+    assertThat(parts.at("/1/timesMicros/p95").isNull()).as("without successes").isTrue();
+    assertThat(parts.at("/1/failureTimesMicros/p95").asDouble()).isCloseTo(3_000, within(10.0));
   }
 
   @Test

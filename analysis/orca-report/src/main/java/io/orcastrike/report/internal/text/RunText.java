@@ -129,7 +129,9 @@ public record RunText(RunReport report) implements Summary {
       return List.of();
     }
     List<String> texts =
-        new ArrayList<>(List.of(report.validity() + "; " + RunTables.generators(report.drones())));
+        new ArrayList<>(
+            List.of(
+                report.validity().description() + "; " + RunTables.generators(report.drones())));
     List<String> unfinished = RunTables.unfinished(report.iterationTotals());
     if (!unfinished.isEmpty()) {
       texts.add(

@@ -38,6 +38,7 @@ import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -320,7 +321,12 @@ class AnswerTest {
   private static RunReportDataBuilder passed() {
     RunReport sample = SampleReports.passed();
     return RunReportData.toBuilder(sample)
-        .info(RunInfoData.toBuilder(sample.info()).load(List.of(LOAD)).targets(List.of()).build())
+        .info(
+            RunInfoData.toBuilder(sample.info())
+                .load(List.of(LOAD))
+                .targets(List.of())
+                .planned(Duration.ofMinutes(11))
+                .build())
         .thresholds(List.of(threshold("p95 < 500 ms", State.PASSED)))
         .steering(List.of())
         .warnings(List.of());
