@@ -158,7 +158,7 @@ class LocalRunEndingTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
         .map(Notice::toString)
-        .contains("1 iterations of workload \"load\" did not stop when interrupted");
+        .contains("1 iteration of workload \"load\" did not stop when interrupted");
     assertThat(report.iterationTotals().interrupted()).isEqualTo(1);
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.complete()).isTrue();

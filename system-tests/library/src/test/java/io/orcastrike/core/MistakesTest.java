@@ -8,6 +8,7 @@ import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Feeder;
@@ -162,9 +163,10 @@ class MistakesTest {
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
+        .extracting(Notice::kind, Notice::text)
         .containsExactly(
-            Notice.of(Notice.Kind.TEST, noStep),
-            Notice.of(Notice.Kind.TARGET, "check \"has items\" failed 7 of 12 times"));
+            tuple(Notice.Kind.TEST, noStep),
+            tuple(Notice.Kind.TARGET, "check \"has items\" failed 7 of 12 times"));
     assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
   }
 

@@ -316,12 +316,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Returns the figure of a best case. If it can, it stays above the fastest call measured. */
   private OptionalDouble shown(double best, Sample whole) {
-    DoubleStream figures =
-        threshold.metric().kind() == Threshold.Kind.LATENCY
-            ? DoubleStream.of(Math.max(best, whole.values.build().min().orElse(0) / 1e3), best)
-                .filter(millis -> millis > 0)
-            : DoubleStream.of(best);
-    return figures.filter(value -> Double.isFinite(value) && passes(value)).findFirst();
+    if (threshold.metric().kind() != Threshold.Kind.LATENCY) {
+      return DoubleStream.of(best).filter(it -> Double.isFinite(it) && passes(it)).findAny();
+    }
+    double fastest = whole.values.build().min().orElse(0) / 1e3;
+    return DoubleStream.of(passes(fastest) || best == 0 ? Math.max(best, fastest) : best)
+        .filter(this::passes)
+        .findAny();
   }
 
   /** Returns the sum of a track's seconds, with what only the run's totals have. */
