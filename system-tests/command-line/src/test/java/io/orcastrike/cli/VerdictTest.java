@@ -57,7 +57,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("threshold failed: errorRate was 100% (limit 1% over 5 s or abort)")
+        .contains("threshold failed: errorRate was 100% in the window from 00:00 to 00:05")
         .contains("12 arrivals (new visitors) a second for 10 minutes", "but it ended early");
   }
 

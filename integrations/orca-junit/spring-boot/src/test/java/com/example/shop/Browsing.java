@@ -22,7 +22,7 @@ public class Browsing implements LoadTest {
     return Plan.named("browsing")
         .load("visitors", arrivalRate(perSecond(100)).hold(ofSeconds(20)).warmUp(ofSeconds(10)))
         .scenario("browse", this::browse)
-        .threshold(p95().below(ofMillis(500)))
+        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))
         .build();
   }
 

@@ -80,8 +80,8 @@ class ExecutableJarTest {
 
       JsonNode result = application.json(folder.resolve(id).resolve("result.json"));
       assertThat(events.getLast()).contains("INTERRUPTED");
-      assertThat(result.at("/iterationTotals/failed").asLong()).isZero();
-      assertThat(result.at("/iterationTotals/succeeded").asLong()).isEqualTo(received.get());
+      assertThat(result.at("/totals/failed").asLong()).isZero();
+      assertThat(result.at("/totals/succeeded").asLong()).isEqualTo(received.get());
       assertThat(folder.resolve(id).resolve("report.html")).isNotEmptyFile();
     } finally {
       target.stop(0);
