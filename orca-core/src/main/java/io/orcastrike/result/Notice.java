@@ -1,6 +1,7 @@
 package io.orcastrike.result;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A reason for a verdict, or a warning. Its wording is for people and may change; a program should
@@ -13,19 +14,25 @@ import java.util.List;
  *     that is missing data; otherwise empty, as in the reason why a run ended early
  * @param text what happened
  * @param explanation details that follow the text; may be empty
+ * @param advice what to do about it, if that is not part of the text
  * @param faults the values behind the text. There are none if it passes on a message, such as that
  *     of a sink, or if the result of the threshold that is its subject says it all
  */
 public record Notice(
-    Kind kind, String subject, String text, String explanation, List<Fault> faults) {
+    Kind kind,
+    String subject,
+    String text,
+    String explanation,
+    Optional<String> advice,
+    List<Fault> faults) {
   /** Copies the faults. */
   public Notice {
     faults = List.copyOf(faults);
   }
 
-  /** Creates a notice without faults. */
+  /** Creates a notice without advice or faults. */
   public Notice(Kind kind, String subject, String text, String explanation) {
-    this(kind, subject, text, explanation, List.of());
+    this(kind, subject, text, explanation, Optional.empty(), List.of());
   }
 
   /** What a notice is about. Later versions may add kinds. */
@@ -76,9 +83,11 @@ public record Notice(
     return this.kind == kind && this.subject.equals(subject);
   }
 
-  /** Returns the text, followed by the explanation if there is one. */
+  /** Returns the text, followed by any explanation and advice. */
   @Override
   public String toString() {
-    return explanation.isEmpty() ? text : text + "; " + explanation;
+    return text
+        + (explanation.isEmpty() ? "" : "; " + explanation)
+        + advice.map(line -> "; " + line).orElse("");
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
@@ -12,7 +13,6 @@ import io.orcastrike.report.internal.text.TextPage;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The result of a run, a comparison or a capacity search as text, as the command line prints it.
@@ -34,6 +34,7 @@ public final class TextSummary {
   private List<Path> files = List.of();
   private String explanation = "";
   private String next = "";
+  private String suggestion = "";
 
   private TextSummary(Summary subject) {
     this.subject = subject;
@@ -108,18 +109,24 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets the command that the reader may want to run next. */
+  /** Sets the command that repeats the run. */
   @Experimental
-  public TextSummary next(String suggestion) {
-    next = suggestion;
+  public TextSummary next(String command) {
+    next = command;
+    return this;
+  }
+
+  /** Sets what to do next, in place of the general advice. Its lines are printed as they are. */
+  @Experimental
+  public TextSummary suggestion(String advice) {
+    suggestion = advice;
     return this;
   }
 
   /** Returns the whole summary, ending with a line break. */
   public String text() {
     TextPage page = outcome();
-    page.labelled("Command", next.isEmpty() ? List.of() : List.of(next));
-    page.labelled("Files", fileLines());
+    page.labelled("Repeat", next.isEmpty() ? List.of() : List.of(next));
     subject.addDetails(page, warnings);
     if (!explanation.isEmpty()) {
       List<String> lines = explanation.lines().toList();
@@ -132,39 +139,25 @@ public final class TextSummary {
     return page.text();
   }
 
-  /** Returns the path of the page, or else of the first file, and the names of those beside it. */
-  private List<String> fileLines() {
-    if (files.size() < 2) {
-      return files.stream().map(Path::toString).toList();
-    }
-    Path main =
-        files.stream()
-            .filter(file -> file.endsWith(ReportPage.NAME))
-            .findFirst()
-            .orElse(files.getFirst());
-    return List.of(
-        main.toString(),
-        files.stream()
-            .filter(file -> !file.equals(main))
-            .map(
-                file ->
-                    main.resolveSibling(file.getFileName()).equals(file)
-                        ? file.getFileName()
-                        : file)
-            .map(Path::toString)
-            .collect(Collectors.joining(", ", "and ", "")));
+  /** Names the page, which the other files lie beside, or else all files. */
+  private void addFiles(TextPage page) {
+    List<Path> reports = files.stream().filter(file -> file.endsWith(ReportPage.NAME)).toList();
+    page.labelled(
+        reports.isEmpty() ? "Files" : "Report",
+        (reports.isEmpty() ? files : reports).stream().map(Path::toString).toList());
   }
 
   /** Returns only the outcome, such as a run's verdict with its reasons, and the files. */
   public String brief() {
-    TextPage page = outcome();
-    page.add(files.stream().map(Path::toString).toList());
-    return page.text();
+    return outcome().text();
   }
 
   private TextPage outcome() {
-    TextPage page = new TextPage(new TerminalCapabilities(truncate, color, unicode));
+    TextPage page =
+        new TextPage(new TerminalCapabilities(truncate, color, unicode), suggestion.isEmpty());
     subject.addOutcome(page);
+    page.labelled(Answer.NEXT, suggestion.lines().toList());
+    addFiles(page);
     return page;
   }
 }

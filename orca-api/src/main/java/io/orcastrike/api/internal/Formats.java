@@ -53,6 +53,15 @@ public final class Formats {
     return number(value, 3);
   }
 
+  /** Returns three significant digits, or up to nine if it takes them to differ from a limit. */
+  public static String apart(double value, double limit) {
+    int digits = 3;
+    while (digits < 9 && value != limit && number(value, digits).equals(number(limit, digits))) {
+      digits++;
+    }
+    return number(value, digits);
+  }
+
   /** Returns up to this many significant digits, or all of those before the point. */
   public static String number(double value, int digits) {
     if (!Double.isFinite(value)) {

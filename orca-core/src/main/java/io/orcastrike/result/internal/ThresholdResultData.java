@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 /**
  * The implementation of {@link ThresholdResult}.
  *
+ * @param words the metric and its period for people, such as: p95 of "pay"
  * @param firstBreach the earliest second of the run at which it failed
  */
 @RecordBuilder
@@ -22,6 +23,7 @@ public record ThresholdResultData(
     String expression,
     String metric,
     String limit,
+    Optional<String> words,
     Threshold.Kind kind,
     String subject,
     Optional<String> scenario,
@@ -41,7 +43,6 @@ public record ThresholdResultData(
     List<Fault> faults,
     List<ThresholdResult> requests)
     implements ThresholdResult {
-  private static final int MAX_DIGITS = 9;
 
   /** Copies the lists. */
   public ThresholdResultData {
@@ -57,6 +58,7 @@ public record ThresholdResultData(
         .expression(threshold + (origin == Origin.DEFAULT ? " by default" : ""))
         .metric(metric.toString())
         .limit(threshold.limitText())
+        .words(Optional.of(MetricWords.of(threshold, metric.selector())))
         .kind(metric.kind())
         .subject(metric.subject().orElse(""))
         .scenario(metric.selector().scenario())
@@ -76,18 +78,17 @@ public record ThresholdResultData(
   }
 
   @Override
+  public String description() {
+    return words.orElse(metric);
+  }
+
+  @Override
   public String text(double value) {
     if (unit == Threshold.Unit.SHARE && !Formats.percent(value).equals(Formats.percent(bound))) {
       return Formats.percent(value);
     }
     double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
-    int digits = 3;
-    while (digits < MAX_DIGITS
-        && value != bound
-        && Formats.number(value * scale, digits).equals(Formats.number(bound * scale, digits))) {
-      digits++;
-    }
-    String number = Formats.number(value * scale, digits);
+    String number = Formats.apart(value * scale, bound * scale);
     return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
   }
 

@@ -145,7 +145,7 @@ public final class SwarmProcess implements AutoCloseable {
   }
 
   String out() throws Exception {
-    return Files.readString(out);
+    return TestConsole.unwrapped(Files.readString(out));
   }
 
   String err() throws Exception {

@@ -58,7 +58,7 @@ class VerdictTest {
     assertThat(console.out())
         .startsWith("FAILED")
         .contains("threshold failed: errorRate was 100% in the window from 00:00 to 00:05")
-        .contains("12 arrivals (new visitors) a second for 10 minutes", "but it ended early");
+        .contains("12 arrivals a second for 10 minutes", "but it ended early");
   }
 
   @Test

@@ -13,11 +13,9 @@ import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.report.internal.table.ThresholdList;
-import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 
 /** The tables of {@code summary.md}. A table without data is an empty string. */
@@ -28,36 +26,17 @@ record MarkdownTables(RunReport report) {
   private static final int MAX_STATEMENT = 200;
   private static final int MAX_CONNECTIONS = 10;
 
-  String thresholds() {
-    if (report.thresholds().isEmpty()) {
-      return "";
-    }
-    StringBuilder table =
-        new StringBuilder("\n| | threshold | observed | first failed at |\n|---|---|---:|---:|\n");
-    ThresholdList thresholds = new ThresholdList(report.thresholds());
-    for (ThresholdResult threshold : thresholds.shown()) {
-      String mark =
-          switch (threshold.state()) {
-            case PASSED -> "✅";
-            case FAILED -> "❌ **FAILED**";
-            case NO_DATA -> "❌ **NO DATA**";
-            case UNDECIDED -> "⚠️ **UNDECIDED**";
-            case INCONCLUSIVE -> "⚠️ **INCONCLUSIVE**";
-          };
-      table.append(
-          row(
-              mark,
-              plain(threshold.expression()),
-              threshold.observed().isPresent() ? threshold.observedText() : "",
-              plain(
-                  threshold.state() == ThresholdResult.State.UNDECIDED
-                      ? new ThresholdRow(threshold).breachText()
-                      : new ThresholdRow(threshold).breach())));
-    }
-    if (!thresholds.folded().isEmpty()) {
-      table.append(row("✅", thresholds.foldedText(), "", ""));
-    }
-    return table.toString();
+  static String thresholds(ThresholdTable thresholds) {
+    String rest = thresholds.rest().isEmpty() ? "" : "\n" + thresholds.rest() + "\n";
+    return table(
+            thresholds.table(
+                each ->
+                    switch (each.state()) {
+                      case PASSED -> "✅";
+                      case FAILED, NO_DATA -> "❌";
+                      case UNDECIDED, INCONCLUSIVE -> "⚠️";
+                    }))
+        + rest;
   }
 
   String places() {

@@ -12,6 +12,7 @@ import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
+import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -114,17 +115,27 @@ public final class SummaryMarkdown implements ResultSink {
     StringBuilder document = new StringBuilder();
     Answer answer = new Answer(report);
     document.append(
-        "## %s Orca: %s: %s\n\n%s\n\n"
+        "## %s %s %s\n\n"
             .formatted(
                 mark(StatusStyle.of(report.verdict())),
-                plain(report.info().plan()),
                 answer.verdict(),
-                answer.meaning()));
-    addParts(document, answer.parts());
-    addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
+                plain(answer.headline())));
+    addParts(document, answer.facts());
+    document.append(MarkdownTables.thresholds(answer.thresholds())).append('\n');
+    addParts(document, answer.conclusions());
+    addTexts(
+        document,
+        "Evidence",
+        report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList());
+    addTexts(document, "Notes", report.otherWarnings().stream().map(Notice::toString).toList());
     document
         .append(tables.places())
-        .append(tables.thresholds())
+        .append(
+            answer.thresholds().others().isEmpty()
+                ? ""
+                : folded(
+                    "All thresholds",
+                    MarkdownTables.thresholds(ThresholdTable.all(report, MAX_FIGURES))))
         .append(tables.ledgers())
         .append(tables.requests());
     addParagraph(document, StepTable.notes(report));

@@ -5,6 +5,8 @@ import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
@@ -61,12 +63,33 @@ final class HeaderSection {
     html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     Answer answer = new Answer(report);
-    html.element("strong", answer.verdict()).end();
-    html.element("p", answer.meaning()).begin("dl");
-    for (Answer.Part part : answer.parts()) {
-      html.term(part.label(), part.label().equals(Answer.FINDING) ? List.of() : part.texts());
+    html.begin("span").element("strong", answer.verdict()).text(" ");
+    html.element("span", answer.headline(), "dir", "auto").end().end();
+    parts(answer.facts());
+    ThresholdTable thresholds = answer.thresholds();
+    HtmlTable.write(
+        html,
+        "deciding",
+        "The thresholds that decided the verdict",
+        thresholds.table(
+            each ->
+                switch (new ThresholdRow(each).tone()) {
+                  case GOOD -> "✓";
+                  case BAD -> "✗";
+                  case DOUBTFUL -> "?";
+                }),
+        each -> new String[] {"class", new ThresholdRow(each).tone().styled()});
+    if (!thresholds.rest().isEmpty()) {
+      html.element("p", thresholds.rest(), "class", "quiet");
     }
-    html.end().end();
+    parts(answer.conclusions());
+    html.end();
+  }
+
+  private void parts(List<Answer.Part> parts) {
+    html.begin("dl");
+    parts.forEach(part -> html.term(part.label(), part.texts()));
+    html.end();
   }
 
   private void findings() {

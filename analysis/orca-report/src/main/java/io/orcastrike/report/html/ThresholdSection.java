@@ -41,7 +41,7 @@ final class ThresholdSection {
     html.begin("div", "class", "card " + judged.tone().styled());
     html.begin("p", "class", "rule", "dir", "auto");
     judged.tone().write(html, 16);
-    html.element("code", threshold.expression()).end();
+    html.element("span", threshold.description(), "title", threshold.expression()).end();
     html.begin("p", "class", "observed").element("strong", threshold.observedText());
     if (threshold.observed().isPresent()) {
       html.text(" · threshold " + judged.state() + (threshold.marginText().isEmpty() ? "" : ", "));
@@ -49,6 +49,13 @@ final class ThresholdSection {
     }
     html.end();
     bar(html, judged);
+    html.element(
+        "p",
+        (threshold.comparison().isMinimum() ? "minimum " : "limit ")
+            + threshold.limit()
+            + (threshold.origin() == ThresholdResult.Origin.DEFAULT ? " by default" : ""),
+        "class",
+        "quiet");
     if (threshold.state() == ThresholdResult.State.FAILED
         && threshold.firstFailedAt().isPresent()) {
       html.element("p", judged.breachText());

@@ -258,6 +258,7 @@ final class RandomReports {
         .expression(text())
         .metric(text())
         .limit(text())
+        .words(Optional.of(text()))
         .kind(any(Threshold.Kind.values()))
         .subject(text())
         .origin(any(ThresholdResult.Origin.values()))
@@ -281,7 +282,8 @@ final class RandomReports {
   }
 
   private Notice notice() {
-    return new Notice(any(Notice.Kind.values()), text(), text(), text(), list(this::fault));
+    return new Notice(
+        any(Notice.Kind.values()), text(), text(), text(), Optional.of(text()), list(this::fault));
   }
 
   private Fault fault() {

@@ -73,9 +73,7 @@ public final class LoadDescription {
     String count = Formats.number(perSecond < 1 ? 60 * perSecond : perSecond);
     return "%s %s a %s"
         .formatted(
-            count,
-            count.equals("1") ? "arrival (new visitor)" : "arrivals (new visitors)",
-            perSecond < 1 ? "minute" : "second");
+            count, count.equals("1") ? "arrival" : "arrivals", perSecond < 1 ? "minute" : "second");
   }
 
   private static String start(Workload workload) {

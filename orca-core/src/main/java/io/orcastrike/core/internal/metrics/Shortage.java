@@ -4,7 +4,6 @@ import io.orcastrike.result.IterationOutcome;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -93,9 +92,13 @@ public enum Shortage {
     return Optional.empty();
   }
 
-  /** Returns the message for a drone, with a remedy. */
-  public String describe(String drone, long times) {
-    String count = times == 1 ? "once" : String.format(Locale.ROOT, "%,d times", times);
-    return "%s %s %s: %s".formatted(drone, description, count, remedy);
+  /** Says what happened to a drone. */
+  public String description() {
+    return description;
+  }
+
+  /** Says what to do. */
+  public String remedy() {
+    return remedy;
   }
 }

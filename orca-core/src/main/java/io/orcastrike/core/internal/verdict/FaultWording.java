@@ -15,6 +15,7 @@ import io.orcastrike.result.Notice.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
@@ -28,13 +29,26 @@ public record FaultWording(Measurements run) {
       "give Orca more free CPU or more machines, or reduce the load";
   private static final int MAX_NAMED = 5;
 
-  static final Notice NEEDS_CPU = Notice.of(Kind.DRONE, "for a conclusive result, " + REMEDY);
+  private static final String NO_STEPS = "scenario \"%s\" recorded no step";
+  private static final String ADD_STEPS = "send a request, or wrap the work in step(...)";
+
+  static final Notice NEEDS_CPU = say(Kind.DRONE, TOO_BUSY).advising(REMEDY).notice(List.of());
   static final Notice NOT_EXCUSED =
       Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors");
 
+  /** What happened, and what to do about it. */
+  private record Words(Kind kind, String text, Optional<String> advice) {
+    Words advising(String given) {
+      return new Words(kind, text, Optional.of(given));
+    }
+
+    Notice notice(List<Fault> faults) {
+      return new Notice(kind, "", text, "", advice, faults);
+    }
+  }
+
   Notice notice(Fault fault) {
-    Notice words = sentence(fault);
-    return new Notice(words.kind(), "", words.text(), "", List.of(fault));
+    return sentence(fault).notice(List.of(fault));
   }
 
   String text(Fault fault) {
@@ -56,7 +70,7 @@ public record FaultWording(Measurements run) {
     };
   }
 
-  private Notice sentence(Fault fault) {
+  private Words sentence(Fault fault) {
     String workload = "workload " + quote(fault.workload());
     String counts = counts(fault);
     long count = fault.count().orElse(0);
@@ -90,11 +104,12 @@ public record FaultWording(Measurements run) {
               counts);
       case RARE_CHECKS_FAILED ->
           say(
-              Kind.TEST,
-              "%,d checks, such as \"%s\", never passed, but each ran too rarely to fail the run;"
-                  + " keep ids out of names, as in get(\"/items/{id}\", id)",
-              count,
-              subject);
+                  Kind.TEST,
+                  "%,d checks, such as \"%s\", never passed, but each ran too rarely to fail the"
+                      + " run",
+                  count,
+                  subject)
+              .advising("keep ids out of names, as in get(\"/items/{id}\", id)");
       case TOO_SLOW -> say(Kind.TARGET, "responses were too slow");
       case SLOWDOWN ->
           say(
@@ -116,72 +131,68 @@ public record FaultWording(Measurements run) {
           say(Kind.TARGET, "%s lost %s connections%s", place(fault), counts, cause(fault));
       case CONNECTIONS_ENDED ->
           say(
-              Kind.TARGET,
-              "the target ended %s %s connections that the test was holding; a normal end is not a"
-                  + " loss, so check its log and its timeouts",
-              counts,
-              subject);
+                  Kind.TARGET,
+                  "the target ended %s %s connections that the test was holding",
+                  counts,
+                  subject)
+              .advising("a normal end is not a loss, so check the service's log and its timeouts");
       case REQUESTS_RETRIED ->
           say(
-              Kind.TARGET,
-              "%s HTTP requests were retried because the target refused them or closed the"
-                  + " connection without an answer; retries are not errors, so check its log",
-              counts);
+                  Kind.TARGET,
+                  "%s HTTP requests were retried because the target refused them or closed the"
+                      + " connection without an answer",
+                  counts)
+              .advising("retries are not errors, so check the service's log");
       case DUPLICATE_REPLIES ->
-          say(
-              Kind.TARGET,
-              "%,d duplicate %s arrived; duplicates are not errors, so check whether the target"
-                  + " handled a request twice",
-              count,
-              count == 1 ? "reply" : "replies");
+          say(Kind.TARGET, "%,d duplicate %s arrived", count, count == 1 ? "reply" : "replies")
+              .advising(
+                  "duplicates are not errors, so check whether the target handled a request twice");
       case ITERATIONS_INTERRUPTED -> interrupted(fault);
       case ARRIVALS_DROPPED -> dropped(fault);
       case PACE_MISSED ->
           say(
-              Kind.LOAD,
-              "%s reached only %s of its pace (%s iterations), because iterations took longer than"
-                  + " the pacing of %s; add users and lengthen the pacing",
-              workload,
-              percent((double) count / fault.total().orElseThrow()),
-              counts,
-              Formats.duration(time));
+                  Kind.LOAD,
+                  "%s reached only %s of its pace (%s iterations), because iterations took longer"
+                      + " than the pacing of %s",
+                  workload,
+                  percent((double) count / fault.total().orElseThrow()),
+                  counts,
+                  Formats.duration(time))
+              .advising("add users and lengthen the pacing");
       case ROWS_USED_UP ->
           say(
-              Kind.LOAD,
-              "the users of %s on %s used up their drone's share of the rows and stopped, while"
-                  + " other drones had rows left; add rows",
-              workload,
-              list(fault.names(), ", ", MAX_NAMED));
+                  Kind.LOAD,
+                  "the users of %s on %s used up their drone's share of the rows and stopped, while"
+                      + " other drones had rows left",
+                  workload,
+                  list(fault.names(), ", ", MAX_NAMED))
+              .advising("add rows to the feeder");
       case FEW_USERS_FAILED ->
           say(
-              Kind.TEST,
-              "%,d of the %,d users of %s had %,d of its %,d errors (user %s); check their data,"
-                  + " such as passwords",
-              fault.names().size(),
-              schedule(fault).users(),
-              workload,
-              count,
-              fault.total().orElseThrow(),
-              list(fault.names(), ", user ", MAX_NAMED));
+                  Kind.TEST,
+                  "%,d of the %,d users of %s had %,d of its %,d errors (user %s)",
+                  fault.names().size(),
+                  schedule(fault).users(),
+                  workload,
+                  count,
+                  fault.total().orElseThrow(),
+                  list(fault.names(), ", user ", MAX_NAMED))
+              .advising("check those users' data, such as passwords");
       case POOL_WAIT ->
           say(
-              Kind.TEST,
-              "%s of the time was spent waiting for one of Orca's own connections; unless the"
-                  + " target stalled, raise sharedConnections or connectionsPerUser",
-              share);
+                  Kind.TEST,
+                  "%s of the time was spent waiting for one of Orca's own connections",
+                  share)
+              .advising("unless the target stalled, raise sharedConnections or connectionsPerUser");
       case SCENARIO_NOT_RUN ->
-          say(
-              Kind.TEST,
-              "%s of %s never ran%s; raise its weight or the load",
-              place(fault),
-              workload,
-              afterWarmUp(fault));
-      case NO_STEPS -> Notice.of(Kind.TEST, noSteps(fault.scenario()));
+          say(Kind.TEST, "%s of %s never ran%s", place(fault), workload, afterWarmUp(fault))
+              .advising("raise its weight or the load");
+      case NO_STEPS -> say(Kind.TEST, NO_STEPS, fault.scenario()).advising(ADD_STEPS);
       case TOO_MANY_NAMES ->
           say(
-              Kind.TEST,
-              "more than 200 step names; the rest are grouped under \"(other)\". Keep ids and other"
-                  + " changing values out of the names");
+                  Kind.TEST,
+                  "there were more than 200 step names, so the rest are grouped under \"(other)\"")
+              .advising("keep ids and other changing values out of the names");
       case NOTHING_MEASURED ->
           say(Kind.TEST, "nothing was measured: no request began and ended after the warm-up");
       case DRONES_LATE ->
@@ -201,26 +212,36 @@ public record FaultWording(Measurements run) {
                   .formatted(workload, share));
       case TIMES_INFLATED ->
           say(
-              Kind.DRONE,
-              "the machine that generated the load was busy, so the p95 of \"%s\" (%s) may be up to"
-                  + " %s too high; for exact times, give Orca more free CPU",
-              fault.scenario(),
-              time(run.measured().scenario(fault.scenario()).p95().orElseThrow()),
-              time(time));
+                  Kind.DRONE,
+                  "the machine that generated the load was busy, so the p95 of \"%s\" (%s) may be"
+                      + " up to %s too high",
+                  fault.scenario(),
+                  time(run.measured().scenario(fault.scenario()).p95().orElseThrow()),
+                  time(time))
+              .advising("for exact times, give Orca more free CPU");
       case CPU_LIMITED ->
           say(
-              Kind.DRONE,
-              "%s used up to %s of its container's CPU limit of %s",
-              drone,
-              share,
-              Formats.exact(
-                  run.drones()
-                      .get(run.names().indexOf(subject))
-                      .worst()
-                      .cpuLimit()
-                      .orElse(Double.NaN)));
-      case DRONE_SHORTAGE ->
-          Notice.of(Kind.DRONE, Shortage.valueOf(fault.cause()).describe(subject, count));
+                  Kind.DRONE,
+                  "%s used up to %s of its container's CPU limit of %s",
+                  drone,
+                  share,
+                  Formats.exact(
+                      run.drones()
+                          .get(run.names().indexOf(subject))
+                          .worst()
+                          .cpuLimit()
+                          .orElse(Double.NaN)))
+              .advising("raise the container's CPU limit");
+      case DRONE_SHORTAGE -> {
+        Shortage shortage = Shortage.valueOf(fault.cause());
+        yield say(
+                Kind.DRONE,
+                "%s %s %s",
+                subject,
+                shortage.description(),
+                count == 1 ? "once" : plural(count, "time"))
+            .advising(shortage.remedy());
+      }
       case STARTED_EARLY ->
           say(
               Kind.DRONE,
@@ -228,20 +249,18 @@ public record FaultWording(Measurements run) {
               subject,
               plural(count, "iteration"));
       case ONE_DRONE_FAILED ->
-          say(
-              Kind.DRONE,
-              "%s failed iterations ran on %s; check its network and configuration",
-              counts,
-              subject);
+          say(Kind.DRONE, "%s failed iterations ran on %s", counts, subject)
+              .advising("check that drone's network and configuration");
       case DRONES_LOST -> lostDrones(fault);
       case WORKLOAD_NOT_STARTED ->
           say(Kind.RUN, "%s did not start within the run's maximum duration", workload);
       case OUT_OF_TIME ->
           say(
-              Kind.RUN,
-              "only %s iterations of %s started within its maximum duration",
-              counts,
-              workload);
+                  Kind.RUN,
+                  "only %s iterations of %s started within its maximum duration",
+                  counts,
+                  workload)
+              .advising("raise maxDuration(...), or add users");
       case ITERATIONS_ENDLESS ->
           say(
               Kind.TEST,
@@ -249,18 +268,18 @@ public record FaultWording(Measurements run) {
               plural(count, "iteration"),
               workload);
       case DATA_MISSING -> say(Kind.RUN, "data from a drone is missing");
-      case UNBALANCED -> say(Kind.RUN, "the counts do not balance; see the totals in result.json");
+      case UNBALANCED ->
+          say(Kind.RUN, "the counts do not balance").advising("see the totals in result.json");
       case OTHER -> throw new IllegalArgumentException("unknown fault: " + fault);
     };
   }
 
   /** Says that a scenario recorded no step. */
   public static String noSteps(String scenario) {
-    return "scenario \"%s\" recorded no step; send a request, or wrap the work in step(...)"
-        .formatted(scenario);
+    return NO_STEPS.formatted(scenario) + "; " + ADD_STEPS;
   }
 
-  private Notice interrupted(Fault fault) {
+  private Words interrupted(Fault fault) {
     Schedule workload = schedule(fault);
     boolean isBounded =
         workload.hasArrivals()
@@ -280,16 +299,16 @@ public record FaultWording(Measurements run) {
       advice += ", or let a loop end with while (it.isActive())";
     }
     return say(
-        Kind.TEST,
-        "%s %s of %s were cut off%s; %s",
-        counts(fault),
-        workload.hasArrivals() ? "arrivals" : "iterations",
-        place(fault),
-        loops ? " in the middle of a lap" : ", so their later steps were not tested",
-        advice);
+            Kind.TEST,
+            "%s %s of %s were cut off%s",
+            counts(fault),
+            workload.hasArrivals() ? "arrivals" : "iterations",
+            place(fault),
+            loops ? " in the middle of a lap" : ", so their later steps were not tested")
+        .advising(advice);
   }
 
-  private static Notice lostDrones(Fault fault) {
+  private static Words lostDrones(Fault fault) {
     long interrupted = fault.count().orElseThrow();
     long undelivered = fault.total().orElseThrow() - interrupted;
     StringJoiner ended = new StringJoiner(" and ", ", which ended with ", "").setEmptyValue("");
@@ -309,7 +328,7 @@ public record FaultWording(Measurements run) {
         rest);
   }
 
-  private Notice dropped(Fault fault) {
+  private Words dropped(Fault fault) {
     long atLimit = fault.causeCount().orElseThrow();
     long late = fault.count().orElseThrow() - atLimit;
     String full = "because too many earlier ones were still running";
@@ -317,21 +336,20 @@ public record FaultWording(Measurements run) {
         late == 0
             ? full
             : "%s %s and %s because Orca was late".formatted(count(atLimit), full, count(late));
-    String advice =
-        !schedule(fault).hasDefaultLimit() || atLimit == 0
-            ? ""
-            : ("; Orca's default limit of %s in flight on a drone (%s with those that pause)"
-                    + " applied, so set maxInFlight(...), or add drones")
+    Words words =
+        say(
+            Kind.LOAD,
+            "%s arrivals of workload \"%s\"%s were not started, %s",
+            counts(fault),
+            fault.workload(),
+            afterWarmUp(fault),
+            why);
+    return !schedule(fault).hasDefaultLimit() || atLimit == 0
+        ? words
+        : words.advising(
+            "set maxInFlight(...) or add drones, to go beyond a drone's default limit of %s arrivals in flight, or %s with those that pause"
                 .formatted(
-                    count(Schedule.DEFAULT_LIMIT), count(Schedule.DEFAULT_LIMIT_WITH_PAUSES));
-    return say(
-        Kind.LOAD,
-        "%s arrivals of workload \"%s\"%s were not started, %s%s",
-        counts(fault),
-        fault.workload(),
-        afterWarmUp(fault),
-        why,
-        advice);
+                    count(Schedule.DEFAULT_LIMIT), count(Schedule.DEFAULT_LIMIT_WITH_PAUSES)));
   }
 
   /** Names a step, with its scenario if another has a step of that name. */
@@ -385,13 +403,13 @@ public record FaultWording(Measurements run) {
     return count(fault.count().orElse(0)) + " of " + count(fault.total().orElse(0));
   }
 
-  private static Notice tooBusy(String effect) {
-    return say(Kind.DRONE, "%s: %s; %s", TOO_BUSY, effect, REMEDY);
+  private static Words tooBusy(String effect) {
+    return say(Kind.DRONE, "%s: %s", TOO_BUSY, effect).advising(REMEDY);
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // that annotation would be a dependency
-  private static Notice say(Kind kind, String format, Object... arguments) {
-    return Notice.of(kind, String.format(Locale.ROOT, format, arguments));
+  private static Words say(Kind kind, String format, Object... arguments) {
+    return new Words(kind, String.format(Locale.ROOT, format, arguments), Optional.empty());
   }
 
   static String quote(String name) {

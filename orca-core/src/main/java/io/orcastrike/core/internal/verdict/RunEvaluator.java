@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.FaultData;
 import java.time.Duration;
@@ -95,7 +96,11 @@ public final class RunEvaluator {
   }
 
   private static List<String> texts(Measurements run, List<List<Fault>> faults) {
-    return faults.stream().flatMap(List::stream).map(new FaultWording(run)::text).toList();
+    return faults.stream()
+        .flatMap(List::stream)
+        .map(new FaultWording(run)::notice)
+        .map(Notice::toString)
+        .toList();
   }
 
   /**

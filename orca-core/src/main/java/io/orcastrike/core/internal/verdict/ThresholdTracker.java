@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.MetricWords;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.time.Duration;
@@ -275,7 +276,9 @@ final class ThresholdTracker implements ThresholdEvaluator {
           default -> false;
         };
     ThresholdResultDataBuilder result =
-        ThresholdResultData.builder(threshold, origin, State.NO_DATA).step(of.step());
+        ThresholdResultData.builder(threshold, origin, State.NO_DATA)
+            .step(of.step())
+            .words(Optional.of(MetricWords.of(threshold, of)));
     if (reader.read(whole, 0).isEmpty() || isUnrecorded) {
       return new Judgement(
           result.faults(new Causes(run).ofNoData(threshold, of)),

@@ -94,6 +94,7 @@ public record ThresholdWording(Measurements run) {
             subject,
             new FaultWording(run).text(faults),
             join(outcome, details),
+            new FaultWording(run).notice(faults.getFirst()).advice(),
             faults);
   }
 
@@ -103,7 +104,8 @@ public record ThresholdWording(Measurements run) {
         Notice.Kind.DEFAULT_THRESHOLD,
         result.expression(),
         new FaultWording(run).text(faults),
-        join(describe(result), advises ? advice(threshold) : ""),
+        describe(result),
+        advises ? Optional.of(advice(threshold)) : Optional.empty(),
         faults);
   }
 
@@ -156,15 +158,24 @@ public record ThresholdWording(Measurements run) {
     return names.isEmpty() ? "" : prefix + FaultWording.list(names, ", ", MAX_REQUESTS);
   }
 
-  private static String detail(Judgement judgement) {
+  private String detail(Judgement judgement) {
     ThresholdResult result = judgement.result();
     boolean isTotal = Set.of(Kind.THROUGHPUT, Kind.COUNT, Kind.COUNTER).contains(result.kind());
+    boolean hasRamps =
+        run.plan().schedules().stream()
+            .filter(each -> run.periods().seconds(each) > 0)
+            .anyMatch(
+                each ->
+                    Math.abs(
+                            run.periods().meanTarget(each) - each.targetAt(LoadPeriods.start(each)))
+                        > 1e-6);
     String ramps =
         isTotal
+                && hasRamps
                 && result.comparison().isMinimum()
                 && result.windowEnd().isPresent()
                 && result.state() != State.PASSED
-            ? "every window of the load is judged, so leave any ramps out with warmUp(...) and"
+            ? "every window of the load is judged, so leave ramps out with warmUp(...) and"
                 + " until(...)"
             : "";
     return join(

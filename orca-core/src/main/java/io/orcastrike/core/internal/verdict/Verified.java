@@ -9,6 +9,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
@@ -41,6 +42,7 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
               .expression(metric + " <= 0")
               .metric(metric)
               .limit("0")
+              .words(Optional.of("final check \"" + name + '"'))
               .kind(Threshold.Kind.FINAL_CHECK)
               .subject(name)
               .origin(Origin.PLAN)

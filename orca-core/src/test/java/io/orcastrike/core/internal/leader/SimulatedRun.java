@@ -6,6 +6,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.engine.DroneLoad;
 import io.orcastrike.core.internal.engine.Lease;
 import io.orcastrike.core.internal.engine.RequestLog;
+import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -184,7 +185,11 @@ public final class SimulatedRun {
             .workloads(balance.workloads())
             .build();
     RunInfo info =
-        RunInfoData.builder("run", "simulated").planned(plan.duration()).drones(names).build();
+        RunInfoData.builder("run", plan.plan().name())
+            .load(LoadDescription.of(plan))
+            .planned(plan.duration())
+            .drones(names)
+            .build();
     return results.report(info, end, drones);
   }
 

@@ -36,13 +36,13 @@ class LoadDescriptionTest {
                 arrivalRate(perSecond(50))
                     .hold(ofMinutes(60))
                     .spike(perSecond(5_000), ofMillis(1_000))))
-        .isEqualTo("up to 5,000 arrivals (new visitors) a second for 1 hour 1 second");
+        .isEqualTo("up to 5,000 arrivals a second for 1 hour 1 second");
   }
 
   @Test
   void describesSlowArrivalsByTheMinute() {
     assertThat(text(arrivalRate(perMinute(6)).hold(ofMinutes(5))))
-        .isEqualTo("6 arrivals (new visitors) a minute for 5 minutes");
+        .isEqualTo("6 arrivals a minute for 5 minutes");
   }
 
   @Test

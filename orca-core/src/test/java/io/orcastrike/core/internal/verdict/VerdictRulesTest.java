@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.RunAggregator;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 class VerdictRulesTest {
   private static final String NO_FILES =
-      "north ran out of open files 8 times: raise the limit (ulimit -n)";
+      "north ran out of open files 8 times; raise the limit (ulimit -n)";
 
   private Optional<StopReason> ending = Optional.empty();
   private Optional<String> failure = Optional.empty();
@@ -68,7 +69,13 @@ class VerdictRulesTest {
             .endless(endless)
             .verified(Verified.NOTHING)
             .build();
-    Measurements run = measurements();
+    long failed = targetFailed ? measured : 0;
+    Measurements run =
+        measurements(
+            Slices.plan(),
+            Slices.second(0)
+                .iterations(measured - failed, failed, 1)
+                .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of()));
     VerdictRules rules =
         new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, thresholds, 0);
     Notices notices = new Notices(run, rules);
@@ -76,20 +83,13 @@ class VerdictRulesTest {
     return new Outcome(rules.verdict(), notices.reasons());
   }
 
-  private Measurements measurements() {
+  static Measurements measurements(Plan plan, Slices content) {
     List<Stats> seconds = new ArrayList<>();
     RunAggregator sums =
         new RunAggregator(1, Set.of(), (second, interval) -> seconds.add(second.measured()));
-    long failed = targetFailed ? measured : 0;
-    sums.add(
-        0,
-        Slices.second(0)
-            .iterations(measured - failed, failed, 1)
-            .lacking(lacksFiles ? Map.of(Shortage.FILES, 8L) : Map.of())
-            .build(),
-        true);
+    sums.add(0, content.build(), true);
     return new Measurements(
-        new LoadPeriods(Plans.runPlan(Slices.plan()), workload -> 1),
+        new LoadPeriods(Plans.runPlan(plan), workload -> 1),
         seconds.getFirst(),
         sums.whole(),
         sums.drones(),

@@ -93,7 +93,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
                 change ->
                     change.outcome() == Outcome.WORSE
                         && change.kind() == Comparison.Change.Kind.LATENCY);
-    Optional<String> probes = new Answer(after).useProbes();
+    Optional<String> probes = new Advice(after).useProbes();
     if (isSlower && probes.isPresent()) {
       return List.of(probes.get());
     }

@@ -68,7 +68,7 @@ public record StepRow(String scenario, Stats stats) {
       case RUN -> "all requests";
       case SCENARIO -> "";
       case ITERATIONS -> "(iterations)";
-      case UNNAMED -> "(unnamed requests)";
+      case UNNAMED -> "(between requests)";
       case WORKLOAD, GROUP, REQUEST, PHASE -> stats.name();
     };
   }

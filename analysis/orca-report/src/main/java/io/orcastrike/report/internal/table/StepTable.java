@@ -151,13 +151,14 @@ public final class StepTable {
     long late = report.measured().afterLoad();
     if (late > 0) {
       notes.add(
-          "ok/s, the successful requests per second, leaves out %s that ended after the load."
+          "The rate ok/s leaves out %s that ended after the load."
               .formatted(Formats.plural(late, "request")));
     }
     List<StepRow> rows = StepRow.of(report.measured());
     if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
       notes.add(
-          "Unnamed requests are iterations that failed outside of a request, or only waited.");
+          "The row \"between requests\" counts iterations that failed in the test's code, or only"
+              + " waited.");
     }
     if (rows.stream()
         .anyMatch(

@@ -25,9 +25,8 @@ public record ComparisonText(RunReport before, RunReport after, Comparison compa
     page.paragraph(lines(ComparisonTables.otherChanges(comparison), page));
     page.section("setup differences", lines(ComparisonTables.setUp(comparison.setUp()), page));
     page.title("notes");
-    for (String note : new ComparisonAnswer(before, after, comparison).notes()) {
-      page.add(page.indented(SummaryHead.wrapped(note, page.capabilities()), TextStyle.PLAIN));
-    }
+    page.add(
+        page.indented(new ComparisonAnswer(before, after, comparison).notes(), TextStyle.PLAIN));
     page.section("warnings", page.indented(warnings, TextStyle.DOUBTFUL));
   }
 

@@ -5,15 +5,12 @@ import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.PlaceTable;
 import io.orcastrike.report.internal.table.RunTables;
-import io.orcastrike.report.internal.table.ThresholdList;
-import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.report.internal.table.ThresholdTable;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** A run's result as text. */
@@ -34,19 +31,27 @@ public record RunText(RunReport report) implements Summary {
   public void addDetails(TextPage page, List<String> warnings) {
     TerminalCapabilities capabilities = page.capabilities();
     SummaryTables tables = new SummaryTables(report, capabilities);
+    page.section(
+        "evidence",
+        page.indented(
+            report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList(),
+            TextStyle.PLAIN));
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),
           TextTable.layOut(places.table(), capabilities, MAX_PLACE, row -> TextStyle.PLAIN));
       page.add(page.indented(List.of(places.note()), TextStyle.DIM));
     }
-    page.section("warnings", warnings(warnings, capabilities));
-    page.section("thresholds", thresholds(capabilities));
+    addNotes(page, warnings);
+    if (!new Answer(report).thresholds().others().isEmpty()) {
+      page.section(
+          "all thresholds",
+          SummaryHead.lines(ThresholdTable.all(report, MAX_THRESHOLDS), capabilities));
+    }
     page.section("ledgers", tables.ledgers());
-    page.section("requests (times of the successful ones)", tables.latency());
+    page.section("requests, with the times of those that succeeded", tables.latency());
     page.section(
-        report.warmUp().failed() > 0 ? "errors (including the warm-up)" : "errors",
-        tables.errors());
+        report.warmUp().failed() > 0 ? "errors, including the warm-up" : "errors", tables.errors());
     page.section("statuses", tables.statuses());
     page.section("checks", tables.checks());
     page.section("connections", tables.connections());
@@ -65,62 +70,6 @@ public record RunText(RunReport report) implements Summary {
     page.section("sinks", deliveries(capabilities));
   }
 
-  private List<String> thresholds(TerminalCapabilities capabilities) {
-    TextTable table = new TextTable(capabilities, "", "", "", "").left(0, 1, 3);
-    ThresholdList thresholds = new ThresholdList(report.thresholds());
-    List<ThresholdResult> shown = new ArrayList<>(thresholds.shown());
-    List<ThresholdResult> following = shown.stream().filter(this::followsFromAnother).toList();
-    shown.removeAll(following);
-    for (ThresholdResult threshold : shown.stream().limit(MAX_THRESHOLDS).toList()) {
-      ThresholdMark mark = new ThresholdMark(threshold);
-      table.row(
-          style(mark),
-          mark.mark(capabilities),
-          capabilities.brief(threshold.expression(), 72),
-          (threshold.observed().isPresent() ? "was " : "") + threshold.observedText(),
-          new ThresholdRow(threshold).breachText());
-      if (threshold.state() == ThresholdResult.State.PASSED && !threshold.explanation().isEmpty()) {
-        SummaryHead.wrapped(threshold.explanation(), capabilities)
-            .forEach(line -> table.row(TextStyle.DIM, "   " + line));
-      }
-    }
-    if (shown.size() > MAX_THRESHOLDS) {
-      table.row(
-          TextStyle.PLAIN, "and %s more in result.json".formatted(shown.size() - MAX_THRESHOLDS));
-    }
-    String failed = Formats.plural(following.size(), "default threshold");
-    addCount(table, following, failed + " failed for a cause under Why", capabilities);
-    addCount(table, thresholds.folded(), thresholds.foldedText(), capabilities);
-    return table.lines();
-  }
-
-  /** Tells whether a default failed for a cause that the answer gives with another threshold. */
-  private boolean followsFromAnother(ThresholdResult threshold) {
-    return threshold.origin() == ThresholdResult.Origin.DEFAULT
-        && threshold.state() == ThresholdResult.State.FAILED
-        && report.reasons().stream()
-            .anyMatch(
-                reason ->
-                    !Collections.disjoint(reason.faults(), threshold.faults())
-                        && !reason.subject().equals(threshold.expression()));
-  }
-
-  /** Adds one row for thresholds of the same state, if there are any. */
-  private void addCount(
-      TextTable table,
-      List<ThresholdResult> alike,
-      String text,
-      TerminalCapabilities capabilities) {
-    if (!alike.isEmpty()) {
-      ThresholdMark mark = new ThresholdMark(alike.getFirst());
-      table.row(style(mark), mark.mark(capabilities), text, "", "");
-    }
-  }
-
-  private TextStyle style(ThresholdMark mark) {
-    return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
-  }
-
   /**
    * Says whether the load was generated as planned, with the drones' figures unless all is well.
    */
@@ -130,8 +79,7 @@ public record RunText(RunReport report) implements Summary {
     }
     List<String> texts =
         new ArrayList<>(
-            List.of(
-                report.validity().description() + "; " + RunTables.generators(report.drones())));
+            List.of(report.validity().description(), RunTables.generators(report.drones())));
     List<String> unfinished = RunTables.unfinished(report.iterationTotals());
     if (!unfinished.isEmpty()) {
       texts.add(
@@ -149,11 +97,18 @@ public record RunText(RunReport report) implements Summary {
     return List.copyOf(lines);
   }
 
-  private List<String> warnings(List<String> others, TerminalCapabilities capabilities) {
+  /** Adds the warnings that do not belong beside the verdict, and remarks on passed thresholds. */
+  private void addNotes(TextPage page, List<String> others) {
     List<String> all =
         new ArrayList<>(report.otherWarnings().stream().map(Notice::toString).toList());
     all.addAll(others);
-    return SummaryHead.texts(all, TextStyle.DOUBTFUL, capabilities);
+    report.thresholds().stream()
+        .filter(each -> each.state() == ThresholdResult.State.PASSED && Answer.hasRemark(each))
+        .forEach(each -> all.add(each.description() + ": " + each.explanation()));
+    if (!all.isEmpty()) {
+      page.beginSection();
+      SummaryHead.add(new Answer.Part("Note", SummaryHead.first(all)), page);
+    }
   }
 
   private List<String> deliveries(TerminalCapabilities capabilities) {

@@ -2,58 +2,82 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.table.ThresholdTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lays out the {@link Answer} as text. */
 final class SummaryHead {
   private static final int MAX_TEXTS = 10;
-
-  /** With a label and the indents, this fits a terminal of 100 columns. */
-  private static final int TEXT_COLUMNS = 86;
+  private static final int MAX_NAME = 48;
 
   private SummaryHead() {}
 
   static void add(Answer answer, TextPage page) {
     TextStyle style = TextStyle.of(StatusStyle.of(answer.report().verdict()));
-    String plan = TerminalText.harmless(answer.report().info().plan());
+    int room = TextPage.COLUMNS - answer.verdict().length() - 2;
     page.add(
         List.of(
-            style.on(answer.verdict(), page.capabilities()) + "  " + plan,
-            "  " + answer.meaning()));
-    answer.parts().forEach(part -> add(part, page));
+            style.on(answer.verdict(), page.capabilities())
+                + "  "
+                + TerminalText.brief(answer.headline(), room)));
+    answer.facts().forEach(part -> add(part, page));
+    List<String> table = lines(answer.thresholds(), page.capabilities());
+    if (!table.isEmpty()) {
+      page.add(List.of(""));
+      page.add(table);
+      page.add(List.of(""));
+    }
+    answer.conclusions().forEach(part -> add(part, page));
+  }
+
+  static List<String> lines(ThresholdTable thresholds, TerminalCapabilities capabilities) {
+    List<String> lines =
+        new ArrayList<>(
+            TextTable.layOut(
+                thresholds.table(each -> new ThresholdMark(each).mark(capabilities)),
+                capabilities,
+                MAX_NAME,
+                each -> new ThresholdMark(each).paint()));
+    if (!thresholds.rest().isEmpty()) {
+      lines.add(
+          capabilities.text("     ", "  ") + TextStyle.DIM.on(thresholds.rest(), capabilities));
+    }
+    return lines;
   }
 
   /** Adds texts in full beside their label. The further lines of each text are indented. */
   static void add(Answer.Part part, TextPage page) {
-    List<String> lines = new ArrayList<>();
-    for (String text : part.texts()) {
-      String indent = "";
-      for (String line : wrapped(text, page.capabilities())) {
-        lines.add(indent + line);
-        indent = "  ";
-      }
+    if (part.label().equals(Answer.NEXT) && !page.advises()) {
+      return;
     }
-    page.labelled(part.label(), lines);
+    int width = page.capabilities().textColumns() - TextPage.TEXT_INDENT;
+    page.labelled(
+        part.label(),
+        part.texts().stream().flatMap(text -> TerminalText.hanging(text, width).stream()).toList());
   }
 
+  /** Wraps a text for a section, whose lines are indented. */
   static List<String> wrapped(String text, TerminalCapabilities capabilities) {
-    return capabilities.terminal()
-        ? TerminalText.wrapped(text, TEXT_COLUMNS, Integer.MAX_VALUE)
-        : List.of(TerminalText.harmless(text));
+    return TerminalText.hanging(text, capabilities.textColumns() - 2);
   }
 
   /** Returns the first texts, each on lines of its own. */
   static List<String> texts(
       List<String> texts, TextStyle paint, TerminalCapabilities capabilities) {
-    List<String> lines = new ArrayList<>();
-    texts.stream()
-        .limit(MAX_TEXTS)
+    return first(texts).stream()
         .flatMap(text -> wrapped(text, capabilities).stream())
-        .forEach(line -> lines.add("  " + paint.on(line, capabilities)));
-    if (texts.size() > MAX_TEXTS) {
-      lines.add("  and %s more in result.json".formatted(texts.size() - MAX_TEXTS));
-    }
-    return lines;
+        .map(line -> "  " + paint.on(line, capabilities))
+        .toList();
+  }
+
+  static List<String> first(List<String> texts) {
+    return texts.size() <= MAX_TEXTS
+        ? texts
+        : Stream.concat(
+                texts.stream().limit(MAX_TEXTS),
+                Stream.of("and %s more in result.json".formatted(texts.size() - MAX_TEXTS)))
+            .toList();
   }
 }

@@ -63,8 +63,8 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         group -> TextStyle.PLAIN,
         (group, table) -> {
           ErrorText text = new ErrorText(group, capabilities, MAX_COLUMNS);
-          table.row(TextStyle.PLAIN, "  " + text.message());
-          text.more().forEach(line -> table.row(TextStyle.DIM, "  " + line));
+          table.note(TextStyle.PLAIN, text.message());
+          text.more().forEach(line -> table.note(TextStyle.DIM, line));
         });
   }
 
@@ -93,7 +93,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         (ledger, table) -> {
           String note = LedgerTable.note(ledger);
           if (!note.isEmpty()) {
-            table.row(TextStyle.DOUBTFUL, "  " + note);
+            table.note(TextStyle.DOUBTFUL, note);
           }
         });
   }
@@ -108,7 +108,10 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
             TextTable.layOut(table, capabilities, MAX_NAME, check -> TextStyle.DOUBTFUL));
     int passed = report.checks().size() - failed.size();
     if (passed > 0) {
-      lines.add("  %s%s passed every time".formatted(failed.isEmpty() ? "all " : "", passed));
+      lines.add(
+          failed.isEmpty()
+              ? "  no check failed"
+              : "  %s never failed".formatted(Formats.plural(passed, "other check")));
     }
     return lines;
   }

@@ -26,6 +26,11 @@ public record TerminalCapabilities(boolean terminal, boolean color, boolean unic
     return new TerminalCapabilities(terminal, terminal || force, unicode);
   }
 
+  /** Returns the width at which sentences are wrapped. A terminal may be narrow. */
+  int textColumns() {
+    return terminal ? 80 : TextPage.COLUMNS;
+  }
+
   /** Returns a copy that never truncates text. */
   public TerminalCapabilities whole() {
     return new TerminalCapabilities(false, color, unicode);

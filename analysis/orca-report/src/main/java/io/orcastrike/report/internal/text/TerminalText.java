@@ -91,6 +91,27 @@ public final class TerminalText {
     return lines;
   }
 
+  /**
+   * Sanitizes and wraps a whole text, and indents its further lines. A word that is longer than a
+   * line is kept whole, since it may be a path or code to copy.
+   */
+  static List<String> hanging(String text, int width) {
+    List<String> lines = new ArrayList<>();
+    String line = "";
+    for (String word : harmless(text).strip().split(" ", -1)) {
+      if (line.isEmpty()) {
+        line = word;
+      } else if (columns(line) + 1 + columns(word) <= width) {
+        line += " " + word;
+      } else {
+        lines.add(line);
+        line = "  " + word;
+      }
+    }
+    lines.add(line);
+    return lines;
+  }
+
   /** Returns the longest prefix that fits in {@code max} columns. */
   private static String fitting(String text, int max) {
     StringBuilder prefix = new StringBuilder();

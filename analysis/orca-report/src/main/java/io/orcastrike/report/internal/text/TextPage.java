@@ -13,11 +13,29 @@ import java.util.stream.Collectors;
 public final class TextPage {
   private static final int LABEL_COLUMNS = 9;
 
+  /** No line is wider, apart from paths and commands. */
+  static final int COLUMNS = 100;
+
+  /** Where the text beside a label begins. */
+  static final int TEXT_INDENT = 2 + LABEL_COLUMNS;
+
   private final TerminalCapabilities capabilities;
   private final List<List<String>> sections = new ArrayList<>(List.of(new ArrayList<>()));
 
-  public TextPage(TerminalCapabilities capabilities) {
+  private final boolean advises;
+
+  /**
+   * Creates an empty page.
+   *
+   * @param advises whether it shows an answer's own advice
+   */
+  public TextPage(TerminalCapabilities capabilities, boolean advises) {
+    this.advises = advises;
     this.capabilities = capabilities;
+  }
+
+  boolean advises() {
+    return advises;
   }
 
   TerminalCapabilities capabilities() {
@@ -45,6 +63,11 @@ public final class TextPage {
     }
   }
 
+  /** Adds a blank line. */
+  void beginSection() {
+    sections.add(new ArrayList<>());
+  }
+
   public void title(String title) {
     paragraph(List.of(TextStyle.BOLD.on(title, capabilities)));
   }
@@ -60,7 +83,8 @@ public final class TextPage {
   /** Sanitizes and indents texts. */
   List<String> indented(List<String> texts, TextStyle style) {
     return texts.stream()
-        .map(text -> "  " + style.on(TerminalText.harmless(text), capabilities))
+        .flatMap(text -> TerminalText.hanging(text, capabilities.textColumns() - 2).stream())
+        .map(line -> "  " + style.on(line, capabilities))
         .toList();
   }
 
@@ -73,7 +97,7 @@ public final class TextPage {
   public String text() {
     String end = System.lineSeparator();
     return sections.stream()
-        .map(lines -> String.join(end, lines) + end)
+        .map(lines -> String.join(end, lines).stripTrailing() + end)
         .collect(Collectors.joining(end));
   }
 }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 public final class TextTable {
+  private static final int MIN_TEXT = 12;
+
   private record Row(TextStyle paint, List<String> cells) {}
 
   private final TerminalCapabilities capabilities;
@@ -59,6 +61,11 @@ public final class TextTable {
     if (table.rows().isEmpty()) {
       return List.of();
     }
+    int max = capabilities.terminal() ? maxText : TextPage.COLUMNS;
+    while (max > MIN_TEXT && width(table, max) > TextPage.COLUMNS) {
+      max--;
+    }
+    int fitting = max;
     List<Column<R>> columns = table.columns();
     TextTable text =
         new TextTable(capabilities, columns.stream().map(TextTable::title).toArray(String[]::new));
@@ -66,7 +73,7 @@ public final class TextTable {
         IntStream.range(0, columns.size()).filter(i -> !columns.get(i).isNumeric()).toArray());
     for (R row : table.rows()) {
       Stream<String> cells =
-          columns.stream().map(column -> text.fitted(column, row, table.rows(), maxText));
+          columns.stream().map(column -> fitted(column, row, table.rows(), fitting));
       text.row(style.apply(row), cells.toArray(String[]::new));
       below.accept(row, text);
     }
@@ -77,19 +84,46 @@ public final class TextTable {
     return List.copyOf(lines);
   }
 
-  private <R> String fitted(Column<R> column, R row, List<R> rows, int max) {
+  /** Returns the width of a table whose texts are shortened to at most some columns. */
+  private static <R> int width(Table<R> table, int maxText) {
+    int width = 0;
+    for (Column<R> column : table.columns()) {
+      int widest =
+          table.rows().stream()
+              .mapToInt(row -> TerminalText.columns(column.cell(row).text()))
+              .max()
+              .orElse(0);
+      width +=
+          2
+              + Math.max(
+                  title(column).length(),
+                  isText(column.cell(table.rows().getFirst()))
+                      ? Math.min(widest, maxText)
+                      : widest);
+    }
+    return width;
+  }
+
+  private static boolean isText(Cell cell) {
+    return cell instanceof Cell.Text || cell instanceof Cell.Code;
+  }
+
+  private static <R> String fitted(Column<R> column, R row, List<R> rows, int max) {
     Cell cell = column.cell(row);
-    if (!(cell instanceof Cell.Text)) {
+    if (!isText(cell)) {
       return cell.text();
     }
-    return capabilities.terminal()
-        ? TerminalText.brief(
-            cell.text(), rows.stream().map(column::cell).map(Cell::text).toList(), max)
-        : TerminalText.harmless(cell.text());
+    return TerminalText.brief(
+        cell.text(), rows.stream().map(column::cell).map(Cell::text).toList(), max);
   }
 
   private static String title(Column<?> column) {
     return column.kind() == Column.Kind.NAME ? "" : column.title().toLowerCase(Locale.ROOT);
+  }
+
+  /** Adds an indented text that spans all columns, on as many lines as it needs. */
+  void note(TextStyle paint, String text) {
+    TerminalText.hanging(text, TextPage.COLUMNS - 4).forEach(line -> row(paint, "  " + line));
   }
 
   /** Sets columns flush left. */

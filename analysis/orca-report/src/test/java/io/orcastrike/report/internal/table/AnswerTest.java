@@ -193,7 +193,7 @@ class AnswerTest {
   void doesNotBlameTheServiceForAnInvalidRun() {
     RunReportDataBuilder invalid = failed("p95 < 1 ms").verdict(Verdict.INVALID);
 
-    assertThat(new Answer(invalid.build()).meaning()).endsWith("the service cannot be judged.");
+    assertThat(new Answer(invalid.build()).headline()).endsWith("the service cannot be judged");
     assertThat(next(invalid))
         .singleElement()
         .asString()
@@ -231,9 +231,7 @@ class AnswerTest {
 
   @Test
   void namesNoLoadIfNoneWasGenerated() {
-    assertThat(new Answer(SampleReports.neverBegan()).parts())
-        .map(Answer.Part::label)
-        .containsExactly("Why");
+    assertThat(parts(SampleReports.neverBegan())).map(Answer.Part::label).containsExactly("Why");
   }
 
   @Test
@@ -311,11 +309,15 @@ class AnswerTest {
   }
 
   private static List<String> part(RunReportDataBuilder report, String label) {
-    return new Answer(report.build())
-        .parts().stream()
-            .filter(part -> part.label().equals(label))
-            .flatMap(part -> part.texts().stream())
-            .toList();
+    return parts(report.build())
+        .filter(part -> part.label().equals(label))
+        .flatMap(part -> part.texts().stream())
+        .toList();
+  }
+
+  private static Stream<Answer.Part> parts(RunReport report) {
+    Answer answer = new Answer(report);
+    return Stream.concat(answer.facts().stream(), answer.conclusions().stream());
   }
 
   private static RunReportDataBuilder passed() {

@@ -1,0 +1,132 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The first line of an answer, after its verdict. It would do as the subject of an e-mail.
+ *
+ * @param quoted the reason whose whole text it holds, if that is short enough
+ */
+record Headline(String text, Optional<Notice> quoted) {
+  /** With the verdict before it, this fits 100 columns. */
+  private static final int MAX_LENGTH = 92;
+
+  private static final Set<Fault.Kind> BUSY =
+      Set.of(Fault.Kind.DRONES_LATE, Fault.Kind.DRONE_FROZEN, Fault.Kind.USERS_DELAYED);
+
+  /** Takes the reasons why a run did not pass, or the warnings of one that did. */
+  static Headline of(RunReport report, List<Notice> reasons) {
+    String plan = report.info().plan();
+    Optional<Notice> first =
+        reasons.stream().filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, "")).findFirst();
+    if (first.isEmpty() || !Set.of(Verdict.PASSED, Verdict.FAILED).contains(report.verdict())) {
+      return new Headline(plan + ": " + general(report), Optional.empty());
+    }
+    Notice reason = first.get();
+    String start =
+        report.verdict() == Verdict.FAILED
+            ? plan
+            : plan + ", with " + (reasons.size() == 1 ? "a warning" : reasons.size() + " warnings");
+    Optional<ThresholdResult> threshold =
+        threshold(report, reason).filter(any -> reason.faults().isEmpty());
+    String whole = start + ": " + threshold.map(Headline::outcome).orElse(reason.text());
+    if (whole.length() <= MAX_LENGTH) {
+      return new Headline(whole, first);
+    }
+    String gist =
+        reason.faults().stream()
+            .findFirst()
+            .flatMap(Headline::gist)
+            .orElseGet(() -> general(report));
+    return new Headline(start + ": " + gist, Optional.empty());
+  }
+
+  /** Returns the threshold that a reason is about. */
+  static Optional<ThresholdResult> threshold(RunReport report, Notice reason) {
+    return report.thresholds().stream()
+        .filter(each -> reason.isAbout(Notice.Kind.THRESHOLD, each.expression()))
+        .findFirst();
+  }
+
+  private static String outcome(ThresholdResult result) {
+    if (result.state() != State.FAILED) {
+      return result.description() + " could not be judged";
+    }
+    return switch (result.kind()) {
+      case FINAL_CHECK -> "the " + result.description() + " failed";
+      case LEDGER -> "there were " + result.description();
+      default ->
+          result.description() + " was too " + (result.comparison().isMinimum() ? "low" : "high");
+    };
+  }
+
+  /** Says in a few words what a fault is, if its sentence can be long. */
+  private static Optional<String> gist(Fault fault) {
+    String name = '"' + (fault.step().isEmpty() ? fault.scenario() : fault.step()) + '"';
+    return Optional.ofNullable(
+        switch (fault.kind()) {
+          case STEP_FAILED, ITERATIONS_FAILED ->
+              "%s failed %s of %s times"
+                  .formatted(
+                      name,
+                      Formats.count(fault.count().orElse(0)),
+                      Formats.count(fault.total().orElse(0)));
+          case CHECK_FAILED -> "a check of the responses failed";
+          case SLOWDOWN -> name + " became much slower during the run";
+          case STALL ->
+              "the service stopped answering for "
+                  + Formats.time(fault.time().orElse(Duration.ZERO));
+          case CONNECTIONS_LOST -> "connections were lost";
+          case ITERATIONS_INTERRUPTED -> "iterations of " + name + " did not finish in time";
+          case ARRIVALS_DROPPED -> "not all arrivals could be started";
+          case PACE_MISSED, ROWS_USED_UP -> "the load was lower than planned";
+          default -> null;
+        });
+  }
+
+  private static String general(RunReport report) {
+    long own = report.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).count();
+    boolean wasBusy =
+        report.validity() == Validity.UNDECIDED
+            || report.reasons().stream()
+                .flatMap(each -> each.faults().stream())
+                .anyMatch(each -> BUSY.contains(each.kind()));
+    return switch (report.verdict()) {
+      case PASSED ->
+          switch (Math.clamp(own, 0, 3)) {
+            case 0 -> "the plan has no thresholds, and Orca's default ones passed";
+            case 1 -> "its threshold passed";
+            case 2 -> "both thresholds passed";
+            default -> "all %s thresholds passed".formatted(own);
+          };
+      case FAILED ->
+          report.thresholds().stream().anyMatch(each -> each.state() == State.FAILED)
+              ? "a threshold failed"
+              : "the run did not show that the service works";
+      case INVALID ->
+          (wasBusy ? "Orca was short of CPU" : "Orca could not generate the load")
+              + ", so the service cannot be judged";
+      case INCONCLUSIVE -> "some results are missing, and could change the verdict";
+      case INTERNAL_ERROR -> "Orca had an internal error";
+      case USAGE -> "the test, or the way it was started, has a mistake";
+      case NO_QUORUM -> "too few drones joined, so no load was sent";
+      case NOT_PREPARED -> "the test could not be prepared, so no load was sent";
+      case NOT_COMPLETED -> "the run could not finish";
+      case INTERRUPTED -> "the run was stopped by hand, so the result is partial";
+      case TERMINATED -> "the run was stopped by the system, so the result is partial";
+      case UNKNOWN -> "only a later version of Orca can tell the verdict";
+    };
+  }
+}

@@ -1,0 +1,185 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Thresholds in words, each with its figure and its limit.
+ *
+ * @param shown those that get a row
+ * @param others those that are only counted
+ */
+public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> others) {
+  private static final int MAX_DIGITS = 9;
+
+  /** Returns all thresholds, those that failed first. Defaults that passed are left out. */
+  public static ThresholdTable all(RunReport report, int max) {
+    return of(report, each -> true, max);
+  }
+
+  /**
+   * Returns the thresholds that explain the verdict. Of the defaults with one cause, one will do.
+   */
+  static ThresholdTable deciding(RunReport report, int max) {
+    boolean allPassed = report.verdict() == Verdict.PASSED;
+    return of(
+        report,
+        each ->
+            allPassed
+                || (each.state() != State.PASSED
+                    && (each.origin() == Origin.PLAN
+                        || each.faults().isEmpty()
+                        || report.reasons().stream()
+                            .anyMatch(it -> it.isAbout(Notice.Kind.THRESHOLD, each.expression())))),
+        max);
+  }
+
+  private static ThresholdTable of(RunReport report, Predicate<ThresholdResult> selected, int max) {
+    List<ThresholdResult> shown = new ArrayList<>();
+    List<ThresholdResult> others = new ArrayList<>();
+    report.thresholds().stream()
+        .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
+        .flatMap(
+            each ->
+                each.requests().isEmpty() || each.state() == State.PASSED
+                    ? Stream.of(each)
+                    : each.requests().stream())
+        .sorted(
+            Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
+                .thenComparing(ThresholdResult::state))
+        .forEach(each -> (shown.size() < max && selected.test(each) ? shown : others).add(each));
+    return new ThresholdTable(shown, others);
+  }
+
+  /** Returns the table, whose first column has a mark for each state. */
+  public Table<ThresholdResult> table(Function<ThresholdResult, String> mark) {
+    boolean inSeconds = reachesASecond(each -> each.observed().orElse(0));
+    boolean limitsInSeconds = reachesASecond(ThresholdResult::bound);
+    Table<ThresholdResult> table =
+        Table.of(shown)
+            .name("", mark)
+            .name("threshold", ThresholdTable::name)
+            .column(
+                "measured",
+                Column.Kind.NUMBER,
+                each ->
+                    new Cell.Figure(measured(each, inSeconds), each.observed().orElse(Double.NaN)))
+            .column(
+                "limit",
+                Column.Kind.NUMBER,
+                each -> new Cell.Figure(limit(each, limitsInSeconds), each.bound()));
+    boolean hasTimes =
+        shown.stream()
+            .anyMatch(each -> each.state() == State.FAILED && each.firstFailedAt().isPresent());
+    return shown.stream().allMatch(each -> when(each).isEmpty())
+        ? table
+        : table.text(hasTimes ? "first failed" : "", ThresholdTable::when);
+  }
+
+  /** A column keeps one unit, which its longest time chooses. */
+  private boolean reachesASecond(ToDoubleFunction<ThresholdResult> millis) {
+    return shown.stream()
+        .anyMatch(
+            each ->
+                each.unit() == Threshold.Unit.MILLISECONDS && millis.applyAsDouble(each) >= 1_000);
+  }
+
+  /** Counts the thresholds without a row, as in {@code 3 more failed, 1 passed}; may be empty. */
+  public String rest() {
+    StringJoiner text = new StringJoiner(", ");
+    Map<String, Long> counts =
+        others.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each ->
+                        each.state() == State.NO_DATA
+                            ? "without data"
+                            : new ThresholdRow(each).state(),
+                    LinkedHashMap::new,
+                    Collectors.counting()));
+    counts.forEach(
+        (state, count) ->
+            text.add(Formats.count(count) + (text.length() == 0 ? " more " : " ") + state));
+    return shown.isEmpty() ? "" : text.toString();
+  }
+
+  private static String name(ThresholdResult result) {
+    return result.description()
+        + result
+            .windowEnd()
+            .map(
+                end ->
+                    ", worst "
+                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
+            .orElse("");
+  }
+
+  private static String measured(ThresholdResult result, boolean inSeconds) {
+    if (result.kind() == Threshold.Kind.FINAL_CHECK) {
+      return new ThresholdRow(result).state();
+    }
+    return result.observed().isEmpty()
+        ? result.observedText()
+        : figure(result, result.observed().getAsDouble(), inSeconds);
+  }
+
+  private static String limit(ThresholdResult result, boolean inSeconds) {
+    if (result.kind() == Threshold.Kind.FINAL_CHECK) {
+      return "";
+    }
+    boolean isDefault = result.origin() == Origin.DEFAULT;
+    if (isDefault && !result.comparison().passes(result.bound(), result.bound())) {
+      return "must succeed once";
+    }
+    String exact =
+        switch (result.unit()) {
+          case MILLISECONDS ->
+              Formats.number(result.bound() / (inSeconds ? 1e3 : 1), MAX_DIGITS)
+                  + (inSeconds ? " s" : " ms");
+          case SHARE -> Formats.exact(100 * result.bound()) + "%";
+          case PER_SECOND, NONE ->
+              Formats.number(result.bound(), MAX_DIGITS) + result.unit().symbol();
+        };
+    String side =
+        switch (result.comparison()) {
+          case ABOVE -> "above ";
+          case AT_LEAST -> "at least ";
+          case BELOW -> result.observed().equals(OptionalDouble.of(result.bound())) ? "below " : "";
+          case AT_MOST -> "";
+        };
+    return side + exact + (isDefault ? " by default" : "");
+  }
+
+  private static String figure(ThresholdResult result, double value, boolean inSeconds) {
+    return result.unit() == Threshold.Unit.MILLISECONDS && inSeconds
+        ? Formats.apart(value / 1e3, result.bound() / 1e3) + " s"
+        : result.text(value);
+  }
+
+  private static String when(ThresholdResult result) {
+    if (result.state() != State.FAILED) {
+      return result.state() == State.UNDECIDED ? new ThresholdRow(result).breachText() : "";
+    }
+    String load = result.loadAtBreach().isEmpty() ? "" : ", at " + result.loadAtBreach();
+    return result.firstFailedAt().map(time -> Formats.clock(time.toSeconds()) + load).orElse("");
+  }
+}

@@ -1,0 +1,67 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import java.util.Locale;
+
+/** Names what a threshold measures in words, such as {@code failed iterations of "buy"}. */
+public final class MetricWords {
+  private MetricWords() {}
+
+  /**
+   * Returns the words for a threshold's metric and period.
+   *
+   * @param of its selector or, for a threshold on each request, one request
+   */
+  public static String of(Threshold threshold, Selector of) {
+    return of(threshold.metric(), of)
+        + (threshold.from().isZero() ? "" : " from " + Formats.clock(threshold.from().toSeconds()))
+        + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("");
+  }
+
+  private static String of(Metric metric, Selector of) {
+    String name = quote(metric.subject().orElse(""));
+    String statistic = metric.statistic().map(Object::toString).orElse("");
+    boolean isWhole = of.scope() == Selector.Scope.ITERATIONS;
+    String noun = isWhole ? "iterations" : "requests";
+    String scenario = of.scenario().map(MetricWords::quote).orElse("");
+    String step =
+        of.step()
+            .map(MetricWords::quote)
+            .orElse(of.scope() == Selector.Scope.EACH_REQUEST ? "each request" : "");
+    String place =
+        step.isEmpty() || scenario.isEmpty() ? step + scenario : step + " in " + scenario;
+    String where = place.isEmpty() ? "" : " of " + place;
+    String calls = isWhole ? " of iterations" + where : where;
+    return switch (metric.kind()) {
+      case LATENCY ->
+          statistic
+              + (calls.isEmpty() ? " of all requests" : calls)
+              + (((Metric.Latency) metric).includesFailures() ? " with failures" : "");
+      case THROUGHPUT -> "throughput" + calls;
+      case COUNT -> "number of " + noun + where;
+      case ERROR_RATE -> "failed " + noun + where;
+      case SLOWDOWN -> "slowdown factor" + where + " beyond 500 ms";
+      case INTERRUPTED -> "cut-off share" + where;
+      case LOST_CONNECTIONS -> "lost connections" + where;
+      case DROPPED -> "dropped arrivals" + (metric.subject().isEmpty() ? "" : " of " + name);
+      case FAILED_TIME -> "time that " + name + " lost to errors";
+      case CHECK_RATE -> "pass rate of " + name;
+      case COUNTER -> "count of " + name;
+      case SHARE -> "share of " + name;
+      case DISTRIBUTION, TARGET -> statistic + " of " + name;
+      case COST -> name + " per iteration";
+      case LEDGER ->
+          ((Metric.OfLedger) metric).anomaly().name().toLowerCase(Locale.ROOT)
+              + " writes of "
+              + name;
+      case FINAL_CHECK, OTHER -> metric.toString();
+    };
+  }
+
+  private static String quote(String name) {
+    return '"' + name + '"';
+  }
+}
