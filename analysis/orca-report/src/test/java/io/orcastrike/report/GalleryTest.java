@@ -32,6 +32,7 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -378,7 +379,10 @@ class GalleryTest {
     return RunReportData.toBuilder(report)
         .elapsed(ofMillis(run.millis()))
         .info(
-            RunInfoData.toBuilder(report.info()).targets(List.of("https://shop.example")).build());
+            RunInfoData.toBuilder(report.info())
+                .startedAt(Instant.parse("2027-01-04T10:15:00Z"))
+                .targets(List.of("https://shop.example"))
+                .build());
   }
 
   private static void assertAnswer(String name, RunReportDataBuilder report) throws IOException {

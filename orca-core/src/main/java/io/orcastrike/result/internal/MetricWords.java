@@ -33,7 +33,8 @@ public final class MetricWords {
             .orElse(of.scope() == Selector.Scope.EACH_REQUEST ? "each request" : "");
     String place =
         step.isEmpty() || scenario.isEmpty() ? step + scenario : step + " in " + scenario;
-    String where = place.isEmpty() ? "" : " of " + place;
+    String where =
+        place.isEmpty() ? "" : (step.isEmpty() && !isWhole ? " of scenario " : " of ") + place;
     String calls = isWhole ? " of iterations" + where : where;
     return switch (metric.kind()) {
       case LATENCY ->

@@ -123,10 +123,7 @@ public final class SummaryMarkdown implements ResultSink {
     addParts(document, answer.facts());
     document.append(MarkdownTables.thresholds(answer.thresholds())).append('\n');
     addParts(document, answer.conclusions());
-    addTexts(
-        document,
-        "Evidence",
-        report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList());
+    addTexts(document, "Evidence", answer.evidence());
     addTexts(document, "Notes", report.otherWarnings().stream().map(Notice::toString).toList());
     document
         .append(tables.places())

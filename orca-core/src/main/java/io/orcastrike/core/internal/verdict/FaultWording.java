@@ -121,12 +121,13 @@ public record FaultWording(Measurements run) {
               time(time));
       case STALL ->
           say(
-              Kind.TARGET,
-              "%s stalled: nothing finished from %s to %s, while %s waited for a response",
-              workload,
-              Formats.clock(since),
-              Formats.clock(since + time.toSeconds()),
-              place(fault));
+                  Kind.TARGET,
+                  "%s stalled: nothing finished from %s to %s, while %s waited for a response",
+                  workload,
+                  Formats.clock(since),
+                  Formats.clock(since + time.toSeconds()),
+                  place(fault))
+              .advising("to fail such a run, limit the response time in windows with over(...)");
       case CONNECTIONS_LOST ->
           say(Kind.TARGET, "%s lost %s connections%s", place(fault), counts, cause(fault));
       case CONNECTIONS_ENDED ->
@@ -344,8 +345,8 @@ public record FaultWording(Measurements run) {
             fault.workload(),
             afterWarmUp(fault),
             why);
-    return !schedule(fault).hasDefaultLimit() || atLimit == 0
-        ? words
+    return !schedule(fault).hasDefaultLimit()
+        ? words.advising("if the response times are acceptable, raise maxInFlight(...)")
         : words.advising(
             "set maxInFlight(...) or add drones, to go beyond a drone's default limit of %s arrivals in flight, or %s with those that pause"
                 .formatted(

@@ -18,13 +18,17 @@ import io.orcastrike.result.ThresholdResult.State;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Says what to do next after a run whose reasons bring no advice of their own. */
+/** Says what to do next after a run, besides the advice that its reasons bring. */
 record Advice(RunReport report) {
   private static final String CHECK_ADDRESS =
       "Check the address in the test, and that its server is running.";
@@ -36,19 +40,46 @@ record Advice(RunReport report) {
 
   List<String> steps() {
     return switch (report.verdict()) {
-      case PASSED -> List.of(afterPass());
+      case PASSED -> report.reasons().isEmpty() ? List.of(afterPass()) : afterWarnings();
       case FAILED -> afterFailure();
-      case INVALID -> List.of("Do not rely on these figures. Fix the cause above, and run again.");
+      case INVALID ->
+          unlessAdvised("Do not rely on these figures. Fix the cause above, and run again.");
       case INCONCLUSIVE -> List.of("Check the machines that generate the load, and run again.");
       default -> List.of();
     };
   }
 
-  private String afterPass() {
-    if (!report.reasons().isEmpty()) {
-      return "Decide whether you can accept what the %s."
-          .formatted(report.reasons().size() == 1 ? "warning says" : "warnings say");
+  /** Tells whether nothing succeeded, and every error was a failure to connect. */
+  boolean wasUnreachable() {
+    return neverSucceeded()
+        && !report.errors().isEmpty()
+        && report.errors().stream().allMatch(each -> UNREACHABLE.contains(each.key().type()));
+  }
+
+  private List<String> afterWarnings() {
+    Optional<Duration> since =
+        report.reasons().stream()
+            .flatMap(each -> each.faults().stream())
+            .flatMap(each -> each.since().stream())
+            .min(Duration::compareTo);
+    if (since.isPresent()) {
+      LocalTime time =
+          LocalTime.ofInstant(report.info().startedAt().plus(since.get()), ZoneOffset.UTC);
+      return List.of(
+          String.format(Locale.ROOT, "Look in the service's log, from %tT UTC on.", time));
     }
+    return unlessAdvised(
+        "Decide whether you can accept what the %s."
+            .formatted(report.reasons().size() == 1 ? "warning says" : "warnings say"));
+  }
+
+  private List<String> unlessAdvised(String general) {
+    return report.reasons().stream().allMatch(each -> each.advice().isEmpty())
+        ? List.of(general)
+        : List.of();
+  }
+
+  private String afterPass() {
     return count(each -> each.origin() == Origin.PLAN) == 0
         ? "Add thresholds to the plan, such as"
             + " .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))."

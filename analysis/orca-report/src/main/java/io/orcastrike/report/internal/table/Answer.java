@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,7 @@ public record Answer(RunReport report) {
   public record Part(String label, List<String> texts) {
     @Override
     public String toString() {
-      return label + ": " + String.join("; ", texts);
+      return texts.stream().map(text -> label + ": " + text).collect(Collectors.joining("\n"));
     }
   }
 
@@ -78,6 +79,11 @@ public record Answer(RunReport report) {
             new Part("Cause", causes),
             new Part("Warning", untold(reasons(false))),
             new Part(NEXT, next())));
+  }
+
+  /** Returns what the findings say after their first lines. */
+  public List<String> evidence() {
+    return report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList();
   }
 
   /** Returns the warnings that belong beside the verdict, also one that is in the headline. */
@@ -126,9 +132,14 @@ public record Answer(RunReport report) {
     List<String> texts = new ArrayList<>();
     for (Notice each : notices.subList(0, Math.min(notices.size(), MAX_NOTICES))) {
       Optional<ThresholdResult> threshold = Headline.threshold(report, each);
-      boolean isAbort = each.isAbout(Notice.Kind.THRESHOLD, "") && endedEarly();
+      // The load says that a threshold ended it, and the headline that Orca was too busy.
+      boolean isKnown =
+          (each.isAbout(Notice.Kind.THRESHOLD, "") && endedEarly())
+              || (report.verdict() == Verdict.INVALID
+                  && each.faults().isEmpty()
+                  && each.advice().isPresent());
       if (!told.equals(Optional.of(each))
-          && !isAbort
+          && !isKnown
           && (threshold.isEmpty() || !each.faults().isEmpty())) {
         texts.add(each.text());
       }
@@ -222,7 +233,6 @@ public record Answer(RunReport report) {
                 .formatted(Formats.plural(unsent, "failure")));
   }
 
-  /** The advice of a reason is more exact than the general one, except about a failing service. */
   private List<String> next() {
     List<String> own =
         report.reasons().stream()
@@ -234,10 +244,9 @@ public record Answer(RunReport report) {
                         ? text
                         : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
             .toList();
-    List<String> general =
-        own.isEmpty() || report.verdict() == Verdict.FAILED
-            ? new Advice(report).steps()
-            : List.of();
-    return Stream.concat(general.stream(), own.stream()).limit(MAX_STEPS).toList();
+
+    return Stream.concat(new Advice(report).steps().stream(), own.stream())
+        .limit(MAX_STEPS)
+        .toList();
   }
 }

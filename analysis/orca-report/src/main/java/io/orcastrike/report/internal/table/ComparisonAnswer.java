@@ -56,6 +56,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     String unjudged = String.join(", ", first(comparison.unjudged()));
     return Stream.of(
             new Part("Test", List.of(after.info().plan())),
+            new Part("Target", after.info().targets()),
             new Part("Load", load),
             new Part("Why", comparison.reasons()),
             new Part("Warning", unjudged.isEmpty() ? List.of() : unsure(unjudged)),

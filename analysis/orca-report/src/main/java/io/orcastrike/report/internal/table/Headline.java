@@ -34,6 +34,9 @@ record Headline(String text, Optional<Notice> quoted) {
     if (first.isEmpty() || !Set.of(Verdict.PASSED, Verdict.FAILED).contains(report.verdict())) {
       return new Headline(plan + ": " + general(report), Optional.empty());
     }
+    if (report.verdict() == Verdict.FAILED && new Advice(report).wasUnreachable()) {
+      return new Headline(plan + ": the service could not be reached", Optional.empty());
+    }
     Notice reason = first.get();
     String start =
         report.verdict() == Verdict.FAILED
@@ -90,7 +93,11 @@ record Headline(String text, Optional<Notice> quoted) {
                   + Formats.time(fault.time().orElse(Duration.ZERO));
           case CONNECTIONS_LOST -> "connections were lost";
           case ITERATIONS_INTERRUPTED -> "iterations of " + name + " did not finish in time";
-          case ARRIVALS_DROPPED -> "not all arrivals could be started";
+          case ARRIVALS_DROPPED ->
+              "%s of the load of \"%s\" could not be sent"
+                  .formatted(
+                      Formats.percent((double) fault.count().orElse(0) / fault.total().orElse(0)),
+                      fault.workload());
           case PACE_MISSED, ROWS_USED_UP -> "the load was lower than planned";
           default -> null;
         });

@@ -40,16 +40,19 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
    * Returns the thresholds that explain the verdict. Of the defaults with one cause, one will do.
    */
   static ThresholdTable deciding(RunReport report, int max) {
-    boolean allPassed = report.verdict() == Verdict.PASSED;
+    boolean hasPassed = report.verdict() == Verdict.PASSED;
+    // The sentence of a slowdown has the two times, which say more than their factor.
+    Predicate<ThresholdResult> leads =
+        each ->
+            each.kind() != Threshold.Kind.SLOWDOWN
+                && report.reasons().stream()
+                    .anyMatch(it -> it.isAbout(Notice.Kind.THRESHOLD, each.expression()));
     return of(
         report,
         each ->
-            allPassed
-                || (each.state() != State.PASSED
-                    && (each.origin() == Origin.PLAN
-                        || each.faults().isEmpty()
-                        || report.reasons().stream()
-                            .anyMatch(it -> it.isAbout(Notice.Kind.THRESHOLD, each.expression())))),
+            each.state() == State.PASSED
+                ? hasPassed
+                : each.origin() == Origin.PLAN || each.faults().isEmpty() || leads.test(each),
         max);
   }
 
@@ -118,7 +121,12 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
                     Collectors.counting()));
     counts.forEach(
         (state, count) ->
-            text.add(Formats.count(count) + (text.length() == 0 ? " more " : " ") + state));
+            text.add(
+                (text.length() == 0
+                        ? Formats.plural(count, "more threshold")
+                        : Formats.count(count))
+                    + " "
+                    + state));
     return shown.isEmpty() ? "" : text.toString();
   }
 
@@ -128,7 +136,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
             .windowEnd()
             .map(
                 end ->
-                    ", worst "
+                    " in its worst "
                         + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
             .orElse("");
   }

@@ -31,11 +31,7 @@ public record RunText(RunReport report) implements Summary {
   public void addDetails(TextPage page, List<String> warnings) {
     TerminalCapabilities capabilities = page.capabilities();
     SummaryTables tables = new SummaryTables(report, capabilities);
-    page.section(
-        "evidence",
-        page.indented(
-            report.findings().stream().flatMap(each -> each.text().lines().skip(1)).toList(),
-            TextStyle.PLAIN));
+    addSection(page, "Evidence", new Answer(report).evidence());
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),
@@ -105,9 +101,13 @@ public record RunText(RunReport report) implements Summary {
     report.thresholds().stream()
         .filter(each -> each.state() == ThresholdResult.State.PASSED && Answer.hasRemark(each))
         .forEach(each -> all.add(each.description() + ": " + each.explanation()));
-    if (!all.isEmpty()) {
+    addSection(page, "Note", SummaryHead.first(all));
+  }
+
+  private static void addSection(TextPage page, String label, List<String> texts) {
+    if (!texts.isEmpty()) {
       page.beginSection();
-      SummaryHead.add(new Answer.Part("Note", SummaryHead.first(all)), page);
+      SummaryHead.add(new Answer.Part(label, texts), page);
     }
   }
 
