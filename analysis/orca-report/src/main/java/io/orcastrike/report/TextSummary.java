@@ -71,7 +71,9 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets whether long names and messages are shortened to fit a terminal. */
+  /**
+   * Sets whether sentences are wrapped at 80 columns instead of 100, and long messages shortened.
+   */
   @Experimental
   public TextSummary truncate(boolean enabled) {
     truncate = enabled;
@@ -116,7 +118,7 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets what to do next, in place of the general advice. Its lines are printed as they are. */
+  /** Sets what to do next, in place of the answer's advice. Its lines are printed as they are. */
   @Experimental
   public TextSummary suggestion(String advice) {
     suggestion = advice;

@@ -45,7 +45,8 @@ public record RunSettings(
   }
 
   /** A word of a command, without its quotes. */
-  private static final Pattern WORD = Pattern.compile("[^\\s'\"]+");
+  private static final Pattern WORD =
+      Pattern.compile("(?<=\\s').*?(?='(?:\\s|$))|(?<!\\S)[^\\s']\\S*");
 
   /** Returns these settings for an output: without the passwords in URLs. */
   public RunSettings masked() {

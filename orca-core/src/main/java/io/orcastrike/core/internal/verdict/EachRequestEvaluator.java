@@ -6,6 +6,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.MetricWords;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.Comparator;
@@ -85,6 +86,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             .flatMap(each -> each.faults().stream())
             .distinct()
             .toList());
+    worst.words(Optional.of(MetricWords.of(threshold, threshold.metric().selector())));
     if (state != State.PASSED) {
       worst.firstBreach(
           trackers.values().stream().flatMapToLong(each -> each.firstFailed().stream()).min());

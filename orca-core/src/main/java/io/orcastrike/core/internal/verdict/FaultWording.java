@@ -345,6 +345,9 @@ public record FaultWording(Measurements run) {
             fault.workload(),
             afterWarmUp(fault),
             why);
+    if (atLimit == 0) {
+      return words;
+    }
     return !schedule(fault).hasDefaultLimit()
         ? words.advising("if the response times are acceptable, raise maxInFlight(...)")
         : words.advising(

@@ -20,6 +20,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -41,13 +42,11 @@ public record ThresholdWording(Measurements run) {
         hasCause(result)
             ? new FaultWording(run).text(Notices.leading(result.faults()))
             : join(requests(result), detail(judgement));
-    return withLoad(result)
-        .explanation(explanation)
-        .requests(
-            result.requests().stream()
-                .<ThresholdResult>map(each -> withLoad(each).build())
-                .toList())
-        .build();
+    List<ThresholdResult> requests = new ArrayList<>();
+    for (ThresholdResult each : result.requests()) { // the remark is about the first
+      requests.add(withLoad(each).explanation(requests.isEmpty() ? detail(judgement) : "").build());
+    }
+    return withLoad(result).explanation(explanation).requests(requests).build();
   }
 
   private ThresholdResultDataBuilder withLoad(ThresholdResult result) {

@@ -119,12 +119,12 @@ record Advice(RunReport report) {
       steps.add("Look in the service's log for a restart, a timeout or a limit on connections.");
     }
     if (hasFailed(kind -> kind == Threshold.Kind.LEDGER)) {
-      steps.add("Look for those ids in the service's log. The report lists more of them.");
+      steps.add("Look for those ids in the service's log.");
     }
     if (steps.isEmpty() && count(each -> each.state() == State.NO_DATA) > 0) {
       steps.add("Check that the test records what the threshold names, and run again.");
     }
-    return steps;
+    return steps.isEmpty() ? unlessAdvised("Fix the cause above, and run again.") : steps;
   }
 
   private String afterError(ErrorGroup commonest) {

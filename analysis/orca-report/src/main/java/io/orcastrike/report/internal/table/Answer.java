@@ -30,7 +30,6 @@ public record Answer(RunReport report) {
 
   private static final int MAX_NOTICES = 5;
   private static final int MAX_THRESHOLDS = 4;
-  private static final int MAX_STEPS = 3;
 
   /** One part of the answer, whose texts each begin a line. */
   public record Part(String label, List<String> texts) {
@@ -100,11 +99,19 @@ public record Answer(RunReport report) {
     facts().forEach(part -> lines.add(part.toString()));
     Table<ThresholdResult> table = thresholds().table(each -> new ThresholdRow(each).state());
     for (ThresholdResult row : table.rows()) {
-      lines.add(
-          "%s: %s was %s, limit %s"
-              .formatted(
-                  table.columns().stream().map(column -> column.cell(row).text()).toArray()));
+      StringJoiner line = new StringJoiner(", ", new ThresholdRow(row).state() + ": ", "");
+      for (Column<ThresholdResult> column : table.columns().subList(1, table.columns().size())) {
+        String text = column.cell(row).text();
+        boolean isTitled =
+            column.isNumeric()
+                || (column.kind() == Column.Kind.TEXT && row.state() == State.FAILED);
+        if (!text.isEmpty()) {
+          line.add(isTitled ? column.title() + " " + text : text);
+        }
+      }
+      lines.add(line.toString());
     }
+    Stream.of(thresholds().rest()).filter(rest -> !rest.isEmpty()).forEach(lines::add);
     conclusions().forEach(part -> lines.add(part.toString()));
     return lines;
   }
@@ -144,7 +151,8 @@ public record Answer(RunReport report) {
         texts.add(each.text());
       }
       if (threshold.isPresent()) {
-        threshold.filter(Answer::hasRemark).ifPresent(it -> texts.add(it.explanation()));
+        String subject = told.equals(Optional.of(each)) ? "" : threshold.get().description() + ": ";
+        remark(threshold.get()).ifPresent(text -> texts.add(subject + text));
       } else if (each.faults().isEmpty()) {
         texts.add(each.explanation());
       }
@@ -156,12 +164,13 @@ public record Answer(RunReport report) {
     return texts;
   }
 
-  /** Tells whether the explanation of a threshold says more than its rows and its faults. */
-  public static boolean hasRemark(ThresholdResult result) {
-    return !result.explanation().isEmpty()
-        && result.requests().isEmpty()
-        && result.bestCase().isEmpty()
-        && result.faults().stream().allMatch(each -> each.kind() == Fault.Kind.TOO_SLOW);
+  /** Returns what the explanation of a threshold says beyond its rows and its faults. */
+  public static Optional<String> remark(ThresholdResult result) {
+    boolean isNew =
+        result.bestCase().isEmpty()
+            && result.faults().stream().allMatch(each -> each.kind() == Fault.Kind.TOO_SLOW);
+    return Optional.of(result.requests().stream().findFirst().orElse(result).explanation())
+        .filter(text -> isNew && !text.isEmpty());
   }
 
   private List<String> load() {
@@ -229,8 +238,8 @@ public record Answer(RunReport report) {
         ? List.of(text.toString())
         : List.of(
             text.toString(),
-            "these include %s between requests, in the test's code"
-                .formatted(Formats.plural(unsent, "failure")));
+            "%s of the failures happened between requests, in the test's code"
+                .formatted(Formats.count(unsent)));
   }
 
   private List<String> next() {
@@ -245,8 +254,7 @@ public record Answer(RunReport report) {
                         : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".")
             .toList();
 
-    return Stream.concat(new Advice(report).steps().stream(), own.stream())
-        .limit(MAX_STEPS)
+    return Stream.concat(new Advice(report).steps().stream(), own.stream().limit(MAX_NOTICES))
         .toList();
   }
 }

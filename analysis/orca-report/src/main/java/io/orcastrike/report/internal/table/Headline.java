@@ -4,12 +4,13 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,14 +24,25 @@ record Headline(String text, Optional<Notice> quoted) {
   /** With the verdict before it, this fits 100 columns. */
   private static final int MAX_LENGTH = 92;
 
+  /** Characters from this one on may take two columns. */
+  private static final int FIRST_WIDE = 0x1100;
+
   private static final Set<Fault.Kind> BUSY =
       Set.of(Fault.Kind.DRONES_LATE, Fault.Kind.DRONE_FROZEN, Fault.Kind.USERS_DELAYED);
 
   /** Takes the reasons why a run did not pass, or the warnings of one that did. */
   static Headline of(RunReport report, List<Notice> reasons) {
     String plan = report.info().plan();
+    // A threshold that failed comes first, and then one without data.
     Optional<Notice> first =
-        reasons.stream().filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, "")).findFirst();
+        reasons.stream()
+            .filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, ""))
+            .min(
+                Comparator.comparing(
+                    each ->
+                        threshold(report, each)
+                            .map(ThresholdResult::state)
+                            .orElse(State.UNDECIDED)));
     if (first.isEmpty() || !Set.of(Verdict.PASSED, Verdict.FAILED).contains(report.verdict())) {
       return new Headline(plan + ": " + general(report), Optional.empty());
     }
@@ -45,14 +57,20 @@ record Headline(String text, Optional<Notice> quoted) {
     Optional<ThresholdResult> threshold =
         threshold(report, reason).filter(any -> reason.faults().isEmpty());
     String whole = start + ": " + threshold.map(Headline::outcome).orElse(reason.text());
-    if (whole.length() <= MAX_LENGTH) {
+    if (whole.codePoints().map(it -> it < FIRST_WIDE ? 1 : 2).sum() <= MAX_LENGTH) {
       return new Headline(whole, first);
     }
+    Stats all = report.measured();
+    boolean severalFailed =
+        reason.faults().size() > 1 && reason.faults().getFirst().kind() == Fault.Kind.STEP_FAILED;
     String gist =
-        reason.faults().stream()
-            .findFirst()
-            .flatMap(Headline::gist)
-            .orElseGet(() -> general(report));
+        severalFailed
+            ? "%s of %s requests failed"
+                .formatted(Formats.count(all.failed()), Formats.count(all.count()))
+            : reason.faults().stream()
+                .findFirst()
+                .flatMap(Headline::gist)
+                .orElseGet(() -> general(report));
     return new Headline(start + ": " + gist, Optional.empty());
   }
 
@@ -89,8 +107,7 @@ record Headline(String text, Optional<Notice> quoted) {
           case CHECK_FAILED -> "a check of the responses failed";
           case SLOWDOWN -> name + " became much slower during the run";
           case STALL ->
-              "the service stopped answering for "
-                  + Formats.time(fault.time().orElse(Duration.ZERO));
+              name + " got no answer for " + Formats.time(fault.time().orElse(Duration.ZERO));
           case CONNECTIONS_LOST -> "connections were lost";
           case ITERATIONS_INTERRUPTED -> "iterations of " + name + " did not finish in time";
           case ARRIVALS_DROPPED ->
@@ -106,7 +123,8 @@ record Headline(String text, Optional<Notice> quoted) {
   private static String general(RunReport report) {
     long own = report.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).count();
     boolean wasBusy =
-        report.validity() == Validity.UNDECIDED
+        (report.invalid().isEmpty()
+                && report.thresholds().stream().anyMatch(each -> each.state() == State.UNDECIDED))
             || report.reasons().stream()
                 .flatMap(each -> each.faults().stream())
                 .anyMatch(each -> BUSY.contains(each.kind()));

@@ -53,7 +53,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
             each.state() == State.PASSED
                 ? hasPassed
                 : each.origin() == Origin.PLAN || each.faults().isEmpty() || leads.test(each),
-        max);
+        report.verdict() == Verdict.USAGE ? 0 : max);
   }
 
   private static ThresholdTable of(RunReport report, Predicate<ThresholdResult> selected, int max) {
@@ -84,8 +84,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
             .column(
                 "measured",
                 Column.Kind.NUMBER,
-                each ->
-                    new Cell.Figure(measured(each, inSeconds), each.observed().orElse(Double.NaN)))
+                each -> new Cell.Figure(measured(each, inSeconds), each.observed().orElse(0)))
             .column(
                 "limit",
                 Column.Kind.NUMBER,
@@ -136,7 +135,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
             .windowEnd()
             .map(
                 end ->
-                    " in its worst "
+                    " in a window of "
                         + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
             .orElse("");
   }

@@ -99,8 +99,10 @@ public record RunText(RunReport report) implements Summary {
         new ArrayList<>(report.otherWarnings().stream().map(Notice::toString).toList());
     all.addAll(others);
     report.thresholds().stream()
-        .filter(each -> each.state() == ThresholdResult.State.PASSED && Answer.hasRemark(each))
-        .forEach(each -> all.add(each.description() + ": " + each.explanation()));
+        .filter(each -> each.state() == ThresholdResult.State.PASSED)
+        .forEach(
+            each ->
+                Answer.remark(each).ifPresent(text -> all.add(each.description() + ": " + text)));
     addSection(page, "Note", SummaryHead.first(all));
   }
 

@@ -10,18 +10,16 @@ import java.util.stream.Stream;
 /** Lays out the {@link Answer} as text. */
 final class SummaryHead {
   private static final int MAX_TEXTS = 10;
-  private static final int MAX_NAME = 48;
+  private static final int MAX_NAME = 60;
 
   private SummaryHead() {}
 
   static void add(Answer answer, TextPage page) {
     TextStyle style = TextStyle.of(StatusStyle.of(answer.report().verdict()));
-    int room = TextPage.COLUMNS - answer.verdict().length() - 2;
-    page.add(
-        List.of(
-            style.on(answer.verdict(), page.capabilities())
-                + "  "
-                + TerminalText.brief(answer.headline(), room)));
+    List<String> headline =
+        TerminalText.hanging(answer.headline(), TextPage.COLUMNS - answer.verdict().length() - 2);
+    page.add(List.of(style.on(answer.verdict(), page.capabilities()) + "  " + headline.getFirst()));
+    page.labelled("", headline.subList(1, headline.size()));
     answer.facts().forEach(part -> add(part, page));
     List<String> table = lines(answer.thresholds(), page.capabilities());
     if (!table.isEmpty()) {

@@ -3,9 +3,14 @@ package io.orcastrike.report.internal.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Makes names and messages safe for a terminal, and fits them to its width. */
 public final class TerminalText {
+  /** A path, an address or a line of Java. */
+  private static final Pattern TO_COPY = Pattern.compile("^[\\w.:~(-]*[/\\\\]|^\\.");
+
   private TerminalText() {}
 
   /** Replaces control characters with "?" and line breaks with spaces. */
@@ -92,13 +97,21 @@ public final class TerminalText {
   }
 
   /**
-   * Sanitizes and wraps a whole text, and indents its further lines. A word that is longer than a
-   * line is kept whole, since it may be a path or code to copy.
+   * Sanitizes and wraps a whole text, and indents its further lines. What a reader may want to copy
+   * stays on one line, however long.
    */
   static List<String> hanging(String text, int width) {
     List<String> lines = new ArrayList<>();
     String line = "";
-    for (String word : harmless(text).strip().split(" ", -1)) {
+    List<String> words =
+        Stream.of(harmless(text).strip().split(" ", -1))
+            .flatMap(
+                word ->
+                    TO_COPY.matcher(word).find()
+                        ? Stream.of(word)
+                        : wrapped(word, width - 2, Integer.MAX_VALUE).stream())
+            .toList();
+    for (String word : words) {
       if (line.isEmpty()) {
         line = word;
       } else if (columns(line) + 1 + columns(word) <= width) {

@@ -63,7 +63,7 @@ public final class TextTable {
     }
     int max = capabilities.terminal() ? maxText : TextPage.COLUMNS;
     while (max > MIN_TEXT && width(table, max) > TextPage.COLUMNS) {
-      max--;
+      max -= 2;
     }
     int fitting = max;
     List<Column<R>> columns = table.columns();
@@ -90,16 +90,10 @@ public final class TextTable {
     for (Column<R> column : table.columns()) {
       int widest =
           table.rows().stream()
-              .mapToInt(row -> TerminalText.columns(column.cell(row).text()))
+              .mapToInt(row -> TerminalText.columns(fitted(column, row, table.rows(), maxText)))
               .max()
               .orElse(0);
-      width +=
-          2
-              + Math.max(
-                  title(column).length(),
-                  isText(column.cell(table.rows().getFirst()))
-                      ? Math.min(widest, maxText)
-                      : widest);
+      width += 2 + Math.max(title(column).length(), widest);
     }
     return width;
   }
