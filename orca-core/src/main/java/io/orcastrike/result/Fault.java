@@ -82,6 +82,16 @@ public interface Fault {
     /** The drone that is the subject used up to the share of its container's CPU limit. */
     CPU_LIMITED,
     /**
+     * In the slow seconds, other processes used the share of the CPU of the target's machine. They
+     * include Orca, if it runs there. The subject is the probe's source.
+     */
+    TARGET_MACHINE_BUSY,
+    /**
+     * Orca's thread dumps paused the JVM that is the subject for the share of the run, warm-up
+     * included.
+     */
+    TARGET_PAUSED_BY_DUMPS,
+    /**
      * The drone that is the subject lacked a resource count times, warm-up included. The cause is
      * {@code FILES}, {@code PORTS}, {@code BUFFERS}, {@code MEMORY} or, for DNS, {@code NAME}.
      */

@@ -56,7 +56,7 @@ public record Notice(
     RUN,
     /** A command or a signal changed or stopped the run. */
     STEERING,
-    /** A probe had a problem. */
+    /** A probe had a problem, or found that the measurement was disturbed. */
     PROBE,
     /** The probes found a leak in the target, or nothing that explains a slow run. */
     DIAGNOSIS,

@@ -49,8 +49,10 @@ public interface Profile {
    * @param label the application's innermost method, such as {@code Cart.add (line 12)}, or else a
    *     library
    * @param pool the name of the threads' pool, unless they were handling requests
-   * @param activity such as {@code running} or {@code waiting for PostgreSQL}
+   * @param activity such as {@code using the CPU} or {@code waiting for PostgreSQL}
+   * @param libraryMethod the innermost one that most of them were in, such as {@code BCrypt.key}
    * @param holder the label of the place that most often held what they waited for, if it was seen
+   *     in another method
    * @param slowThreads their average number in the dumps of the slow seconds
    * @param fastThreads the same for the fast seconds; 0 if those have no dumps
    */
@@ -59,6 +61,7 @@ public interface Profile {
       String label,
       Optional<String> pool,
       String activity,
+      Optional<String> libraryMethod,
       Optional<String> holder,
       double slowThreads,
       double fastThreads) {}
@@ -67,8 +70,9 @@ public interface Profile {
    * Request threads that were doing the same in the same place.
    *
    * @param frames outermost first. Between two frames of the application, each library has only the
-   *     frame by which it was entered. Direct recursion has one frame
-   * @param activity such as {@code running} or {@code waiting for PostgreSQL}
+   *     frame by which it was entered, but the innermost library has each of its methods once.
+   *     Direct recursion has one frame
+   * @param activity such as {@code using the CPU} or {@code waiting for PostgreSQL}
    * @param slow how many threads had this stack, summed over the dumps of the slow seconds
    * @param fast the same for the fast seconds
    */

@@ -67,6 +67,8 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
           TOO_MANY_NAMES,
           NOTHING_MEASURED,
           CPU_LIMITED,
+          TARGET_MACHINE_BUSY,
+          TARGET_PAUSED_BY_DUMPS,
           DRONE_SHORTAGE,
           STARTED_EARLY,
           ONE_DRONE_FAILED,

@@ -3,24 +3,36 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import java.util.List;
+import java.util.Set;
 
 /** Says whether the load was generated as planned, with the warnings that the answer leaves out. */
 final class ValiditySummary {
+  private static final Set<Fault.Kind> DISTURBANCES =
+      Set.of(Fault.Kind.TARGET_MACHINE_BUSY, Fault.Kind.TARGET_PAUSED_BY_DUMPS);
+
   private ValiditySummary() {}
 
   static void write(HtmlWriter html, RunReport report) {
     Validity validity = report.validity();
+    boolean isDisturbed =
+        report.warnings().stream()
+            .flatMap(warning -> warning.faults().stream())
+            .anyMatch(fault -> DISTURBANCES.contains(fault.kind()));
     StatusStyle tone =
         switch (validity) {
-          case AS_PLANNED -> StatusStyle.GOOD;
+          case AS_PLANNED -> isDisturbed ? StatusStyle.DOUBTFUL : StatusStyle.GOOD;
           case NOT_AS_PLANNED -> StatusStyle.BAD;
           case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD, UNKNOWN -> StatusStyle.DOUBTFUL;
         };
-    String text = validity.description();
+    String text =
+        isDisturbed && validity == Validity.AS_PLANNED
+            ? "the measurement was disturbed, so the times may be too high"
+            : validity.description();
     html.begin("section", "class", "answer " + tone.styled(), "id", "trust");
     html.element("h2", "Is it valid?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);

@@ -7,11 +7,15 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +27,8 @@ class ProfileReportTest {
   private static final RunReport REPORT = ProfiledRun.of();
 
   private static final String NOTE =
-      "Average of 40 thread dumps in slow seconds and 170 in fast ones; dumps paused the JVM 0.3%"
-          + " of the time, max 12.0 ms.";
+      "Average of 40 thread dumps in slow seconds and 170 in fast ones. They paused the JVM 0.3%"
+          + " of the time, at most 12 ms.";
 
   @TempDir Path folder;
 
@@ -96,17 +100,32 @@ class ProfileReportTest {
             TextSummary.of(REPORT).text().lines().map(line -> line.strip().replaceAll(" +", " ")))
         .containsSequence(
             "Places with the most threads in shop:9010",
-            "place activity held up by threads when slow threads when fast",
-            "Orders.place (line 40) waiting for a connection Billing.reserve (line 88) 23 0",
+            "place activity slow fast",
+            "Orders.place (line 40) waiting for a connection, held by Billing.reserve (line 88) 23"
+                + " 0",
             "Billing.reserve (line 88) waiting for PostgreSQL 9.5 0.35",
-            "Mail.send (line 7) in <mail> running 2 2",
+            "Mail.send (line 7) in <mail> using the CPU in Mime.encode 2 2",
             NOTE);
     assertThat(SummaryMarkdown.text(REPORT))
         .containsSubsequence(
             "held the database connections",
-            "| place | activity | held up by |",
+            "| place | activity | slow | fast |",
             "| 9.5 | 0.35 |",
             NOTE);
+  }
+
+  @Test
+  void doubtsTheValidityOfDisturbedMeasurement() {
+    Fault busy = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).share(0.67).build();
+    RunReport disturbed =
+        RunReportData.toBuilder(REPORT)
+            .validity(Validity.AS_PLANNED)
+            .warnings(List.of(new Notice(Notice.Kind.PROBE, "", "busy", "", List.of(busy))))
+            .build();
+
+    assertThat(ReportPage.of(disturbed).html())
+        .contains(
+            StatusStyle.DOUBTFUL.styled() + "\" id=\"trust\"", "The measurement was disturbed");
   }
 
   @Test
@@ -115,7 +134,7 @@ class ProfileReportTest {
 
     assertThat(TextSummary.of(fast).text()).doesNotContain("Places");
     assertThat(ReportPage.of(fast).html())
-        .contains("Average of 170 thread dumps; dumps paused the JVM 0.3%")
+        .contains("Average of 170 thread dumps. They paused the JVM 0.3%")
         .doesNotContain("Places with", "costs-table");
   }
 

@@ -67,9 +67,16 @@ final class ProfiledRun {
   private static final String HOLDER = "Billing.reserve (line 88)";
   private static final List<Place> PLACES =
       List.of(
-          new Place("Orders.place (line 40)", NONE, POOL, Optional.of(HOLDER), 23, 0),
-          new Place(HOLDER, NONE, DATABASE, NONE, 9.5, 0.35),
-          new Place("Mail.send (line 7)", Optional.of("<mail>"), "running", NONE, 2, 2));
+          new Place("Orders.place (line 40)", NONE, POOL, NONE, Optional.of(HOLDER), 23, 0),
+          new Place(HOLDER, NONE, DATABASE, NONE, NONE, 9.5, 0.35),
+          new Place(
+              "Mail.send (line 7)",
+              Optional.of("<mail>"),
+              "using the CPU",
+              Optional.of("Mime.encode"),
+              NONE,
+              2,
+              2));
 
   private ProfiledRun() {}
 

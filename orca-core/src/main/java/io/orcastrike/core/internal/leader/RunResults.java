@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.Statements;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
+import io.orcastrike.core.internal.verdict.FaultWording;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -47,6 +48,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Merges what the drones send, hands each second to the evaluation, and converts both into the
@@ -219,9 +221,12 @@ public final class RunResults {
             probed.dumps(),
             probed.databases(),
             parts.failed(evaluation.thresholds()));
+    List<Notice> disturbances =
+        diagnosis.disturbances().stream().map(new FaultWording(run)::notice).toList();
+    warnings.addAll(disturbances);
     warnings.addAll(diagnosis.warnings());
     return RunReportData.builder(info, evaluation.verdict())
-        .reasons(evaluation.reasons())
+        .reasons(Stream.concat(evaluation.reasons().stream(), disturbances.stream()).toList())
         .validity(evaluation.validity())
         .invalid(evaluation.invalid())
         .complete(end.complete())

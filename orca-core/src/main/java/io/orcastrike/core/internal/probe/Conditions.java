@@ -1,12 +1,14 @@
 package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
-import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding.Kind;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.FaultData;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Describes, in one line, conditions that slow down all of a target's code: garbage collection and
- * a lack of processors. They may be the cause of a slow run or its effect, and measurements cannot
- * tell which. So they are listed after the other findings, and never ranked among them.
+ * Describes, in one finding, conditions that slow down all of a target's code: garbage collection
+ * and a lack of processors. They may be the cause of a slow run or its effect, and measurements
+ * cannot tell which. So they are listed after the other findings, and never ranked among them.
  */
 final class Conditions {
   private static final Set<Kind> KINDS =
@@ -37,7 +39,7 @@ final class Conditions {
     return KINDS.contains(metric.cause());
   }
 
-  /** Returns the line for the slow seconds, with the highest figure first, if there is one. */
+  /** Returns the finding for the slow seconds, with the highest figure first, if there is one. */
   static Optional<Suspect> of(List<TargetSeries> series, SlowSeconds seconds) {
     Stream<Suspect> measured =
         series.stream()
@@ -51,8 +53,30 @@ final class Conditions {
             .sorted(comparingDouble(one -> -one.share()))
             .filter(one -> mentioned.add(one.blame().kind()))
             .toList();
-    String text = all.stream().flatMap(one -> one.lines().stream()).collect(joining("; "));
-    return all.stream().findFirst().map(first -> first.with(List.of(text), first.blame()));
+    List<String> lines = all.stream().flatMap(one -> one.lines().stream()).toList();
+    return all.stream().findFirst().map(first -> first.with(lines, first.blame()));
+  }
+
+  /** Returns what slowed the target down from outside: other processes, and Orca's own dumps. */
+  static List<Fault> disturbances(
+      List<TargetSeries> series, List<Profile> profiles, SlowSeconds seconds) {
+    Optional<Fault> others =
+        series.stream()
+            .filter(one -> one.metric().cause() == Kind.CPU_CONTENTION)
+            .flatMap(one -> Evidence.of(one, seconds).stream())
+            .filter(one -> one.slow() >= HALF)
+            .max(comparingDouble(Evidence::slow))
+            .map(one -> fault(Fault.Kind.TARGET_MACHINE_BUSY, one.metric().source(), one.slow()));
+    Optional<Fault> dumps =
+        profiles.stream()
+            .filter(one -> one.pausedShare() >= PAUSES)
+            .max(comparingDouble(Profile::pausedShare))
+            .map(one -> fault(Fault.Kind.TARGET_PAUSED_BY_DUMPS, one.source(), one.pausedShare()));
+    return Stream.concat(others.stream(), dumps.stream()).toList();
+  }
+
+  private static Fault fault(Fault.Kind kind, String source, double share) {
+    return FaultData.fault(kind).subject(source).share(share).build();
   }
 
   private static boolean isPause(TargetMetric metric) {
@@ -61,8 +85,7 @@ final class Conditions {
 
   private static String text(Evidence evidence) {
     return evidence.metric().cause() == Kind.CPU_CONTENTION
-        ? "other processes used %s of the CPU of the target's machine (including Orca, if it runs there)"
-            .formatted(Formats.percent(evidence.slow()))
+        ? "the target had to share its machine's CPU with other processes"
         : evidence.text();
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.probe;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Profile;
@@ -19,8 +20,13 @@ import java.util.stream.Stream;
  *
  * @param findings at most three, the most important first, and then the {@link Conditions}
  * @param warnings about leaks, and about a slow run that has too few dumps or no finding
+ * @param disturbances what made a slow run slower, through no fault of the target
  */
-public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Notice> warnings) {
+public record Diagnosis(
+    List<Finding> findings,
+    List<Profile> profiles,
+    List<Notice> warnings,
+    List<Fault> disturbances) {
   private static final int MAX_FINDINGS = 3;
 
   /**
@@ -39,7 +45,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
       List<DatabaseHistory> databases,
       Set<Selector> failed) {
     if (series.isEmpty() || load.isEmpty()) {
-      return new Diagnosis(List.of(), List.of(), List.of());
+      return new Diagnosis(List.of(), List.of(), List.of(), List.of());
     }
     SlowSeconds seconds = SlowSeconds.of(load, failed);
     List<Finding> findings = findings(seconds, series, dumps, databases);
@@ -63,7 +69,8 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
     return new Diagnosis(
         findings,
         profiles,
-        warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList());
+        warnings.stream().map(text -> Notice.of(Notice.Kind.DIAGNOSIS, text)).toList(),
+        seconds.slow().isEmpty() ? List.of() : Conditions.disturbances(series, profiles, seconds));
   }
 
   private static List<Finding> findings(
@@ -84,10 +91,7 @@ public record Diagnosis(List<Finding> findings, List<Profile> profiles, List<Not
         DatabaseFindings.addTo(suspects, seconds, databases).stream().map(one -> one.and(when));
     List<Suspect> all =
         new ArrayList<>(Stream.concat(deadlocks, causes).limit(MAX_FINDINGS).toList());
-    String beginning = all.isEmpty() ? when + ", " : "at the same time, ";
-    Conditions.of(series, seconds)
-        .map(one -> one.with(List.of(beginning + one.lines().getFirst()), one.blame()))
-        .ifPresent(all::add);
+    Conditions.of(series, seconds).map(one -> one.and(when)).ifPresent(all::add);
     return all.stream().map(Suspect::finding).toList();
   }
 

@@ -50,11 +50,16 @@ final class Places {
 
   private static Place place(Key key, Threads threads, Map<Key, Threads> usual) {
     Threads holders = threads.blockers();
+    Optional<String> holder =
+        holders.count() > 0 && !holders.site().method().equals(threads.site().method())
+            ? Optional.of(holders.site().label())
+            : Optional.empty();
     return new Place(
         key.label,
         Optional.of(key.pool).filter(name -> !name.isEmpty()),
         key.activity,
-        holders.count() > 0 ? Optional.of(holders.site().label()) : Optional.empty(),
+        threads.libraryMethod(),
+        holder,
         threads.count(),
         usual.getOrDefault(key, new Threads()).count());
   }

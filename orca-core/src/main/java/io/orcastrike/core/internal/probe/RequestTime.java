@@ -131,7 +131,7 @@ final class RequestTime {
     return Optional.of(
         new Suspect(
             Activity.DEADLOCK.metric(history.source()),
-            List.of("in " + sites + ", a deadlock blocked " + threads),
+            List.of("a deadlock blocked " + threads + " in " + sites),
             stuck.count(),
             stuck.count() / last.count(),
             new Blame(
@@ -392,9 +392,12 @@ final class RequestTime {
     if (trail.lines().isEmpty()) {
       Site site = trail.site().orElseThrow();
       boolean isOwn = site.method().equals(lead.inUsualMethod().site().method());
+      String library =
+          lead.libraryMethod().filter(any -> isOwn).map(name -> name + ", called from ").orElse("");
       lines =
           concat(
-              List.of("in " + site.label() + ", " + evidence), isOwn ? lead.callers() : List.of());
+              List.of(evidence + " in " + library + site.label()),
+              isOwn ? lead.callers() : List.of());
     }
     // A leak, or a lack of carriers, holds up every handler alike.
     boolean holdsUpAll =

@@ -76,13 +76,15 @@ record Suspect(TargetMetric metric, List<String> lines, double level, double sha
             && Math.min(level, other.level) >= Math.max(level, other.level) / 2);
   }
 
-  /** Returns {@code 1.5 threads were}. */
+  /** Returns {@code 2 threads were}, in whole threads. */
   static String threadsWere(double mean) {
     return were(mean, "thread");
   }
 
   static String were(double mean, String noun) {
-    String number = Formats.number(mean, mean >= 1 && mean < 3 ? 2 : 1);
-    return number + " " + noun + (number.equals("1") ? " was" : "s were");
+    long number = Math.max(1, Math.round(mean));
+    return Formats.plural(number, noun)
+        + (number == 1 ? " was" : " were")
+        + (mean < 0.5 ? " sometimes" : "");
   }
 }

@@ -6,10 +6,12 @@ import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -112,6 +114,26 @@ final class Threads {
     }
     labels.remove("");
     return labels.isEmpty() ? List.of() : List.of("called from " + String.join(", from ", labels));
+  }
+
+  /** Returns the innermost library method that most of them share. */
+  Optional<String> libraryMethod() {
+    Map<String, Double> inside = new HashMap<>();
+    Map<String, Double> depths = new HashMap<>();
+    counts.forEach(
+        (thread, number) -> {
+          int depth = 0;
+          for (String method : thread.libraryMethods()) {
+            inside.merge(method, number, Double::sum);
+            depths.merge(method, number * depth++, Double::sum);
+          }
+        });
+    return inside.entrySet().stream()
+        .filter(each -> each.getValue() > count / 2)
+        .max(
+            Comparator.comparingDouble(
+                each -> depths.getOrDefault(each.getKey(), 0.0) / each.getValue()))
+        .map(Map.Entry::getKey);
   }
 
   /** Returns their most frequent description. */

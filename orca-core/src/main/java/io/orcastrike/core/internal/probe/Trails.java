@@ -166,6 +166,8 @@ final class Trails {
     }
     named.add(usual.site().method());
     boolean wantsSecond = ofConnections && usual.any().activity() == Activity.POOL;
+    String doing =
+        usual.description() + usual.libraryMethod().map(name -> " in " + name).orElse("");
     String line =
         (inMethod.isMostOf(holders)
                 ? "%s %s while %s"
@@ -173,7 +175,7 @@ final class Trails {
             .formatted(
                 usual.site().label(),
                 action,
-                wantsSecond ? "waiting for a second connection" : usual.description());
+                wantsSecond ? "waiting for a second connection" : doing);
     List<String> lines = concat(List.of(line), usual.callers());
     if (wantsSecond) {
       return new Trail(lines, Kind.CONNECTION_POOL, "", Optional.of(usual.site()));

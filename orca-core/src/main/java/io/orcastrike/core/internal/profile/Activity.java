@@ -6,7 +6,7 @@ import io.orcastrike.result.TargetMetric.Kind;
 
 /** What a request thread is doing. Each has a series with the number of such threads. */
 public enum Activity {
-  RUNNING("threads_running", Finding.Kind.CPU, "running"),
+  RUNNING("threads_running", Finding.Kind.CPU, "using the CPU"),
   LOCK("threads_lock_wait", Finding.Kind.LOCK, "waiting for a lock"),
   DEADLOCK("threads_deadlock", Finding.Kind.DEADLOCK, "deadlocked"),
   POOL("threads_pool_wait", Finding.Kind.CONNECTION_POOL, "waiting for a database connection"),

@@ -32,7 +32,8 @@ public record FaultWording(Measurements run) {
   static final Notice NOT_EXCUSED =
       Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors");
 
-  Notice notice(Fault fault) {
+  /** Returns the notice of a fault. */
+  public Notice notice(Fault fault) {
     Notice words = sentence(fault);
     return new Notice(words.kind(), "", words.text(), "", List.of(fault));
   }
@@ -219,6 +220,10 @@ public record FaultWording(Measurements run) {
                       .worst()
                       .cpuLimit()
                       .orElse(Double.NaN)));
+      case TARGET_MACHINE_BUSY ->
+          say(Kind.PROBE, "other programs used %s of the CPU of the target's machine", share);
+      case TARGET_PAUSED_BY_DUMPS ->
+          say(Kind.PROBE, "Orca's thread dumps paused the target for %s of the time", share);
       case DRONE_SHORTAGE ->
           Notice.of(Kind.DRONE, Shortage.valueOf(fault.cause()).describe(subject, count));
       case STARTED_EARLY ->

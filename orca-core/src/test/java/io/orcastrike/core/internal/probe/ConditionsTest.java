@@ -11,8 +11,11 @@ import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.FaultData;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,7 +30,7 @@ class ConditionsTest {
   private final TargetModel target = slowInSecondHalf();
 
   @Test
-  void followsTheMethodInOneLineWithTheHighestFigureFirst() {
+  void followsTheMethodInOneFindingWithTheHighestFigureFirst() {
     target
         .dumps(whenSlow(Map.of(HASH, 200)), 0)
         .series(OTHERS, "others", s -> 0.75)
@@ -36,10 +39,12 @@ class ConditionsTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "in Passwords.hash (line 88), 200 threads were running",
-            "at the same time, the heap was still 90% full after garbage collection; the target was"
-                + " paused for garbage collection for 80% of the time; other processes used 75% of"
-                + " the CPU of the target's machine (including Orca, if it runs there)");
+            "200 threads were using the CPU in Passwords.hash (line 88)",
+            """
+            the heap was still 90% full after garbage collection
+            the target was paused for garbage collection for 80% of the time
+            the target had to share its machine's CPU with other processes\
+            """);
   }
 
   @Test
@@ -48,7 +53,7 @@ class ConditionsTest {
         .singleElement()
         .returns(GARBAGE_COLLECTION, Finding::kind)
         .returns(
-            "while p95 was above 2 s, the target was paused for 40% of the time", Finding::text);
+            "the target was paused for 40% of the time\nwhile p95 was above 2 s", Finding::text);
   }
 
   @Test
@@ -59,6 +64,29 @@ class ConditionsTest {
         .hasSize(4)
         .last()
         .returns(CPU_CONTENTION, Finding::kind);
+  }
+
+  @Test
+  void reportsOtherProcessesAsDisturbanceOfSlowRunOnly() {
+    assertThat(target.series(OTHERS, "others", s -> 0.75).diagnosis(true).disturbances())
+        .containsExactly(
+            FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).subject("jvm").share(0.75).build());
+    assertThat(
+            new TargetModel(start -> 0.01)
+                .series(OTHERS, "others", s -> 0.9)
+                .diagnosis(false)
+                .disturbances())
+        .isEmpty();
+  }
+
+  @Test
+  void reportsLongPausesByDumpsAsDisturbance() {
+    target.dumps(whenSlow(Map.of(HASH, 200)), 0);
+
+    assertThat(target.pausedFor(Duration.ofMillis(500)).diagnosis(true).disturbances()).isEmpty();
+    assertThat(target.pausedFor(Duration.ofMillis(2_500)).diagnosis(true).disturbances())
+        .containsExactly(
+            FaultData.fault(Fault.Kind.TARGET_PAUSED_BY_DUMPS).subject("jvm").share(0.1).build());
   }
 
   @Test

@@ -168,7 +168,7 @@ class FindingsTest {
     assertThat(target.findings(true))
         .extracting(Finding::text)
         .containsExactly(
-            "while p95 was above 2 s, the heap was still 91% full after garbage collection");
+            "the heap was still 91% full after garbage collection\nwhile p95 was above 2 s");
   }
 
   @Test

@@ -44,11 +44,13 @@ class PlacesTest {
                 "Cart.add (line 88)",
                 none,
                 "waiting for a database connection",
+                none,
                 Optional.of("Billing.reserve (line 88)"),
                 40,
                 0),
-            new Place("Job.run (line 88)", Optional.of("mailer"), "sleeping", none, 2, 0),
-            new Place("Orders.list (line 88)", none, "waiting for the network", none, 1, 0.5));
+            new Place("Job.run (line 88)", Optional.of("mailer"), "sleeping", none, none, 2, 0),
+            new Place(
+                "Orders.list (line 88)", none, "waiting for the network", none, none, 1, 0.5));
   }
 
   @Test
@@ -62,6 +64,37 @@ class PlacesTest {
     assertThat(places())
         .extracting(place -> Math.round(place.slowThreads()))
         .containsExactly(500L, 5L, 4L, 3L, 2L);
+  }
+
+  @Test
+  void namesInnermostLibraryMethodThatMostThreadsShare() {
+    target.dumps(
+        whenSlow(
+            Map.of(
+                hashing("Encoder.matches", "BCrypt.key", "BCrypt.encipher"),
+                90,
+                hashing("Encoder.matches", "BCrypt.key"),
+                70,
+                hashing("Encoder.matches"),
+                40)),
+        0);
+
+    assertThat(places().getFirst().libraryMethod()).contains("BCrypt.key");
+    assertThat(DumpExamples.texts(target))
+        .containsExactly(
+            "200 threads were using the CPU in BCrypt.key, called from Passwords.hash (line 88)");
+  }
+
+  private static SampledThread hashing(String... methods) {
+    return new SampledThread(
+        List.of(), HASH.site(), List.of(methods), HASH.activity(), HASH.description(), "", null);
+  }
+
+  @Test
+  void namesNoHolderInTheSameMethod() {
+    target.dumps(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, RESERVE), 40)), 0);
+
+    assertThat(places().getFirst().holder()).isEmpty();
   }
 
   @Test

@@ -35,7 +35,7 @@ class RequestTimeTest {
     target.dumps(second -> Map.of(LIST, 300, RESERVE, second < 15 ? 1 : 200), 0);
 
     assertThat(texts(target))
-        .containsExactly("in Billing.reserve (line 88), 200 threads were waiting for the network");
+        .containsExactly("200 threads were waiting for the network in Billing.reserve (line 88)");
   }
 
   @Test
@@ -54,7 +54,7 @@ class RequestTimeTest {
     assertThat(texts(target))
         .singleElement()
         .asString()
-        .startsWith("in Billing.reserve (line 88), 4 threads")
+        .startsWith("4 threads were waiting for the network in Billing.reserve (line 88)")
         .endsWith("all 4 threads that could run requests were busy");
   }
 
@@ -72,7 +72,7 @@ class RequestTimeTest {
 
     assertThat(texts(target))
         .containsExactly(
-            "in Billing.reserve (line 88), 1 thread was waiting for the network\n"
+            "1 thread was waiting for the network in Billing.reserve (line 88)\n"
                 + "an event loop was blocked");
   }
 
@@ -155,7 +155,7 @@ class RequestTimeTest {
   void namesDeadlockOnceAndEvenInFastRun() {
     SampledThread stuck = thread("Transfers.move", DEADLOCK, null);
     var threads = whenSlow(Map.of(stuck, 2, thread("Transfers.move", LOCK, stuck), 198));
-    String text = "in Transfers.move (line 88), a deadlock blocked 200 request threads";
+    String text = "a deadlock blocked 200 request threads in Transfers.move (line 88)";
     target.dumps(threads, 0);
 
     assertThat(texts(target)).containsExactly(text);

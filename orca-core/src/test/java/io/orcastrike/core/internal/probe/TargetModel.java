@@ -141,6 +141,12 @@ final class TargetModel {
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
   }
 
+  /** Adds a pause by the dumps of the last JVM. */
+  TargetModel pausedFor(Duration pause) {
+    dumps.getLast().addPause(pause);
+    return this;
+  }
+
   /** Adds a JVM without dumps, whose threads were pinned for so many seconds at each site. */
   TargetModel pinned(String source, Map<Site, Integer> seconds) {
     ProbeBuffer buffer = new ProbeBuffer(Clock.system(), Set.of(), 0, text -> text);

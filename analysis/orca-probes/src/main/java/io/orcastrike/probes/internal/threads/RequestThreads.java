@@ -206,6 +206,7 @@ final class RequestThreads {
     return new SampledThread(
         thread.stack.folded(),
         thread.stack.outsideLogger().site(),
+        thread.stack.libraryMethods(),
         doing.activity(),
         doing.description(),
         doing.resource(),

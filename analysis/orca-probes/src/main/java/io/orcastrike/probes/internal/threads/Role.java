@@ -5,6 +5,10 @@ import java.util.regex.Pattern;
 /** What a frame says about its thread. A pattern matches the start of {@code type.method}. */
 enum Role {
   JDK("(javax?|jdk|sun|com\\.sun|kotlin|scala)\\."),
+  /** The JDK's parking, sockets, strings and collections, which say nothing about their caller. */
+  BASIC(
+      "java\\.(lang|io|nio|util\\.(concurrent|stream))\\.|java\\.(util\\.[A-Z]|net\\.\\w*Socket)"
+          + "|jdk\\.internal\\.(?!net\\.)|sun\\.(nio|security\\.ssl)\\."),
   /** Widespread libraries, for an application that has not named its packages. */
   LIBRARY(
       "(jakarta|reactor|okhttp3|okio|feign|retrofit2|redis|oracle|kotlinx|freemarker|groovy"

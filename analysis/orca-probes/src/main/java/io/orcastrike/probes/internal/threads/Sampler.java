@@ -77,7 +77,7 @@ public final class Sampler {
 
   /** Notes for how long a dump has paused the JVM, which decides when the next ones are taken. */
   public void paused(Instant time, Duration pause) {
-    budget.add(pause);
+    budget.add(time, pause);
     if (recorder instanceof DumpRecorder dumps) {
       dumps.paused(source, time, pause);
     }
@@ -94,20 +94,34 @@ public final class Sampler {
         throw new IOException("the JVM has over 5,000 threads, so a dump would pause it too long");
       }
       Instant begin = Instant.now();
-      List<DumpedThread> platform = parser.parse(command(server, "threadPrint").lines());
+      String text = command(server, "threadPrint");
+      // The JVM reports the pause seconds later. Until then, the whole call may have been one.
+      Duration unreported = budget.delay(begin, Duration.between(begin, Instant.now()));
+      List<DumpedThread> platform = parser.parse(text.lines());
 
       List<DumpedThread> virtual = needsVirtual(platform) ? virtual(server) : List.of();
       sawVirtualRequest |= virtual.stream().anyMatch(DumpedThread::handlesRequest);
       // Writing and reading the text takes processors too, so the sampler rests twice as long.
       rest =
           Math.min(
-              2 * Duration.between(begin, Instant.now()).toNanos(),
+              Math.max(2 * Duration.between(begin, Instant.now()).toNanos(), unreported.toNanos()),
               (virtual.isEmpty() ? MAX_REST : MAX_VIRTUAL_REST).toNanos());
       var requests = new RequestThreads(platform, virtual, busyCarriers(platform, processors));
       addOwners(requests, threads);
       record(requests.dump(), previous, begin);
       previous = begin;
-    } while (!end.await(interval(rest), NANOSECONDS));
+    } while (!end.await(interval(rest), NANOSECONDS) && awaitBudget(end));
+  }
+
+  /** Waits until the JVM can afford a dump, and returns false if the latch opens first. */
+  private boolean awaitBudget(CountDownLatch end) throws InterruptedException {
+    long delay;
+    while ((delay = budget.delay(Instant.now(), Duration.ZERO).toNanos()) > 0) {
+      if (end.await(delay, NANOSECONDS)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private long interval(long rest) {

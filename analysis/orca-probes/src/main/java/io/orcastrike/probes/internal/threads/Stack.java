@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A thread's stack, innermost frame first. */
@@ -118,15 +119,37 @@ record Stack(List<Call> calls) {
         .orElse("the JDK");
   }
 
-  /** Returns the frames of a profile. Of a very deep stack, the middle is left out. */
+  /** Returns the library methods that the {@link #site} has called, outermost first. */
+  List<String> libraryMethods() {
+    return insideLibraries().calls.reversed().stream()
+        .filter(call -> !call.is(Role.BASIC))
+        .map(call -> call.frame().label())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns the frames of a profile. The innermost library keeps each of its methods, and the
+   * others only their entry. Of a very deep stack, the middle is left out.
+   */
   List<Frame> folded() {
+    List<Call> inside =
+        insideLibraries().calls.stream().filter(call -> !call.is(Role.BASIC)).toList();
+    Set<Frame> innermost =
+        inside.stream()
+            .takeWhile(call -> call.library().equals(inside.getFirst().library()))
+            .map(Call::frame)
+            .collect(Collectors.toCollection(HashSet::new));
     List<Frame> frames = new ArrayList<>();
     Set<String> entered = new HashSet<>();
-    for (Call call : calls.reversed()) {
+    int depth = insideLibraries().calls.size();
+    for (int at = calls.size() - 1; at >= 0; at--) {
+      Call call = calls.get(at);
       if (call.isApplication()) {
         entered.clear();
       }
-      boolean isNew = call.isApplication() || entered.add(call.library());
+      boolean isInnermost = at < depth && innermost.remove(call.frame());
+      boolean isNew = call.isApplication() || entered.add(call.library()) || isInnermost;
       if (isNew && (frames.isEmpty() || !frames.getLast().equals(call.frame()))) {
         frames.add(call.frame());
       }

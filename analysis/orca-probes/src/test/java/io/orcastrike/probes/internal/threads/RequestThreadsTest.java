@@ -195,7 +195,25 @@ class RequestThreadsTest {
             "TemplateEngine.process",
             "Executor.list",
             "PgStatement.execute",
+            "PGStream.receiveChar",
             "Socket.SocketInputStream.read");
+  }
+
+  @Test
+  void keepsLibraryMethodsWithoutParkingSocketsAndRecursion() {
+    String caller = "com.shop.Cart.add" + TOMCAT;
+    String regex =
+        "java.util.regex.Pattern$Loop.match java.util.regex.Pattern$Curly.match ".repeat(9);
+    SampledThread matching = first(dump(thread("exec-1", regex + caller)));
+
+    assertThat(matching.libraryMethods())
+        .containsExactly("Pattern.Curly.match", "Pattern.Loop.match");
+    assertThat(matching.frames())
+        .extracting(Frame::label)
+        .endsWith("Cart.add (line 7)", "Pattern.Curly.match", "Pattern.Loop.match");
+    assertThat(first(dump(thread("exec-1", POSTGRESQL + caller))).libraryMethods())
+        .containsExactly("Executor.list", "PgStatement.execute", "PGStream.receiveChar");
+    assertThat(first(dump(thread("exec-1", PARK + caller))).libraryMethods()).isEmpty();
   }
 
   @Test

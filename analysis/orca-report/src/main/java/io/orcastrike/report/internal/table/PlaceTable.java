@@ -25,15 +25,25 @@ public record PlaceTable(Profile profile) {
     Table<Place> table =
         Table.of(profile.places())
             .text("place", at -> at.label() + at.pool().map(pool -> " in " + pool).orElse(""))
-            .text("activity", Place::activity);
-    if (profile.places().stream().anyMatch(at -> at.holder().isPresent())) {
-      table.text("held up by", at -> at.holder().orElse(""));
-    }
-    table.number("threads when slow", Place::slowThreads, threads -> Formats.number(threads, 2));
+            .text("activity", PlaceTable::activity);
+    table.number(
+        profile.fastDumps() > 0 ? "slow" : "threads",
+        Place::slowThreads,
+        threads -> Formats.number(threads, 2));
     if (profile.fastDumps() > 0) {
-      table.number("threads when fast", Place::fastThreads, threads -> Formats.number(threads, 2));
+      table.number("fast", Place::fastThreads, threads -> Formats.number(threads, 2));
     }
     return table;
+  }
+
+  /** Names the holder if there is one, which says more than the method in which threads wait. */
+  private static String activity(Place place) {
+    return place.activity()
+        + place
+            .holder()
+            .map(name -> ", held by " + name)
+            .or(() -> place.libraryMethod().map(name -> " in " + name))
+            .orElse("");
   }
 
   /** Says how many dumps the figures rest on, and what they cost the target. */
@@ -45,10 +55,8 @@ public record PlaceTable(Profile profile) {
                 .formatted(
                     Formats.plural(profile.slowDumps(), "thread dump"),
                     Formats.count(profile.fastDumps()));
-    return "Average of %s; dumps paused the JVM %s of the time, max %s ms."
+    return "Average of %s. They paused the JVM %s of the time, at most %s."
         .formatted(
-            dumps,
-            Formats.percent(profile.pausedShare()),
-            Formats.millis(profile.longestPause().toNanos() / 1e3));
+            dumps, Formats.percent(profile.pausedShare()), Formats.time(profile.longestPause()));
   }
 }

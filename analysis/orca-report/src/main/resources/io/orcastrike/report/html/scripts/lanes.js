@@ -68,9 +68,10 @@ function drawLane(page, lane, at) {
   const figure = document.getElementById('chart-' + lane.id);
   if (figure.closest('details:not([open])')) return;
   const isLatency = lane.id === 'lane-latency';
-  const origin = isLatency ? 'measured by Orca' : `${lane.source} · ${lane.name}`;
+  const origin = isLatency ? 'measured by Orca' : lane.source;
   figure.querySelector('h3').textContent = lane.title;
   figure.querySelector('p').textContent = origin;
+  figure.querySelector('p').title = isLatency ? '' : lane.name;
   figure.lane = lane;
   const color = isLatency ? 'orange' : lane.isDelay ? 'purple' : 'blue';
   const top = lane.isShare ? 100 : lane.isDelay ? 1 : 0; // so that a trifle looks small
