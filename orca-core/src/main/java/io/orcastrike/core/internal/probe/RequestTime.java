@@ -38,8 +38,7 @@ import java.util.function.Predicate;
  */
 final class RequestTime {
   /**
-   * A cause must appear in this many dumps. In fewer it may be chance, however many threads it
-   * involves.
+   * A cause must appear in this many dumps. In fewer it may be chance, however many threads wait.
    */
   static final int MIN_SAMPLES = 3;
 
@@ -249,7 +248,11 @@ final class RequestTime {
    * suspect's trail.
    */
   private boolean isNew(Group group, Set<Cause> listed, Set<String> named) {
-    return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= MIN_SAMPLES
+    // Many running threads make dumps so expensive that a run may afford only one.
+    boolean isOverloaded = isRunning(group) && group.excess() >= Findings.MANY_THREADS;
+    int needed =
+        isOverloaded ? Math.min(MIN_SAMPLES, Math.ceilDiv(allSlowDumps.size(), 2)) : MIN_SAMPLES;
+    return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= needed
         && group.threads().only(RequestTime::isStuck).count() == 0
         && !named.contains(group.cause().name())
         && listed.add(group.cause());

@@ -98,6 +98,14 @@ class PlacesTest {
   }
 
   @Test
+  void namesManyRunningThreadsFromTheOnlyDumpWithWarning() {
+    target.dumps(second -> second == 20 ? TargetModel.dump(Map.of(HASH, 200), 0, false) : null);
+
+    assertThat(DumpExamples.methods(target)).containsExactly("Passwords.hash");
+    assertThat(target.diagnosis(true).warnings()).singleElement().asString().contains("too few");
+  }
+
+  @Test
   void hasNoneInRunThatWasNotSlow() {
     var fast = new TargetModel(start -> 0.01).dumps(second -> Map.of(LIST, 1), 0);
 
