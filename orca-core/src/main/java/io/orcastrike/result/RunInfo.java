@@ -19,7 +19,9 @@ public interface RunInfo {
   /** Returns the plan's name. */
   String plan();
 
-  /** Returns the targets that the plan declares, each as host:port. */
+  /**
+   * Returns up to ten origins that the clients called, and the plan's other targets as host:port.
+   */
   List<String> targets();
 
   /** Returns where the test came from: a class, a file, coordinates. */

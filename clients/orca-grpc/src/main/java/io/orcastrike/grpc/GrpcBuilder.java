@@ -128,6 +128,7 @@ public final class GrpcBuilder {
    */
   public GrpcClient open(DroneContext drone) {
     drone.requirePermitted(target);
+    drone.forClient().reportTarget("grpc://" + target);
     drone
         .forClient()
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));

@@ -517,7 +517,8 @@ public final class HttpBuilder {
         drone.closeAtEnd(
             new Http(
                 settings,
-                permission,
+                permission.andThen(
+                    origin -> context.reportTarget(origin.scheme() + "://" + origin.authority())),
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
                 drone::count,
                 context::warn));

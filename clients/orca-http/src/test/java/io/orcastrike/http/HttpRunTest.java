@@ -67,6 +67,15 @@ class HttpRunTest {
   }
 
   @Test
+  void namesTheServicesThatWereCalled() throws Exception {
+    try (Target other = new Target()) {
+      serve("/away", 302, "", "Location", other.url() + "/?key=s3cret");
+      RunReport report = run(iterations(3), it -> http.user(it).get("/away"));
+      assertThat(report.info().targets()).containsExactly(target.url(), other.url());
+    }
+  }
+
+  @Test
   void reportsTheStatusesAndSizesThatTheServerSaw() throws Exception {
     serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
     serve("/moved", 307, "elsewhere", "Location", "/orders");

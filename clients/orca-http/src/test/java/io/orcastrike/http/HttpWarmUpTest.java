@@ -152,6 +152,9 @@ class HttpWarmUpTest {
 
           @Override
           public void reportSetup(String name, String value) {}
+
+          @Override
+          public void reportTarget(String origin) {}
         };
     FakeDrone fake = new FakeDrone();
     return (DroneContext)

@@ -212,6 +212,9 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
     }
 
     @Override
+    public void reportTarget(String origin) {}
+
+    @Override
     public void reportSetup(String name, String value) {
       setup.computeIfAbsent(name, first -> new ConcurrentSkipListSet<>()).add(value);
     }

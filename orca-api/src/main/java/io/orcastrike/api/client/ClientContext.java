@@ -47,6 +47,14 @@ public interface ClientContext {
   void reportSetup(String name, String value);
 
   /**
+   * Names a service that a client calls, which the result shows as a target. The drone keeps the
+   * first ten distinct ones, and masks their secrets.
+   *
+   * @param origin such as {@code https://shop.example}, without credentials or a path
+   */
+  void reportTarget(String origin);
+
+  /**
    * Adds a warning to the run's result, about trouble that a client has worked around. It does not
    * affect the verdict. The drone keeps the first ten distinct warnings, and masks their secrets.
    */

@@ -211,6 +211,7 @@ final class DroneRun {
         .notReached(load.notReached())
         .endless(load.endless())
         .setup(test.setup())
+        .targets(test.targets())
         .results(test.results())
         .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))

@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.load.FeederFiles;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
+import io.orcastrike.core.internal.recorder.CalledTargets;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.spi.LoadedBundle;
@@ -60,6 +61,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> setup = new TreeMap<>();
   private final Set<String> clientWarnings = new TreeSet<>();
+  private final CalledTargets targets = new CalledTargets();
   private final EventLoops eventLoops = new EventLoops();
   private final BackgroundRecorder background = new BackgroundRecorder();
   private final Cleanup cleanup;
@@ -117,6 +119,11 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return clientWarnings.stream()
         .map(text -> ForeignText.line(text, mask, MAX_WARNING_LENGTH))
         .toList();
+  }
+
+  /** Returns the services that the test's clients called, with secrets masked. */
+  List<String> targets() {
+    return targets.names(mask);
   }
 
   EventLoops eventLoops() {
@@ -265,6 +272,11 @@ public final class DroneTestContext implements DroneContext, ClientContext {
       reserve(name, name.length() + value.length());
       setup.computeIfAbsent(name, first -> new TreeSet<>()).add(value);
     }
+  }
+
+  @Override
+  public void reportTarget(String origin) {
+    targets.add(origin);
   }
 
   @Override

@@ -271,6 +271,8 @@ final class MessageLimits {
     rule(last.warnings().size() <= FEW, "warnings", FEW, last.warnings().size());
     rule(last.unsent().size() <= FEW, "unsent steps", FEW, last.unsent().size());
     last.unsent().forEach(step -> text("step name", step, MAX_NAME_LENGTH));
+    rule(last.targets().size() <= FEW, "targets", FEW, last.targets().size());
+    last.targets().forEach(target -> text("target", target, MAX_NAME_LENGTH));
     check(last.sums());
     counts(last.notReached().values());
     counts(last.endless().values());

@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.recorder.CalledTargets;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
@@ -155,8 +156,7 @@ final class ReportAssembler {
 
   RunInfo info(Optional<RunningLoad> load) {
     return RunInfoData.builder(runId, test.plan().plan().name())
-        .targets(
-            test.plan().plan().targets().stream().map(Target::toString).map(test.mask()).toList())
+        .targets(targets(load))
         .test(settings.test())
         .load(LoadDescription.of(test.plan()))
         .lock(settings.lock())
@@ -178,6 +178,21 @@ final class ReportAssembler {
         .orcaVersion(OrcaVersion.ofHost().orElse("development"))
         .javaVersion(Runtime.version().toString())
         .build();
+  }
+
+  /** Returns the services that were called, and then the other targets that the plan declares. */
+  private List<String> targets(Optional<RunningLoad> load) {
+    CalledTargets called = new CalledTargets();
+    load.stream()
+        .flatMap(running -> running.finalReports().values().stream())
+        .flatMap(last -> last.targets().stream())
+        .forEach(called::add);
+    Stream<String> declared =
+        test.plan().plan().targets().stream()
+            .filter(target -> !called.includes(target))
+            .map(Target::toString)
+            .map(test.mask());
+    return Stream.concat(called.names(test.mask()).stream(), declared).toList();
   }
 
   /** Builds the report. Without a load, an ending or a failure must have been recorded. */

@@ -254,6 +254,7 @@ public sealed interface Message {
    * @param warnings in plain words
    * @param asked the parameters its code has asked for
    * @param unsent a few steps whose calls were built but never sent
+   * @param targets the first few services that its clients called
    * @param startSkewMicros how long after T0 its load began, by the leader's clock
    * @param startSkewBoundMicros the skew's error bound, in either direction
    * @param loadMicros how long after T0 its last iteration ended
@@ -270,6 +271,7 @@ public sealed interface Message {
       List<String> warnings,
       List<String> asked,
       List<String> unsent,
+      List<String> targets,
       long startSkewMicros,
       long startSkewBoundMicros,
       long loadMicros) {
@@ -286,6 +288,7 @@ public sealed interface Message {
       warnings = List.copyOf(warnings);
       asked = List.copyOf(asked);
       unsent = List.copyOf(unsent);
+      targets = List.copyOf(targets);
     }
 
     /**
