@@ -66,6 +66,20 @@ class ProjectTemplateTest {
   }
 
   @Test
+  void namesTheBuiltInServerUnlessGivenATarget(@TempDir Path folder) throws Exception {
+    Files.writeString(
+        folder.resolve("Shop.java"),
+        ProjectTemplate.files("shop", "1", false, Protocol.HTTP, Optional.empty())
+            .getOrDefault("src/main/java/shop/Shop.java", ""));
+    TestConsole misspelt = new TestConsole().in(folder);
+    misspelt.run("check", "Shop.java", "--param", "traget=http://127.0.0.1:1");
+    assertThat(misspelt.out()).contains("shop on its built-in example server");
+    TestConsole given = new TestConsole().in(folder);
+    assertThat(given.run("check", "Shop.java", "--param", "target=http://127.0.0.1:1")).isZero();
+    assertThat(given.out()).doesNotContain("built-in");
+  }
+
+  @Test
   void includesCheatSheetOfTheDocs() throws Exception {
     Map<String, String> files =
         ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
@@ -152,12 +166,13 @@ class ProjectTemplateTest {
     command.addAll(List.of("--repository", "releases=" + deployed.url()));
     command.addAll(List.of("--settings", anyone.settings().toString()));
     command.addAll(List.of("--local-repository", anyone.localRepository().root().toString()));
-    command.addAll(List.of("--max-duration", "2s", "--max-lag", "10s", "--json"));
+    command.addAll(List.of("--max-duration", "6s", "--max-lag", "10s", "--json"));
     int exitCode = console.run(command.toArray(String[]::new));
     assertThat(exitCode).as(console.err() + console.out()).isZero();
     JsonNode result = SwarmResult.parse(console.out());
     assertThat(result.path("complete").asBoolean()).isTrue();
-    assertThat(result.at("/info/plan").asText()).isEqualTo("shop-load");
+    assertThat(result.at("/info/plan").asText())
+        .isEqualTo("shop-load on its built-in example server");
     assertThat(result.at("/info/test").asText()).matches("com.example:shop-load:1.0-[0-9.]+-1");
     assertThat(result.at("/totals/succeeded").asLong()).isPositive();
   }

@@ -1,9 +1,8 @@
 package $PACKAGE;
 
-import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
-import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -24,29 +23,33 @@ import $PACKAGE.proto.GreetReply;
 import $PACKAGE.proto.GreetRequest;
 import $PACKAGE.proto.GreeterGrpc;
 
-/** Calls a gRPC method 20 times per second. */
+/** Simulates 50 users. To test your service, change ADDRESS and the method visit. */
 public final class $TYPE implements LoadTest {
+  /** Your service, such as "shop.example:50051". If empty, a built-in server is tested. */
+  private static final String ADDRESS = "";
+
   private Server ownTarget;
   private GrpcClient grpc;
 
   @Override
   public Plan plan(Parameters parameters) {
-    double rate = parameters.number("rate", 20);
-    return Plan.named("$NAME")
+    int users = parameters.integer("users", 50);
+    boolean isExample = parameters.text("target", ADDRESS).isEmpty();
+    return Plan.named("$NAME" + (isExample ? " on its built-in example server" : ""))
         .load(
             "visitors",
-            arrivalRate(perSecond(0)).rampTo(perSecond(rate), ofSeconds(2)).hold(ofSeconds(8)))
+            users(0).rampTo(users, ofSeconds(2)).hold(ofSeconds(10)).warmUp(ofSeconds(2)))
         .scenario("visit", this::visit)
-        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(5)))
+        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))
         .threshold(errorRate().below(0.01))
         .threshold(errorRate().iterations().below(0.01))
         .build();
   }
 
-  /** Uses the target given by --param target=host:port, or starts one in this process. */
+  /** Uses --param target=..., or else ADDRESS, or else starts the built-in server. */
   @Override
   public Map<String, String> setUp(Parameters parameters) throws IOException {
-    String given = parameters.text("target", "");
+    String given = parameters.text("target", ADDRESS);
     return Map.of("target", given.isEmpty() ? startTarget() : given);
   }
 
@@ -62,10 +65,12 @@ public final class $TYPE implements LoadTest {
     grpc = GrpcClient.to(context.values().get("target")).plaintext().open(context);
   }
 
+  /** The scenario: what one user does during one visit. */
   void visit(Iteration it) throws Exception {
     var greeter = GreeterGrpc.newBlockingStub(grpc.channel(it));
     GreetReply reply = greeter.greet(GreetRequest.newBuilder().setName("Ann").build());
     it.check("greeted", reply.getText().contains("Ann"));
+    it.pause(ofSeconds(1), ofSeconds(3));
   }
 
   private String startTarget() throws IOException {

@@ -1,9 +1,8 @@
 package $PACKAGE;
 
-import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
-import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -21,29 +20,33 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.Executors;
 
-/** Requests a page 20 times per second. */
+/** Simulates 50 users. To test your service, change ADDRESS and the method visit. */
 public final class $TYPE implements LoadTest {
+  /** Your service, such as "https://shop.example". If empty, a built-in server is tested. */
+  private static final String ADDRESS = "";
+
   private HttpServer ownTarget;
   private Http http;
 
   @Override
   public Plan plan(Parameters parameters) {
-    double rate = parameters.number("rate", 20);
-    return Plan.named("$NAME")
+    int users = parameters.integer("users", 50);
+    boolean isExample = parameters.text("target", ADDRESS).isEmpty();
+    return Plan.named("$NAME" + (isExample ? " on its built-in example server" : ""))
         .load(
             "visitors",
-            arrivalRate(perSecond(0)).rampTo(perSecond(rate), ofSeconds(2)).hold(ofSeconds(8)))
+            users(0).rampTo(users, ofSeconds(2)).hold(ofSeconds(10)).warmUp(ofSeconds(2)))
         .scenario("visit", this::visit)
-        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(5)))
+        .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))
         .threshold(errorRate().below(0.01))
         .threshold(errorRate().iterations().below(0.01))
         .build();
   }
 
-  /** Uses the target given by --param target=http://..., or starts one in this process. */
+  /** Uses --param target=..., or else ADDRESS, or else starts the built-in server. */
   @Override
   public Map<String, String> setUp(Parameters parameters) throws IOException {
-    String given = parameters.text("target", "");
+    String given = parameters.text("target", ADDRESS);
     return Map.of("target", given.isEmpty() ? startTarget() : given);
   }
 
@@ -56,15 +59,13 @@ public final class $TYPE implements LoadTest {
 
   @Override
   public void prepare(DroneContext context) {
-    http = Http.to(context.values().get("target")).sharedConnections(100).open(context);
+    http = Http.to(context.values().get("target")).connectionsPerUser(1).open(context);
   }
 
+  /** The scenario: what one user does during one visit. */
   void visit(Iteration it) throws Exception {
-    http.user(it)
-        .step("page")
-        .require(HttpCheck.status(200))
-        .check(HttpCheck.bodyContains("hello"))
-        .get("/");
+    http.user(it).step("page").require(HttpCheck.status(200)).get("/");
+    it.pause(ofSeconds(1), ofSeconds(3));
   }
 
   private String startTarget() throws IOException {

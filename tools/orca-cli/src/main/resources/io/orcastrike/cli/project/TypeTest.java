@@ -8,9 +8,7 @@ import io.orcastrike.result.RunReport;
 /** Runs the load test: as a smoke test by default, in full with $BUILD test -Dorca.smoke=false. */
 class $TYPETest {
   @OrcaTest($TYPE.class)
-$GRPC   void answersEveryCall(RunReport report) {
-$GRPC     assertThat(report).step("greeter.Greeter/Greet").hasNoErrors();
-$HTTP   void servesEveryPage(RunReport report) {
-$HTTP     assertThat(report).step("page").hasNoErrors();
+  void passesItsThresholds(RunReport report) {
+    assertThat(report).passed();
   }
 }
