@@ -166,7 +166,7 @@ public final class ProgressLog implements ResultSink {
               "running=" + (isCurrent ? now.inFlight() : "-"),
               left.isZero()
                   ? "waiting_for=last_requests"
-                  : "max_wait=%ss".formatted(left.toSeconds()));
+                  : "interrupting_in=%ss".formatted(left.toSeconds()));
     }
     if (progress.hasOnlyUsers()) {
       return "users=" + (isCurrent ? now.users() : "-");

@@ -34,6 +34,7 @@ public final class TextSummary {
   private List<Path> files = List.of();
   private String explanation = "";
   private String next = "";
+  private String suggestion = "";
 
   private TextSummary(Summary subject) {
     this.subject = subject;
@@ -115,6 +116,13 @@ public final class TextSummary {
     return this;
   }
 
+  /** Sets what the reader should do next, in place of the general advice. */
+  @Experimental
+  public TextSummary suggestion(String advice) {
+    suggestion = advice;
+    return this;
+  }
+
   /** Returns the whole summary, ending with a line break. */
   public String text() {
     TextPage page = outcome();
@@ -165,6 +173,7 @@ public final class TextSummary {
   private TextPage outcome() {
     TextPage page = new TextPage(new TerminalCapabilities(truncate, color, unicode));
     subject.addOutcome(page);
+    page.labelled("Next", suggestion.isEmpty() ? List.of() : List.of(suggestion));
     return page;
   }
 }

@@ -52,12 +52,14 @@ class MetricsOptionTest {
   @Test
   @Tag("machine")
   void demoScrapesItsPool() throws Exception {
-    new TestConsole()
-        .in(folder)
-        .onSystemClock()
-        .run("demo", "--pool=1", "--latency=40ms", "--rate=20", "--duration=2s", "--out=out");
+    TestConsole console = new TestConsole().in(folder).onSystemClock();
+    console.run("demo", "--pool=1", "--latency=40ms", "--rate=20", "--duration=2s", "--out=out");
     assertThat(result().get("targetSeries").findValuesAsText("description"))
         .contains("waiting for a connection from shop-db (size 1)");
+    assertThat(result().at("/info/targets")).hasSize(1);
+    assertThat(console.out())
+        .contains("http://127.0.0.1:", "report.html")
+        .doesNotContain("back office", "p99 ms");
   }
 
   @Test

@@ -202,11 +202,28 @@ final class Cli {
               "unknown command \"%s\"%n  available commands: %s"
                   .formatted(unmatched.getUnmatched().get(0), String.join(", ", commands));
         }
+      } else if (triesToSetLoad(unmatched)) {
+        message +=
+            "\n"
+                + "  the load is a line in the test's plan method, such as"
+                + " users(50).hold(ofSeconds(60))\n"
+                + "  for one run, --scale 2 doubles the load, and --max-duration 30s ends it early";
       } else if (!unmatched.getSuggestions().isEmpty()) {
         message += "%n  did you mean: ".formatted() + unmatched.getSuggestions().get(0);
       }
     }
     return message;
+  }
+
+  private static boolean triesToSetLoad(UnmatchedArgumentException exception) {
+    return exception
+            .getCommandLine()
+            .getCommandSpec()
+            .optionsMap()
+            .keySet()
+            .containsAll(List.of("--scale", "--max-duration"))
+        && exception.getUnmatched().stream()
+            .anyMatch(argument -> argument.matches("--(users|vus|rate|duration)(=.*)?"));
   }
 
   private int failed(Exception thrown, boolean verbose) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CliTest {
   @TempDir Path folder;
@@ -330,6 +331,13 @@ class CliTest {
 
   private void write(String name, String text) throws Exception {
     Files.writeString(folder.resolve(name), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--users 50", "--duration=1m"})
+  void explainsWhereTheLoadIsSet(String option) {
+    refused("a line in the test's plan method", ("run Shop.java " + option).split(" "));
+    assertThat(console.err()).contains("--scale", "--max-duration");
   }
 
   private void refused(String because, String... arguments) {

@@ -5,7 +5,6 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.checkRate;
 import static io.orcastrike.api.Metric.errorRate;
-import static io.orcastrike.api.Metric.p90;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
@@ -67,7 +66,7 @@ public final class ShopTest implements LoadTest {
     if (!target.isEmpty()) { // otherwise each run starts its own shop on a free port
       plan.target(target);
     }
-    return plan.load(
+    plan.load(
             "shoppers",
             arrivalRate(perSecond(0))
                 .rampTo(perSecond(rate), ramp)
@@ -76,14 +75,12 @@ public final class ShopTest implements LoadTest {
                 .warmUp(duration.dividedBy(10)))
         .scenario("browse", 8, this::browse)
         .scenario("checkout", 2, this::checkout)
-        .feed(accounts)
-        .load("back office", users(2).hold(duration).pacing(ofMillis(250)))
-        .scenario("export", this::export)
-        .threshold(p95().below(ofMillis(150)))
-        .threshold(p95().scenario("browse").below(ofMillis(250)))
-        .threshold(p90().scenario("checkout").iterations().below(ofMillis(400)))
-        .threshold(p90().scenario("checkout").step("pay").below(ofMillis(150)))
-        .threshold(p90().scenario("export").below(ofMillis(500)))
+        .feed(accounts);
+    if (parameters.flag("backOffice", true)) {
+      plan.load("back office", users(2).hold(duration).pacing(ofMillis(250)))
+          .scenario("export", this::export);
+    }
+    return plan.threshold(p95().below(ofMillis(150)))
         .threshold(checkRate("has items").above(0.99))
         .threshold(errorRate().below(0.05).over(window).abort())
         .build();

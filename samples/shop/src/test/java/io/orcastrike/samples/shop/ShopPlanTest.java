@@ -40,17 +40,11 @@ class ShopPlanTest {
   }
 
   @Test
-  void setsThresholdsForAllRequestsEachScenarioAndOneStep() {
+  void setsOneThresholdForEachKindOfFault() {
     assertThat(plan(Map.of()).thresholds())
         .map(Object::toString)
         .containsExactly(
-            "p95 < 150 ms",
-            "p95(scenario browse) < 250 ms",
-            "p90(scenario checkout, iterations) < 400 ms",
-            "p90(scenario checkout, step pay) < 150 ms",
-            "p90(scenario export) < 500 ms",
-            "checkRate(has items) > 99%",
-            "errorRate < 5% over 5 s or abort");
+            "p95 < 150 ms", "checkRate(has items) > 99%", "errorRate < 5% over 5 s or abort");
   }
 
   @Test

@@ -54,7 +54,7 @@ class ShopRunTest {
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced().hasNoErrors();
     assertThat(report).hasThreshold("p95 < 150 ms", State.FAILED);
-    assertThat(report).hasThreshold("p95(scenario browse) < 250 ms", State.FAILED);
+    assertThat(report).scenario("browse").p95().isGreaterThan(ofMillis(250));
     assertThat(report).scenario("browse").p99().isGreaterThan(ofMillis(1_500));
     assertThat(report).scenario("browse").step(Stats.WAITING).p99().isGreaterThan(ofMillis(1_000));
   }

@@ -106,6 +106,10 @@ public final class DemoCommand implements Callable<Integer> {
     setParameter(behaviour, "stall", stall);
     setParameter(behaviour, "latency", latency);
     setParameter(behaviour, "errors", errors == null ? null : errors.toString());
+    if (pool != null || !behaviour.isEmpty()) {
+      // Its users would fall behind their pace, which would look like a second fault.
+      load.parameters.put("backOffice", "false");
+    }
     if (pool != null) {
       return runWithPool(pool, load, behaviour);
     }
@@ -146,6 +150,7 @@ public final class DemoCommand implements Callable<Integer> {
     probes.forEach(builder::probe);
     load.applyTo(builder, loader.name());
     return new Runner(console.whole(common.verbose), output)
+        .brief()
         .run(
             builder,
             loader.name(),

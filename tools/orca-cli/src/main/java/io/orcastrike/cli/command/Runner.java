@@ -32,6 +32,7 @@ final class Runner {
   private final Optional<BaselineCheck> baseline;
 
   private Optional<String> testArguments = Optional.empty();
+  private boolean isBrief;
 
   Runner(Console console, OutputOptions output) {
     this.console = console;
@@ -63,9 +64,15 @@ final class Runner {
     return this;
   }
 
-  /** Runs a test, suggests the command that repeats it, and returns the exit code. */
+  /** Leaves the tables out of the summary, unless there was trouble writing the files. */
+  Runner brief() {
+    isBrief = true;
+    return this;
+  }
+
+  /** Runs a test, and returns the exit code. */
   int run(Orca.Builder builder, String test) throws CliException, InterruptedException {
-    return run(builder, test, report -> report.info().command().orElse(""), report -> "");
+    return run(builder, test, report -> "", report -> "");
   }
 
   /**
@@ -73,7 +80,7 @@ final class Runner {
    *
    * @param builder the run's builder; this method adds the sinks
    * @param test as named on the command line
-   * @param next the command to type next
+   * @param next supplies the command to type next, or an empty string for the general advice
    * @param explainer supplies an explanation for the summary, unless {@link #repeatableWith} was
    *     called
    * @return the exit code
@@ -163,8 +170,15 @@ final class Runner {
               .warnings(files.warnings())
               .explanation(explanation)
               .files(files.written(report.info().runId()))
-              .next(next);
-      console.printSummary(output.quiet ? summary.brief() : summary.text());
+              .next(report.info().command().orElse(""))
+              .suggestion(next);
+      if (output.quiet) {
+        console.printSummary(summary.brief());
+      } else if (isBrief && files.warnings().isEmpty()) {
+        console.printSummary(summary.brief() + (explanation.isEmpty() ? "" : "\n" + explanation));
+      } else {
+        console.printSummary(summary.text());
+      }
     }
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotations(report).forEach(console.screen()::verbatim);

@@ -21,8 +21,8 @@ public final class LatencyExplanation {
       While the shop was stalled, the in-flight limit was reached, and new shoppers
       had to queue for up to %s ms. Orca times a shopper's first request from
       when it was due, so the p99 of %s ms includes that wait. A tool that
-      starts timing when it sends a request misses it (coordinated omission) and
-      would report a fast shop.
+      starts timing when it sends a request misses the wait, and would report a
+      fast shop. That mistake is called coordinated omission.
     """
         .formatted(
             Formats.millis(waited), Formats.millis(report.measured().timesMicros().percentile(99)));

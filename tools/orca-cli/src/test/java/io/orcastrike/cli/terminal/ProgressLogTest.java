@@ -80,7 +80,7 @@ class ProgressLogTest {
     assertThat(lines)
         .singleElement()
         .asString()
-        .startsWith("t=306s state=finishing running=412 max_wait=594s requests=");
+        .startsWith("t=306s state=finishing running=412 interrupting_in=594s requests=");
   }
 
   @Test
