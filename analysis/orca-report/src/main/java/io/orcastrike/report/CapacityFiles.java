@@ -4,7 +4,9 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -81,18 +83,22 @@ final class CapacityFiles {
    * Writes the search result, unless no trial ran.
    *
    * @param best the trial to show in the report
+   * @param failed the run that ended the search early
    */
-  void write(CapacitySearchResult result, Optional<RunReport> best) {
+  void write(CapacitySearchResult result, Optional<RunReport> best, Optional<RunReport> failed) {
     Path folder = base;
     if (folder == null) {
       return;
     }
     write(folder.resolve(CapacityJson.NAME), file -> CapacityJson.write(folder, result));
+    write(
+        folder.resolve("summary.md"),
+        file -> AtomicFile.write(file, SummaryMarkdown.text(result, best, failed)));
     best.ifPresent(
         report ->
             write(
                 folder.resolve(ReportPage.NAME),
-                ReportPage.of(report).capacity(result.capacity())::writeTo));
+                ReportPage.of(report).capacity(result, failed)::writeTo));
   }
 
   /** Returns a sink that writes the result of the current trial. */

@@ -66,8 +66,8 @@ public final class CapacityFinder {
   @Experimental
   public interface Listener {
     /**
-     * Receives a sentence that says how long a trial takes: before the first one, and again if a
-     * run shows long journeys. That run is no trial, and its load is tried again.
+     * Receives a sentence that says how long a load is measured, and one on the length of a trial
+     * if a run shows long journeys. That run is no trial, and its load is tried again.
      */
     default void planned(String trialTime) {}
 
@@ -151,7 +151,7 @@ public final class CapacityFinder {
             settings.hold(),
             search.ending(trials.trials()),
             search.conclude(thresholds, trials.trials()));
-    files.write(result, trials.best());
+    files.write(result, trials.best(), trials.failed());
     Stream<String> broken =
         trials.best().stream().flatMap(TrialEvaluator::warnings).map(Notice::toString);
     return new Result(
@@ -271,8 +271,9 @@ public final class CapacityFinder {
     }
 
     /**
-     * Writes {@code capacity.json}, {@code report.html} and a subfolder per trial into a folder,
-     * after moving an earlier search's files away. By default no files are written.
+     * Writes {@code capacity.json}, {@code report.html}, {@code summary.md} and a subfolder per
+     * trial into a folder, after moving an earlier search's files away. By default no files are
+     * written.
      */
     public Builder folder(Path path) {
       folder = path;

@@ -4,7 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
@@ -13,7 +13,6 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -98,24 +97,17 @@ public final class ProgressLog implements ResultSink {
     // left to the summary
   }
 
-  /** Returns the result of a trial of a capacity search as one line of {@code key=value}. */
+  /** Returns the result of a trial of a capacity search as one line. */
   public static String line(int number, Capacity.Trial trial) {
-    boolean isUsers = trial.unit() == LoadUnit.USERS;
-    String line =
-        "trial=%s %s %s %s=%s err=%s p50=%s p95=%s p99=%s"
-            .formatted(
-                number,
-                isUsers
-                    ? "users=" + (long) trial.load()
-                    : "rate=" + trial.unit().text(trial.load()),
-                trial.outcome().name().toLowerCase(Locale.ROOT),
-                isUsers ? "requests" : "achieved",
-                rate(trial.achieved().orElse(Double.NaN)),
-                Formats.percent(trial.errorRate().orElse(Double.NaN)),
-                millis(trial.p50()),
-                millis(trial.p95()),
-                millis(trial.p99()));
-    return trial.reason().isEmpty() ? line : line + " reason=" + quoted(trial.reason());
+    String outcome =
+        switch (trial.outcome()) {
+          case PASSED -> "passed";
+          case FAILED -> "failed";
+          case INVALID -> "could not be judged";
+        };
+    String line = "Trial %s %s at %s".formatted(number, outcome, trial.unit().words(trial.load()));
+    String why = TrialTable.why(trial);
+    return why.isEmpty() ? line : line + ": " + TerminalText.harmless(why);
   }
 
   private static String line(Progress progress) {

@@ -144,18 +144,18 @@ record SearchSettings(
     return new TrialEvaluator(plan, journey);
   }
 
-  /** Says how long a trial takes. */
+  /**
+   * Says how long a load is measured or, once journeys are known to be long, a whole trial takes.
+   */
   String trialTime() {
-    String total = Formats.duration(settle.plus(journey.length()).plus(hold));
+
     if (journey.length().isZero()) {
-      return "a trial takes %s, and waits for its last iterations".formatted(total);
+      return "Each load is measured for %s.".formatted(Formats.duration(hold));
     }
-    String length = Formats.duration(journey.length());
-    return search.unit() == LoadUnit.USERS
-        ? "a user's iteration lasts %s, so a trial takes %s: the users' starts are spread over that time"
-            .formatted(length, total)
-        : "a journey lasts %s, so a trial takes %s: the rate is held for one journey before it is measured"
-            .formatted(length, total);
+    return "An iteration lasts %s. With that time for the load to build up, a trial takes %s."
+        .formatted(
+            Formats.duration(journey.length()),
+            Formats.duration(settle.plus(journey.length()).plus(hold)));
   }
 
   /** Returns what the trials may miss, and what the answer leaves out. */

@@ -3,6 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.ComparisonText;
 import io.orcastrike.report.internal.text.RunText;
@@ -53,7 +54,9 @@ public final class TextSummary {
   /** Returns the summary of a capacity search: the load that was found, and the trials. */
   @Experimental
   public static TextSummary of(CapacityFinder.Result found) {
-    return new TextSummary(new CapacityText(found.search(), found.failed(), found.warnings()));
+    return new TextSummary(
+        new CapacityText(
+            new CapacityAnswer(found.search(), found.best(), found.failed()), found.warnings()));
   }
 
   /** Sets whether the text has ANSI colors. */

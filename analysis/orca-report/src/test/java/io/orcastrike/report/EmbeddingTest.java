@@ -183,9 +183,9 @@ class EmbeddingTest {
     assertThat(result.files()).isEmpty();
     assertThat(TextSummary.of(result).text())
         .startsWith("NEVER FAILED")
-        .containsSubsequence("passes its thresholds up to 40/s", "trials, by load", "rate/s");
+        .containsSubsequence("handles at least 40 arrivals a second", "trials, by load", "rate/s");
     assertThat(ProgressLog.line(2, result.capacity().trials().getLast()))
-        .startsWith("trial=2 rate=40/s passed achieved=");
+        .startsWith("Trial 2 passed at 40 arrivals a second");
   }
 
   @Test

@@ -206,13 +206,7 @@ public final class OrcaRunner {
     }
     result.warnings().forEach(OrcaRunner::warn);
     String link = publish(folder, before);
-    String text =
-        lines(
-            "capacity search %s: %s".formatted(result.verdict(), result.capacity().conclusion()),
-            result.failed().stream()
-                .flatMap(report -> report.reasons().stream())
-                .map(Notice::toString)
-                .toList());
+    String text = TextSummary.of(result).brief().stripTrailing();
     if (result.verdict() != Verdict.PASSED) {
       throw new AssertionError(text);
     }

@@ -293,7 +293,7 @@ class OrcaTestTest {
     assertThat(results.testEvents().failed().map(OrcaTestTest::failure))
         .singleElement()
         .asString()
-        .contains("capacity search INCONCLUSIVE", "/neverPasses/report.html");
+        .contains("UNFINISHED  ", "no lower load has passed", "/neverPasses/report.html");
   }
 
   @Test

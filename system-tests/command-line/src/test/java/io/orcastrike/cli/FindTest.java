@@ -51,9 +51,10 @@ class FindTest {
     int exitCode = find("--threshold", "errorRate < 1%", "--precision", "10%", "--out", "found");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("FOUND  slots  passes its thresholds up to 238/s, and fails at 260/s")
+        .startsWith("FOUND  slots: handles 238 arrivals a second, but not 260")
         .containsSubsequence(
-            "passed at 238/s in 1 of 1 trials; failed at 260/s in 1 of 1 trials",
+            "238 arrivals a second passed 1 of 1 trial",
+            "260 arrivals a second failed 1 of 1 trial",
             "Command  orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
             "Files    found/report.html",
             "capacity.json",
@@ -63,7 +64,7 @@ class FindTest {
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
     found.at("/capacity/trials").forEach(trials::add);
-    assertThat(console.err().lines().filter(line -> line.startsWith("trial=")))
+    assertThat(console.err().lines().filter(line -> line.startsWith("Trial ")))
         .hasSameSizeAs(trials);
     for (int i = 0; i < trials.size(); i++) {
       double rate = trials.get(i).path("load").asDouble();
@@ -85,9 +86,8 @@ class FindTest {
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
     assertThat(trial.path("outcome").asText()).isEqualTo("FAILED");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
-    assertThat(trial.path("reason").asText())
-        .startsWith("responses were too slow")
-        .contains("threshold failed: p95 was ");
+    assertThat(trial.path("reason").asText()).startsWith("responses were too slow");
+    assertThat(trial.at("/breaches/0").asText()).matches("p95.* was .*, limit 200 ms");
   }
 
   @Test
@@ -98,7 +98,9 @@ class FindTest {
     assertThat(found.path("outcome").asText()).isEqualTo("NEVER_FAILED");
     assertThat(found.at("/capacity/low").asDouble()).isEqualTo(120);
     assertThat(found.at("/capacity/thresholds/0").asText()).isEqualTo("errorRate < 1%");
-    assertThat(console.err()).contains("no latency threshold").contains("rate=120/s passed");
+    assertThat(console.err())
+        .contains("no latency threshold")
+        .contains("passed at 120 arrivals a second");
     try (Stream<Path> made = Files.list(folder.resolve("orca-out"))) {
       assertThat(made.map(path -> path.getFileName().toString()))
           .singleElement()
@@ -123,10 +125,8 @@ class FindTest {
             "--quiet");
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("NEVER PASSED  slots  fails its thresholds even at 10/s")
-        .containsPattern(
-            "failed at 10/s in 1 of 1 trials, the minimum load of the search \\(.*threshold failed:"
-                + " ")
+        .startsWith("NEVER PASSED  slots: cannot handle even 10 arrivals a second")
+        .containsSubsequence("failed 1 of 1 trial", "was 100%, limit 1%", "no lower load")
         .doesNotContain("trials, by load");
   }
 
@@ -143,7 +143,7 @@ class FindTest {
                     + " IllegalStateException(\"no\"); }\n}\n"));
     assertThat(find()).isEqualTo(4);
     assertThat(console.out())
-        .startsWith("UNFINISHED  slots  no passing load was found")
+        .startsWith("UNFINISHED  slots: no passing load was found")
         .contains("ended the search: NOT PREPARED, setUp failed");
   }
 
@@ -202,14 +202,16 @@ class FindTest {
         "Thread.sleep(20); it.require(\"has a seat\", it.user() < 3);");
     assertThat(find("--out", "found")).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("FOUND  closed  passes its thresholds up to 3 users, and fails at 4 users")
-        .containsPattern("passed at 3 users \\([\\d.]+ requests/s\\) in 1 of 1 trials")
+        .startsWith("FOUND  closed: handles 3 users (")
+        .containsPattern("\\([\\d.]+ requests a second\\), but not 4")
+        .contains("3 users passed 1 of 1 trial")
         .containsPattern("users +requests/s +errors");
-    assertThat(console.err()).contains("trial=1 users=2 passed requests=");
+    assertThat(console.err()).contains("Trial 1 passed at 2 users");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     assertThat(found.at("/capacity/unit").asText()).isEqualTo("USERS");
     assertThat(Files.readString(folder.resolve("found/report.html")))
-        .contains("3 users passed the thresholds, 4 users did not", "Latency vs. users");
+        .contains("FOUND: handles 3 users", "by number of users");
+    assertThat(folder.resolve("found/summary.md")).content().contains("handles 3 users");
   }
 
   private void writeLoad(String profile, String body) throws Exception {

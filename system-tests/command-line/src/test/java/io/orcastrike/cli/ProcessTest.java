@@ -97,10 +97,10 @@ class ProcessTest {
             """));
     Process process =
         begin("find", "Found.java", "--hold", "500ms", "--settle", "2s", "--max-lag", "10s");
-    awaitLine(process, "trial=1 rate=50/s passed");
+    awaitLine(process, "Trial 1 passed at 50 arrivals a second");
     signal(process, "TERM");
     assertThat(out(process))
-        .startsWith("UNFINISHED  found  passes its thresholds up to 50/s (search incomplete)")
+        .startsWith("UNFINISHED  found: so far handles at least 50 arrivals a second")
         .contains("capacity.json");
     assertThat(process.waitFor()).isEqualTo(143);
   }

@@ -16,4 +16,13 @@ public enum LoadUnit {
   public String text(double load) {
     return this == USERS ? Formats.plural((long) load, "user") : new Rate(load).toString();
   }
+
+  /** Returns a load for a sentence: {@code 220 arrivals a second}, {@code 300 users}. */
+  public String words(double load) {
+    return this == USERS ? text(load) : perSecond(Formats.number(load, 6), "arrival");
+  }
+
+  static String perSecond(String number, String noun) {
+    return "%s %s%s a second".formatted(number, noun, number.equals("1") ? "" : "s");
+  }
 }

@@ -3,15 +3,21 @@ package io.orcastrike.report.file;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -20,6 +26,7 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -46,6 +53,26 @@ public final class SummaryMarkdown implements ResultSink {
   @Override
   public void ended(RunReport report) throws IOException {
     AtomicFile.write(folder.resolve("summary.md"), text(report));
+  }
+
+  /**
+   * Returns the summary of a capacity search.
+   *
+   * @param best the run at the highest passing load, or of another trial
+   * @param failed the run that ended the search early
+   */
+  public static String text(
+      CapacitySearchResult search, Optional<RunReport> best, Optional<RunReport> failed) {
+    CapacityAnswer answer = new CapacityAnswer(search, best, failed);
+    StringBuilder document =
+        new StringBuilder(
+            "## %s %s %s\n\n"
+                .formatted(mark(answer.style()), answer.outcome(), plain(answer.headline())));
+    addParts(document, answer.parts());
+    Table<Capacity.Trial> trials =
+        Table.of(search.capacity().trials()).text("trial", trial -> Formats.words(trial.outcome()));
+    return document
+        + MarkdownTables.table(TrialTable.addTo(trials, search.capacity().unit()).withoutDetails());
   }
 
   /** Writes the comment for a pull request to a file, creating its folder if needed. */

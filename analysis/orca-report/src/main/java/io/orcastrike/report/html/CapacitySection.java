@@ -8,7 +8,7 @@ import io.orcastrike.report.internal.chart.Axis;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import java.util.Arrays;
@@ -19,46 +19,54 @@ import java.util.List;
 final class CapacitySection {
   private CapacitySection() {}
 
-  static void write(HtmlWriter html, Capacity capacity) {
-    html.section("capacity", "Capacity");
-    html.begin("p", "class", "said");
-    (capacity.low().isPresent() ? StatusStyle.GOOD : StatusStyle.BAD).write(html, 22);
-    html.element("strong", highest(capacity)).end();
-    html.element("p", capacity.conclusion(), "dir", "auto");
-    html.begin("ul");
-    capacity.thresholds().forEach(threshold -> html.element("li", threshold, "dir", "auto"));
-    html.end();
-    LowestFailure.of(capacity)
-        .ifPresent(
-            failure -> {
-              html.element("h3", "Why " + failure.text());
-              TextList.write(html, failure.trial().diagnosis());
-            });
+  /** Writes the top of the page, and the heading of the trial whose details follow. */
+  static void write(HtmlWriter html, CapacityAnswer answer, String runId) {
+    Capacity capacity = answer.capacity();
+    html.begin("header", "id", "capacity").begin("div", "class", "title");
+    html.element("h1", answer.result().plan(), "dir", "auto");
+    html.element(
+            "p",
+            "Capacity search · " + Formats.plural(capacity.trials().size(), "trial"),
+            "class",
+            "quiet")
+        .end();
+    html.begin("div", "class", "opening");
+    html.begin("section", "class", "answer " + answer.style().styled(), "id", "verdict");
+    html.element("h2", "How much can it handle?", "class", "asked").begin("p", "class", "said");
+    answer.style().write(html, 26);
+    html.element("strong", answer.outcome() + ": " + capacity.conclusion()).end().begin("dl");
+    answer.parts().forEach(part -> html.term(part.label(), part.texts()));
+    html.end().end();
     List<Capacity.Trial> trials =
         capacity.trials().stream()
             .sorted(Comparator.comparingDouble(Capacity.Trial::load))
             .toList();
     if (!trials.isEmpty()) {
-      String by = capacity.unit() == LoadUnit.USERS ? "users" : "rate per second";
-      html.begin("figure").element("figcaption", "Latency vs. " + by + ", ms");
+      String by = capacity.unit() == LoadUnit.USERS ? "number of users" : "arrivals a second";
+      html.begin("section", "class", "answer");
+      html.element("h2", "Response time of all requests in ms, by " + by, "class", "asked");
       html.add(curve(trials, by)).end();
-      HtmlTable.write(
-          html,
-          "trials-table",
-          "Trials",
-          TrialTable.addTo(Table.of(capacity.trials()), capacity.unit()));
     }
     html.end();
-  }
-
-  private static String highest(Capacity capacity) {
-    if (capacity.low().isEmpty()) {
-      return "No load passed the thresholds";
-    }
-    String kept = capacity.unit().text(capacity.low().getAsDouble()) + " passed the thresholds";
-    return capacity.high().isEmpty()
-        ? kept + "; no higher load is known to fail"
-        : kept + ", " + capacity.unit().text(capacity.high().getAsDouble()) + " did not";
+    HtmlTable.write(
+        html,
+        "trials-table",
+        "Trials",
+        TrialTable.addTo(Table.of(capacity.trials()), capacity.unit()));
+    LowestFailure.of(capacity)
+        .filter(failure -> failure.trial().diagnosis().size() > 1) // the answer has the first
+        .ifPresent(
+            failure -> {
+              html.element("h3", "Why " + failure.text());
+              TextList.write(html, failure.trial().diagnosis());
+            });
+    html.end();
+    trials.stream()
+        .filter(trial -> trial.runId().equals(runId))
+        .findAny()
+        .ifPresent(
+            trial ->
+                html.element("h2", "In detail: the trial at " + trial.unit().words(trial.load())));
   }
 
   private static HtmlWriter curve(List<Capacity.Trial> trials, String by) {
@@ -72,8 +80,10 @@ final class CapacitySection {
         new SvgChart(
                 "Latency p50, p95 and p99 in milliseconds, logarithmic, by " + by,
                 Axis.upTo(loads[loads.length - 1]),
-                Axis.latency(min, max))
-            .line("p99, by " + by, ChartColor.RED, false, loads, p99)
+                Axis.latency(min, max),
+                SvgChart.NARROW,
+                200)
+            .line("p99", ChartColor.RED, false, loads, p99)
             .line("p95", ChartColor.PURPLE, false, loads, p95)
             .line("p50", ChartColor.BLUE, false, loads, p50);
     for (int i = 0; i < loads.length; i++) {

@@ -60,6 +60,6 @@ final class DronesSection {
   private static void begin(HtmlWriter html, boolean isOpen) {
     html.section("drones", "Drones");
     html.begin("details", "open", isOpen ? "open" : "");
-    html.element("summary", "Requests, lag and CPU of each drone (Orca's load generators)");
+    html.element("summary", "Requests, lag and CPU of each drone");
   }
 }

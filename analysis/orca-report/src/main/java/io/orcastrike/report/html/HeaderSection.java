@@ -31,7 +31,16 @@ final class HeaderSection {
     html.element("h1", report.info().plan(), "dir", "auto");
     html.element("p", subtitle(), "class", "quiet", "dir", "auto");
     html.end();
+    html.begin("div", "class", "opening");
     verdict();
+    OverviewSection.write(html, report);
+    html.end();
+    writeEvidence();
+    html.end();
+  }
+
+  /** Writes what follows the answer. */
+  void writeEvidence() {
     findings();
     TargetSection.writeEvidence(html, report);
     html.begin("div", "class", "answers");
@@ -39,7 +48,6 @@ final class HeaderSection {
     TimeBreakdownSection.write(html, TimeBreakdown.of(report.measured(), report.warmUp()));
     html.end();
     facts(report.info());
-    html.end();
   }
 
   private String subtitle() {

@@ -1,16 +1,18 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +28,13 @@ public final class ReportPage {
   private final RunReport report;
   private final @Nullable RunReport earlier;
   private final @Nullable Comparison comparison;
-  private final @Nullable Capacity capacity;
+  private final @Nullable CapacityAnswer capacity;
 
   private ReportPage(
       RunReport report,
       @Nullable RunReport earlier,
       @Nullable Comparison comparison,
-      @Nullable Capacity capacity) {
+      @Nullable CapacityAnswer capacity) {
     this.report = report;
     this.earlier = earlier;
     this.comparison = comparison;
@@ -50,16 +52,24 @@ public final class ReportPage {
     return new ReportPage(report, earlierReport, change, capacity);
   }
 
-  /** Returns the page with the capacity search that ended with this run. */
+  /**
+   * Returns the page of a capacity search, with this run as one of its trials.
+   *
+   * @param failed the run that ended the search early
+   */
   @Experimental
-  public ReportPage capacity(Capacity found) {
-    return new ReportPage(report, earlier, comparison, found);
+  public ReportPage capacity(CapacitySearchResult search, Optional<RunReport> failed) {
+    return new ReportPage(
+        report, earlier, comparison, new CapacityAnswer(search, Optional.of(report), failed));
   }
 
   /** Returns the page. */
   public String html() {
     HtmlWriter html = new HtmlWriter();
-    String title = "%s %s".formatted(report.info().plan(), report.verdict());
+    String title =
+        capacity != null
+            ? capacity.headline()
+            : "%s %s".formatted(report.info().plan(), report.verdict());
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
@@ -76,7 +86,12 @@ public final class ReportPage {
     if (comparison != null && earlier != null) {
       ComparisonSection.write(html, new ComparisonAnswer(earlier, report, comparison));
     }
-    new HeaderSection(html, report).write();
+    if (capacity == null) {
+      new HeaderSection(html, report).write();
+    } else {
+      CapacitySection.write(html, capacity, report.info().runId());
+      new HeaderSection(html, report).writeEvidence();
+    }
     HtmlWriter details = details();
     html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
     details.sections().forEach((id, heading) -> html.element("a", heading, "href", "#" + id));
@@ -85,9 +100,7 @@ public final class ReportPage {
 
   private HtmlWriter details() {
     HtmlWriter html = new HtmlWriter();
-    if (capacity != null) {
-      CapacitySection.write(html, capacity);
-    }
+
     ThresholdSection.write(html, report.thresholds());
     ChartsSection.write(html, report, earlier);
     StepsSection.write(html, StepRow.of(report.measured()), StepTable.notes(report));

@@ -1,5 +1,7 @@
 package io.orcastrike.report.capacity;
 
+import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -8,6 +10,18 @@ public final class Capacities {
   public static final Class<?> RECORD = CapacityData.class;
 
   private Capacities() {}
+
+  /** Returns the result of a search that ended with this capacity. */
+  public static CapacitySearchResult result(CapacitySearch search, Capacity capacity) {
+    return new CapacitySearchResultData(
+        "bank",
+        "Bank",
+        search,
+        Duration.ZERO,
+        Duration.ofSeconds(30),
+        search.ending(capacity.trials()),
+        capacity);
+  }
 
   public static Capacity of(
       List<String> thresholds,

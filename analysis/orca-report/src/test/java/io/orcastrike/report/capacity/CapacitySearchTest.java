@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -37,8 +39,12 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of("p95 < 1 ms"), trials);
     assertThat(found.low()).hasValue(673);
     assertThat(found.high()).hasValue(703);
-    assertThat(found.conclusion())
-        .isEqualTo("passed at 673/s in 3 of 3 trials; failed at 703/s in 3 of 3 trials");
+    assertThat(found.conclusion()).isEqualTo("handles 673 arrivals a second, but not 703");
+    assertThat(answer(SEARCH, trials))
+        .contains(
+            "673 arrivals a second passed 3 of 3 trials",
+            "703 arrivals a second failed 3 of 3 trials")
+        .doesNotContain("mixed");
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -98,7 +104,7 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of(), more);
     assertThat(found.low().getAsDouble()).isBetween(640.0, 672.0);
     assertThat(found.high()).hasValue(703);
-    assertThat(found.conclusion()).endsWith("; results in between were mixed");
+    assertThat(answer(SEARCH, more)).contains("results were mixed from ");
     assertThat(SEARCH.ending(more)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -123,10 +129,11 @@ class CapacitySearchTest {
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.OUT_OF_REACH);
     assertThat(found.low().getAsDouble()).isBetween(283.0, 300.0);
     assertThat(found.high()).isEmpty();
-    assertThat(found.conclusion())
-        .endsWith(
-            "at 308/s the target could not be measured, because of Orca's own limits"
-                + " (INVALID it was)");
+    assertThat(answer(SEARCH, trials))
+        .containsSubsequence(
+            "handles at least",
+            "At 308 arrivals a second, Orca reached its own limit",
+            "INVALID it was");
     assertThat(trials.stream().filter(trial -> trial.load() == 400)).hasSize(2);
     assertThat(ratesOf(trials)).allMatch(rate -> rate <= 400);
   }
@@ -140,8 +147,8 @@ class CapacitySearchTest {
             SimulatedTarget.trial(50, INVALID));
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 100, 50, 100, 0.05, 1, 9);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.OUT_OF_REACH);
-    assertThat(search.conclude(List.of(), trials).conclusion())
-        .containsSubsequence("failed at 100 users", "at 50 users the target could not be measured");
+    assertThat(answer(search, trials))
+        .containsSubsequence("cannot handle 100 users", "At 50 users, Orca reached its own limit");
   }
 
   @Test
@@ -153,19 +160,22 @@ class CapacitySearchTest {
       trials.add(SimulatedTarget.trial(users, users < 92 ? PASSED : users > 96 ? FAILED : INVALID));
     }
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.FOUND);
-    assertThat(search.conclude(List.of(), trials).conclusion())
+    assertThat(answer(search, trials))
         .containsSubsequence(
-            "passed at 89 users",
-            "failed at 101 users (101 requests/s) in 3 of 3 trials",
-            "at 93 users the target could not be measured");
+            "handles 89 users (89 requests a second)",
+            "101 users failed 3 of 3 trials",
+            "At 93 users, Orca reached its own limit");
   }
 
   @Test
   void namesOrcasLimitEvenIfTrialsRunOut() {
     List<Trial> trials = SimulatedTarget.of(700).reachedUpTo(300).trials(SEARCH).subList(0, 4);
-    assertThat(SEARCH.conclude(List.of(), trials).conclusion())
-        .startsWith("inconclusive after 4 trials")
-        .contains("at 400/s the target could not be measured", "(INVALID it was)");
+    assertThat(answer(SEARCH, trials))
+        .startsWith("so far ")
+        .contains(
+            "ended after 4 trials",
+            "At 400 arrivals a second, Orca reached its own limit",
+            "INVALID it was");
   }
 
   @Test
@@ -191,8 +201,9 @@ class CapacitySearchTest {
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 10, 1, 1e7, 0.05, 2, 20);
     List<Trial> trials = SimulatedTarget.of(0).trials(search);
     assertThat(ratesOf(trials)).containsExactly(10.0, 5.0, 2.0, 1.0, 1.0);
-    assertThat(search.conclude(List.of(), trials).conclusion())
-        .startsWith("failed at 1 user (1 requests/s) in 2 of 2 trials, the minimum load");
+    assertThat(answer(search, trials))
+        .startsWith("cannot handle even 1 user")
+        .contains("1 user failed 2 of 2 trials");
   }
 
   @Test
@@ -225,9 +236,12 @@ class CapacitySearchTest {
     Capacity found = SEARCH.conclude(List.of(), trials);
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.NEVER_PASSED);
     assertThat(found.low()).isEmpty();
-    assertThat(found.conclusion())
-        .isEqualTo(
-            "failed at 1.56/s in 3 of 3 trials, the minimum load of the search (FAILED it was)");
+    assertThat(answer(SEARCH, trials))
+        .containsSubsequence(
+            "cannot handle even 1.56 arrivals a second",
+            "failed 3 of 3 trials",
+            "FAILED it was",
+            "no lower load");
   }
 
   @Test
@@ -239,8 +253,8 @@ class CapacitySearchTest {
       Outcome outcome = trials.size() == 1 ? Outcome.FAILED : Outcome.PASSED;
       trials.add(SimulatedTarget.trial(next.getAsDouble(), outcome));
     }
-    assertThat(search.conclude(List.of(), trials).conclusion())
-        .endsWith("no load failed every time, but a trial at 200/s did (FAILED it was)");
+    assertThat(answer(search, trials))
+        .contains("results were mixed from 200", "At 200 arrivals a second, FAILED it was");
   }
 
   @Test
@@ -250,8 +264,11 @@ class CapacitySearchTest {
     List<Trial> trials = SimulatedTarget.of(9_000).trials(search);
     assertThat(ratesOf(trials)).containsExactly(100.0, 200.0, 400.0, 500.0, 500.0);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_FAILED);
-    assertThat(search.conclude(List.of(), trials).conclusion())
-        .isEqualTo("passed at 500/s in 2 of 2 trials, the maximum load of the search");
+    assertThat(answer(search, trials))
+        .containsSubsequence(
+            "handles at least 500 arrivals a second",
+            "passed 2 of 2 trials",
+            "reached its highest load");
   }
 
   @Test
@@ -261,10 +278,19 @@ class CapacitySearchTest {
     List<Trial> trials = SimulatedTarget.of(700).trials(search);
     assertThat(trials).hasSize(6);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.UNFINISHED);
-    assertThat(search.conclude(List.of(), trials).conclusion())
-        .isEqualTo(
-            "inconclusive after 6 trials: passed at 673/s in 1 of 1 trials; failed at 800/s in 1 of"
-                + " 1 trials");
+    assertThat(answer(search, trials))
+        .containsSubsequence(
+            "so far handles 673 arrivals a second, but not 800",
+            "passed 1 of 1 trial",
+            "failed 1 of 1 trial",
+            "ended after 6 trials");
+  }
+
+  private static String answer(CapacitySearch search, List<Trial> trials) {
+    Capacity found = search.conclude(List.of(), trials);
+    return found.conclusion()
+        + new CapacityAnswer(Capacities.result(search, found), Optional.empty(), Optional.empty())
+            .parts();
   }
 
   @Test

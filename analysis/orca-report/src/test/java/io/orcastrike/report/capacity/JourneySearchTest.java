@@ -44,9 +44,10 @@ class JourneySearchTest {
 
     assertThat(trial.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(trial.errorRate().orElseThrow()).as("one of two steps").isBetween(0.4, 0.6);
-    assertThat(trial.reason()).contains("threshold failed: errorRate", "not crowded");
+    assertThat(trial.reason()).contains("not crowded");
+    assertThat(trial.breaches().getFirst()).contains("%, limit ");
     assertThat(trialTimes).hasSize(2);
-    assertThat(trialTimes.getLast()).startsWith("a journey lasts ");
+    assertThat(trialTimes.getLast()).startsWith("An iteration lasts ");
     assertThat(folder.resolve("trial-00/result.json")).exists();
     assertThat(folder.resolve("trial-01/result.json")).exists();
   }
@@ -85,7 +86,7 @@ class JourneySearchTest {
   void doesNotTakeStragglerForJourney() throws Exception {
     search(it -> it.pause(it.number() == 199 ? ofSeconds(3) : Duration.ZERO), 200, FEW_ERRORS);
 
-    assertThat(trialTimes).containsExactly("a trial takes 1 s, and waits for its last iterations");
+    assertThat(trialTimes).containsExactly("Each load is measured for 1 s.");
   }
 
   private void visit(Iteration it) throws Exception {

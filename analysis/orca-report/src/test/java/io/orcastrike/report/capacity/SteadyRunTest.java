@@ -97,9 +97,8 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .startsWith("scenario \"scenario\" (SteadyRunTest.java:")
-        .endsWith(
-            ") failed 50 of 100 times: required: every other;"
-                + " threshold failed: errorRate was 50% (limit 10%)");
+        .endsWith(") failed 50 of 100 times: required: every other");
+    assertThat(trial.breaches().getFirst()).endsWith(" was 50%, limit 10%");
     assertThat(trial.errorRate().orElseThrow()).isEqualTo(0.5);
     assertThat(trial.achieved().orElseThrow()).isEqualTo(100);
   }

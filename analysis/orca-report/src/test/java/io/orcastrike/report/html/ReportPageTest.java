@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
@@ -20,10 +23,12 @@ import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +107,7 @@ class ReportPageTest {
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
         .contains("Load generated, but on a busy machine")
-        .contains("2 drones (Orca's load generators) sent the requests");
+        .contains("2 drones sent the requests");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")
         .contains("ms on average", "of it browse 0");
@@ -242,6 +247,36 @@ class ReportPageTest {
   }
 
   @Test
+  void drawsTheTightestLimitWithItsOwnFigure() {
+    assertThat(overview("p50 < 5 s", "p99(iterations) < 100 ms"))
+        .contains(">p99<", "iterations", "limit 100 ms, for the whole run")
+        .doesNotContain("p50");
+  }
+
+  @Test
+  void drawsNoLimitOfAFigureThatIsUnknownOverTime() {
+    assertThat(overview("p99 including failures < 100 ms", "errorRate < 1%"))
+        .contains("p95 of all requests")
+        .doesNotContain("limit");
+  }
+
+  private static String overview(String... rules) {
+    List<ThresholdResult> thresholds =
+        Arrays.stream(rules)
+            .<ThresholdResult>map(
+                rule ->
+                    ThresholdResultData.builder(
+                            Threshold.parse(rule),
+                            ThresholdResult.Origin.PLAN,
+                            ThresholdResult.State.PASSED)
+                        .observed(OptionalDouble.of(90))
+                        .build())
+            .toList();
+    RunReport run = RunReportData.toBuilder(MadeUpRun.of(20)).thresholds(thresholds).build();
+    return between(ReportPage.of(run).html(), "id=\"overview\"", "</figure>");
+  }
+
+  @Test
   void showsCapacityAndTrials() {
     Capacity capacity =
         Capacities.of(
@@ -252,9 +287,15 @@ class ReportPageTest {
                 trial(800, 40_000, Capacity.Outcome.PASSED, ""),
                 trial(900, 140_000, Capacity.Outcome.FAILED, "p95 was <140> ms")),
             "The target keeps 800/s.");
-    String html = ReportPage.of(REPORT).capacity(capacity).html();
-    assertThat(between(html, "<section id=\"capacity\">", "</section>"))
-        .contains("800/s passed the thresholds, 900/s did not")
+    CapacitySearch search =
+        new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 800, 1, 900, 0.2, 1, 9);
+    String html =
+        ReportPage.of(REPORT)
+            .capacity(Capacities.result(search, capacity), Optional.empty())
+            .html();
+    assertThat(html).doesNotContain("Did it pass?", "orca find");
+    assertThat(between(html, "<header", "</header>"))
+        .contains("FOUND", "800 arrivals a second passed", "900 arrivals a second failed")
         .contains("The target keeps 800/s.")
         .contains("<svg class=\"static\"")
         .contains("p95 was &lt;140&gt; ms");

@@ -22,11 +22,13 @@ public record TrialData(
     OptionalDouble errorRate,
     Capacity.Outcome outcome,
     String reason,
+    List<String> breaches,
     List<String> diagnosis,
     String runId)
     implements Capacity.Trial {
-  /** Copies the diagnosis. */
+  /** Copies the lists. */
   public TrialData {
+    breaches = List.copyOf(breaches);
     diagnosis = List.copyOf(diagnosis);
   }
 

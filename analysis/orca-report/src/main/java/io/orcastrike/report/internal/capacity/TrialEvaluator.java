@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
+import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
@@ -175,6 +176,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .errorRate(report.measured().errorRate())
         .outcome(outcome)
         .reason(reason)
+        .breaches(breaches(report))
         .diagnosis(diagnosis(report))
         .runId(report.info().runId())
         .build();
@@ -210,9 +212,18 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .collect(Collectors.toSet());
   }
 
+  /** A threshold on each request is represented by its worst request. */
+  private static List<String> breaches(RunReport report) {
+    return report.thresholds().stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .map(each -> each.requests().isEmpty() ? each : each.requests().getFirst())
+        .map(each -> new ThresholdWords(each).breach())
+        .toList();
+  }
+
   private static List<String> diagnosis(RunReport report) {
     if (!report.findings().isEmpty()) {
-      return report.findings().stream().map(each -> each.text().replace("\n", "; ")).toList();
+      return report.findings().stream().map(each -> each.text().replace("\n", ", ")).toList();
     }
     return report.warnings().stream()
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
@@ -239,7 +250,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     }
     return report.reasons().stream()
         .filter(reason -> isValid || reason.kind() == Notice.Kind.THRESHOLD)
-        .map(Notice::toString)
+        .map(reason -> reason.kind() == Notice.Kind.THRESHOLD ? reason.text() : reason.toString())
         .findFirst()
         .orElse("");
   }

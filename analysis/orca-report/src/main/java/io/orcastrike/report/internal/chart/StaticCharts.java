@@ -1,8 +1,11 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.Stats;
+import java.time.Duration;
 import java.util.Arrays;
 
 /** A run's charts as static SVG. The scripts replace them with their own. */
@@ -28,6 +31,79 @@ public final class StaticCharts {
         new SvgChart("Requests per second over time: all and failed", time, Axis.upTo(max(all)))
             .line("all /s", ChartColor.BLUE, false, timeline.middles(), all)
             .line("failed /s", ChartColor.RED, false, timeline.middles(), failed));
+  }
+
+  /**
+   * Returns a small chart of one figure of the response times, with a dot for each measured point.
+   *
+   * @param limit in milliseconds; NaN if there is none
+   */
+  public HtmlWriter overviewOfTimes(
+      Statistic figure, Stats measured, Stats warmUp, double limit, String limitText) {
+    double[] at = middles(measured);
+    double[] values = millis(measured, figure);
+    double[] early = millis(warmUp, figure);
+    double[] limits = {limit, limit};
+    Axis range = Axis.latency(min(values, early, limits) / 1.1, max(values, early, limits) * 1.1);
+    Axis y =
+        new Axis(
+            range.min(),
+            range.max(),
+            range.scale(),
+            ms -> Formats.time(Duration.ofNanos(Math.round(ms * 1e6))));
+    SvgChart plot =
+        new SvgChart("Response time over the run, logarithmic", time, y, SvgChart.NARROW, 160)
+            .line(figure.toString(), ChartColor.BLUE, false, at, values)
+            .line(limitText, ChartColor.RED, true, new double[] {time.min(), time.max()}, limits)
+            .line(
+                early.length == 0 ? "" : "not judged",
+                ChartColor.GREY,
+                false,
+                middles(warmUp),
+                early);
+    for (int i = 0; i < at.length; i++) {
+      if (values[i] > 0) {
+        plot.dot(ChartColor.BLUE, at[i], values[i]);
+      }
+    }
+    return marked(plot);
+  }
+
+  /** Returns a small chart of the load, to stand below {@link #overviewOfTimes}. */
+  public HtmlWriter overviewOfLoad(boolean hasArrivals) {
+    double[] load =
+        hasArrivals
+            ? timeline.perSecond(Interval::startedIterations)
+            : timeline.each(Interval::users);
+    return marked(
+        new SvgChart(
+                "Load over the run", time, Axis.upTo(Math.max(1, max(load))), SvgChart.NARROW, 112)
+            .line(
+                hasArrivals ? "iterations started per second" : "users",
+                ChartColor.GREEN,
+                false,
+                timeline.middles(),
+                load));
+  }
+
+  private static double[] middles(Stats stats) {
+    return stats.points().stream()
+        .mapToDouble(point -> (point.fromSecond() + point.toSecond()) / 2.0)
+        .toArray();
+  }
+
+  private static double[] millis(Stats stats, Statistic figure) {
+    return stats.points().stream()
+        .map(Stats.Point::timesMicros)
+        .mapToDouble(
+            times ->
+                switch (figure) {
+                  case Statistic.Percentile(double percent) ->
+                      Formats.toMillis(times.percentile(percent));
+                  case Statistic.Mean mean -> times.mean().orElse(Double.NaN) / 1e3;
+                  case Statistic.Max max -> Formats.toMillis(times.max());
+                })
+        .toArray();
   }
 
   public HtmlWriter users() {

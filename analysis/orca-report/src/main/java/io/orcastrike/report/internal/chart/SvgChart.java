@@ -10,15 +10,16 @@ import java.util.Locale;
  * <p>Used by one thread at a time.
  */
 public final class SvgChart {
-  private static final int WIDTH = 640;
-  private static final int HEIGHT = 240;
+  /** A width at which the labels can still be read on a phone. */
+  public static final int NARROW = 440;
+
   private static final int LEFT = 52;
-  private static final int RIGHT = 610;
   private static final int TOP = 30;
-  private static final int BOTTOM = 214;
 
   private final Axis x;
   private final Axis y;
+  private final int right;
+  private final int bottom;
   private final HtmlWriter html = new HtmlWriter();
   private int legendAt = LEFT;
 
@@ -28,6 +29,13 @@ public final class SvgChart {
    * @param title a description for screen readers
    */
   public SvgChart(String title, Axis x, Axis y) {
+    this(title, x, y, 640, 240);
+  }
+
+  /** Begins a chart of a given size, which the page scales to the room that it has. */
+  public SvgChart(String title, Axis x, Axis y, int width, int height) {
+    this.right = width - 30;
+    this.bottom = height - 26;
     this.x = x;
     this.y = y;
     html.begin(
@@ -37,7 +45,7 @@ public final class SvgChart {
         "xmlns",
         "http://www.w3.org/2000/svg",
         "viewBox",
-        "0 0 %s %s".formatted(WIDTH, HEIGHT),
+        "0 0 %s %s".formatted(width, height),
         "width",
         "100%",
         "role",
@@ -50,13 +58,13 @@ public final class SvgChart {
         "11");
     for (double tick : y.ticks()) {
       double at = down(tick);
-      straight(LEFT, at, RIGHT, at, "grid", "#dddddd", "");
+      straight(LEFT, at, right, at, "grid", "#dddddd", "");
       label(LEFT - 6, at + 4, "end", y.label().apply(tick));
     }
     for (double tick : x.ticks()) {
       double at = across(tick);
-      straight(at, BOTTOM, at, BOTTOM + 4, "grid", "#999999", "");
-      label(at, BOTTOM + 17, "middle", x.label().apply(tick));
+      straight(at, bottom, at, bottom + 4, "grid", "#999999", "");
+      label(at, bottom + 17, "middle", x.label().apply(tick));
     }
   }
 
@@ -146,7 +154,7 @@ public final class SvgChart {
   SvgChart mark(ChartColor ink, double atX, String text) {
     double at = across(atX);
     html.begin("g").element("title", text);
-    straight(at, TOP, at, BOTTOM, ink.line(), ink.color(), "2 3");
+    straight(at, TOP, at, bottom, ink.line(), ink.color(), "2 3");
     html.end();
     return this;
   }
@@ -167,7 +175,7 @@ public final class SvgChart {
 
   /** Adds a legend entry, unless the legend is full. */
   SvgChart legend(String name, ChartColor ink) {
-    if (name.isEmpty() || legendAt > RIGHT - 60) {
+    if (name.isEmpty() || legendAt > right - 60) {
       return this;
     }
     straight(legendAt, 12, legendAt + 14, 12, ink.line(), ink.color(), "");
@@ -208,11 +216,11 @@ public final class SvgChart {
   }
 
   private double across(double value) {
-    return LEFT + x.place(value) * (RIGHT - LEFT);
+    return LEFT + x.place(value) * (right - LEFT);
   }
 
   private double down(double value) {
-    return BOTTOM - y.place(value) * (BOTTOM - TOP);
+    return bottom - y.place(value) * (bottom - TOP);
   }
 
   private static String figure(double value) {

@@ -81,7 +81,7 @@ public final class RunTables {
             Map.entry("dropped by a busy drone", totals.dropped().generator()),
             Map.entry("dropped by a drone that was told too late", totals.dropped().late()),
             Map.entry("not reached", totals.notReached()),
-            Map.entry("undelivered (no results received)", totals.undelivered()))
+            Map.entry("undelivered", totals.undelivered()))
         .filter(count -> count.getValue() > 0)
         .map(count -> count.getKey() + " " + Formats.count(count.getValue()))
         .toList();
@@ -183,10 +183,9 @@ public final class RunTables {
   /** Says how many drones generated the load, and how busy the busiest was. */
   public static String generators(List<DroneResult> drones) {
     double cpu = cpuShare(worstHealth(drones));
-    return "%s (Orca's load generator%s) sent the requests%s"
+    return "%s sent the requests%s"
         .formatted(
             Formats.plural(drones.size(), "drone"),
-            drones.size() == 1 ? "" : "s",
             Double.isNaN(cpu) ? "" : ", using up to %s CPU".formatted(Formats.percent(cpu)));
   }
 

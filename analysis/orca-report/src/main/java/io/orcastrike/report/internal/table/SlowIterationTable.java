@@ -41,7 +41,7 @@ public final class SlowIterationTable {
         .clock("started at", slow -> slow.began().toSeconds())
         .count("user no.", SlowIteration::user)
         .text("drone", slow -> drone(report.drones(), slow.drone()))
-        .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps);
+        .column("longest step", Kind.TEXT, SlowIterationTable::steps);
   }
 
   private static String drone(List<DroneResult> drones, int number) {

@@ -8,6 +8,11 @@ import io.orcastrike.report.capacity.LoadUnit;
 public final class TrialTable {
   private TrialTable() {}
 
+  /** Returns the figure that failed, which may be in no other column, or else the reason. */
+  public static String why(Trial trial) {
+    return trial.breaches().stream().findFirst().orElse(trial.reason());
+  }
+
   /** Adds the columns of a trial to a table of trials. */
   public static Table<Trial> addTo(Table<Trial> trials, LoadUnit unit) {
     boolean isUsers = unit == LoadUnit.USERS;
@@ -19,12 +24,13 @@ public final class TrialTable {
             Formats::threeDigits)
         .errorRate("errors", trial -> trial.errorRate().orElse(Double.NaN))
         .duration("p50 ms", Trial::p50)
+        .detail()
         .duration("p95 ms", Trial::p95)
         .duration("p99 ms", Trial::p99)
+        .detail()
         .word("thresholds", Trial::outcome)
         .detail()
-        .text("why", Trial::reason)
-        .detail()
+        .text("why", TrialTable::why)
         .text("run", Trial::runId)
         .detail();
   }

@@ -13,6 +13,7 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
@@ -38,7 +39,11 @@ class LowestFailureTest {
   @Test
   void showsFindingsOfLowestFailingRate() {
     Capacity capacity =
-        capacity(OptionalDouble.of(220), failed(400, "high"), failed(220, "<pool>"), failed(300));
+        capacity(
+            OptionalDouble.of(220),
+            failed(400, "high"),
+            failed(220, "<pool>", "lock"),
+            failed(300));
     var result =
         new CapacitySearchResultData(
             "shop",
@@ -50,11 +55,12 @@ class LowestFailureTest {
             capacity);
     TextPage page = new TextPage(new TerminalCapabilities(false, false, false));
 
-    new CapacityText(result, Optional.empty(), List.of()).addDetails(page, List.of());
+    new CapacityText(new CapacityAnswer(result, Optional.empty(), Optional.empty()), List.of())
+        .addDetails(page, List.of());
 
     assertThat(page.text().lines())
-        .containsSequence("why 220/s failed (trial 2)", "  Seen     <pool>", "");
-    assertThat(ReportPage.of(SampleReports.passed()).capacity(capacity).html())
+        .containsSequence("why 220/s failed (trial 2)", "  Seen     <pool>", "  Seen     lock", "");
+    assertThat(ReportPage.of(SampleReports.passed()).capacity(result, Optional.empty()).html())
         .containsSubsequence("Why 220/s failed (trial 2)", "&lt;pool&gt;");
   }
 
