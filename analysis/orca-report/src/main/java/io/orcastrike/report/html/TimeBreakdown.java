@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -17,9 +18,13 @@ import java.util.stream.Stream;
  *
  * @param micros the total time. It exceeds that of the iterations if steps run in parallel
  * @param parts whose shares add up to 1
+ * @param leftOut a step that ran mostly in the warm-up, so that the shares would mislead
  */
-record TimeBreakdown(Stats scenario, double micros, List<Part> parts) {
+record TimeBreakdown(Stats scenario, double micros, List<Part> parts, Optional<String> leftOut) {
   private static final int MAX_STEPS = 6;
+
+  /** A step that is left out matters from this share of the time; a rare or quick one does not. */
+  private static final double MIN_LEFT_OUT = 0.1;
 
   private static final List<ChartColor> COLORS =
       List.of(
@@ -63,7 +68,27 @@ record TimeBreakdown(Stats scenario, double micros, List<Part> parts) {
     }
     parts.add(new Part("other steps", ChartColor.GREY, others / all));
     parts.add(new Part("outside of steps", ChartColor.GREY, outside / all));
-    return new TimeBreakdown(scenario, all, parts.stream().filter(part -> part.share > 0).toList());
+    return new TimeBreakdown(
+        scenario,
+        all,
+        parts.stream().filter(part -> part.share > 0).toList(),
+        leftOut(scenario, warmUp, all));
+  }
+
+  /** Finds a step of which less than half as much was measured as of its whole scenario. */
+  private static Optional<String> leftOut(Stats scenario, Stats warmUp, double micros) {
+    return steps(warmUp)
+        .filter(step -> total(step) > MIN_LEFT_OUT * micros)
+        .filter(
+            step ->
+                measuredShare(scenario.step(step.name()), step)
+                    < measuredShare(scenario, warmUp) / 2)
+        .max(Comparator.comparingDouble(TimeBreakdown::total))
+        .map(Stats::name);
+  }
+
+  private static double measuredShare(Stats measured, Stats warmUp) {
+    return (double) measured.count() / (measured.count() + warmUp.count());
   }
 
   private static Map<String, Double> byName(Stream<Stats> steps) {

@@ -3,8 +3,9 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import java.time.Duration;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Optional;
 
 /** Shows each scenario's time breakdown as a stacked bar. */
 final class TimeBreakdownSection {
@@ -82,13 +83,18 @@ final class TimeBreakdownSection {
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
+      if (spent.leftOut().isPresent()) {
+        html.text(" cannot be broken down: most calls of \"").element("bdi", spent.leftOut().get());
+        html.text("\" began in the warm-up, which is not measured.").end();
+        continue;
+      }
       String share = Formats.percent(largest.share());
-      OptionalDouble mean = spent.scenario().iterations().timesMicros().mean();
+      Optional<Duration> mean = spent.scenario().iterations().mean();
       html.text(
           mean.isEmpty()
               ? " %s of the time in ".formatted(share)
-              : " %s ms on average without pauses, %s of it "
-                  .formatted(Formats.millis(mean.getAsDouble()), share));
+              : " %s on average without pauses, %s of it "
+                  .formatted(Formats.time(mean.get()), share));
       html.element("bdi", largest.name()).end();
       html.add(TimeBreakdownSection.svg(spent));
     }

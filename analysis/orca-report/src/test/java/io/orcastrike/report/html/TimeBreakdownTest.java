@@ -8,6 +8,7 @@ import static io.orcastrike.report.internal.table.Nodes.run;
 import static io.orcastrike.report.internal.table.Nodes.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Stats.Kind;
 import io.orcastrike.result.internal.StatsData;
@@ -95,6 +96,20 @@ class TimeBreakdownTest {
     assertThat(TimeBreakdown.of(measured, warmUp).getFirst().parts())
         .extracting(TimeBreakdown.Part::name)
         .containsExactly("second");
+  }
+
+  @Test
+  void makesNoClaimIfAStepRanMostlyInTheWarmUp() {
+    Stats measured = run(scenario("s", request("profile", 40)));
+    HtmlWriter html = new HtmlWriter();
+
+    TimeBreakdownSection.write(
+        html, TimeBreakdown.of(measured, run(scenario("s", request("log in", 60)))));
+
+    assertThat(html.toString())
+        .contains("log in", "began in the warm-up")
+        .doesNotContain("profile");
+    assertThat(TimeBreakdown.of(measured, measured).getFirst().leftOut()).isEmpty();
   }
 
   @Test
