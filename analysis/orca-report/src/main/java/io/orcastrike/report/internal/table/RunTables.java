@@ -81,7 +81,7 @@ public final class RunTables {
             Map.entry("dropped by a busy drone", totals.dropped().generator()),
             Map.entry("dropped by a drone that was told too late", totals.dropped().late()),
             Map.entry("not reached", totals.notReached()),
-            Map.entry("undelivered (no results received)", totals.undelivered()))
+            Map.entry("undelivered", totals.undelivered()))
         .filter(count -> count.getValue() > 0)
         .map(count -> count.getKey() + " " + Formats.count(count.getValue()))
         .toList();
