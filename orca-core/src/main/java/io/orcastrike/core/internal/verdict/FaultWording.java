@@ -48,7 +48,7 @@ public record FaultWording(Measurements run) {
   }
 
   /** Returns the notice of a fault. */
-public Notice notice(Fault fault) {
+  public Notice notice(Fault fault) {
     return sentence(fault).notice(List.of(fault));
   }
 
@@ -234,9 +234,11 @@ public Notice notice(Fault fault) {
                           .cpuLimit()
                           .orElse(Double.NaN)))
               .advising("raise the container's CPU limit");
-      case TARGET_MACHINE_BUSY -> say(Kind.PROBE, "other programs used %s of the CPU of the target's machine", share);
-case TARGET_PAUSED_BY_DUMPS -> say(Kind.PROBE, "Orca's thread dumps paused the target for %s of the time", share);
-case DRONE_SHORTAGE -> {
+      case TARGET_MACHINE_BUSY ->
+          say(Kind.PROBE, "other programs used %s of the CPU of the target's machine", share);
+      case TARGET_PAUSED_BY_DUMPS ->
+          say(Kind.PROBE, "Orca's thread dumps paused the target for %s of the time", share);
+      case DRONE_SHORTAGE -> {
         Shortage shortage = Shortage.valueOf(fault.cause());
         yield say(
                 Kind.DRONE,

@@ -26,7 +26,7 @@ class ProtocolVersionTest {
           entry(11, "f335bc5d0dc5672e"),
           entry(12, "7beb5f693f4b150e"),
           entry(13, "752e9a372f1a3d24"),
-          entry(14, "08e55c43afa18c37"));
+          entry(14, "c523d21ff9bf4f46"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -70,8 +71,15 @@ public record Answer(RunReport report) {
 
   /** Returns what the headline leaves out: reasons, causes, warnings, and what to do next. */
   public List<Part> conclusions() {
+    boolean warnsOfOthers =
+        report.reasons().stream()
+            .flatMap(each -> each.faults().stream())
+            .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
     List<String> causes =
-        report.findings().stream().flatMap(each -> each.text().lines().limit(1)).toList();
+        report.findings().stream()
+            .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
+            .flatMap(each -> each.text().lines().limit(1))
+            .toList();
     return present(
         Stream.of(
             new Part("Why", untold(reasons(true))),
