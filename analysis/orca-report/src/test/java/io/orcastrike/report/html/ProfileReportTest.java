@@ -1,5 +1,7 @@
 package io.orcastrike.report.html;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.ResultFiles;
@@ -120,7 +122,7 @@ class ProfileReportTest {
     RunReport disturbed =
         RunReportData.toBuilder(REPORT)
             .validity(Validity.AS_PLANNED)
-            .warnings(List.of(new Notice(Notice.Kind.PROBE, "", "busy", "", List.of(busy))))
+            .warnings(List.of(new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(busy))))
             .build();
 
     assertThat(ReportPage.of(disturbed).html())
