@@ -50,8 +50,8 @@ final class ResultFile {
           result
               .path("reasons")
               .valueStream()
-              .flatMap(reason -> Stream.of(reason.path("text"), reason.path("explanation")))
-              .map(JsonNode::asText)
+              .flatMap(reason -> Stream.of("text", "explanation", "advice").map(reason::path))
+              .map(part -> part.asText(""))
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; "));
       return Optional.of(

@@ -54,7 +54,8 @@ class ResultFileTest {
     write("new", "NOT_PREPARED", false);
     assertThat(result.failure(4))
         .contains(
-            "Load test NOT PREPARED: first; why; second. Report: " + folder.resolve("report.html"));
+            "Load test NOT PREPARED: first; why; second; retry. Report: "
+                + folder.resolve("report.html"));
   }
 
   @Test
@@ -69,7 +70,8 @@ class ResultFileTest {
         folder.resolve("result.json"),
         """
         {"info": {"runId": "%s"}, "verdict": "%s", "complete": %s,
-         "reasons": [{"text": "first", "explanation": "why"}, {"text": "second", "explanation": ""}]}
+         "reasons": [{"text": "first", "explanation": "why", "advice": null},
+                     {"text": "second", "explanation": "", "advice": "retry"}]}
         """
             .formatted(runId, verdict, complete));
   }
