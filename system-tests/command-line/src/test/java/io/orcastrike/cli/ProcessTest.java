@@ -78,7 +78,7 @@ class ProcessTest {
                     "it.step(\"nap\", () -> {}); it.pause(java.time.Duration.ofMillis(50));")));
     awaitStart(process);
     signal(process, "TERM");
-    assertThat(out(process)).startsWith("TERMINATED  long").contains("result.json");
+    assertThat(out(process)).startsWith("TERMINATED  long").contains("report.html");
     assertThat(process.waitFor()).isEqualTo(143);
   }
 
@@ -220,7 +220,7 @@ class ProcessTest {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       StringBuilder text = new StringBuilder();
       reader.lines().forEach(line -> text.append(line).append('\n'));
-      return text.toString();
+      return TestConsole.unwrapped(text.toString());
     }
   }
 }

@@ -31,10 +31,10 @@ class RunTest {
   void printsSummaryAndWritesFiles() throws Exception {
     run("run", "Small.java", "--drones", "2", "--out", "out", "--tag", "team=shop");
     assertThat(console.out())
-        .startsWith("PASSED  small\n")
+        .startsWith("PASSED  small: its threshold passed\n")
         .contains("Load     6 iterations by 2 users", "Result   6 requests, no errors")
-        .contains("out/report.html", "and result.json")
-        .contains("orca run Small.java --drones 2 --max-lag 10s --seed ");
+        .contains("Report   out/report.html\n")
+        .contains("Repeat   orca run Small.java --drones 2 --max-lag 10s --seed ");
     assertThat(console.err()).startsWith("run=");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/totals/planned").asInt()).isEqualTo(6);
@@ -86,10 +86,11 @@ class RunTest {
   void namesOutputFolderAfterRun() throws Exception {
     run("run", "Small.java", "--quiet");
     List<String> lines = console.out().lines().toList();
-    List<String> files = lines.subList(lines.size() - 4, lines.size());
-    assertThat(lines).startsWith("PASSED  small").doesNotContain("");
-    assertThat(files).allSatisfy(file -> assertThat(folder.resolve(file)).exists());
-    assertThat(files.getFirst()).matches("orca-out/[0-9]{8}-[0-9]{6}-[0-9a-f]+/result.json");
+    assertThat(lines).startsWith("PASSED  small: its threshold passed").doesNotContain("validity");
+    String report = lines.getLast().replace("  Report   ", "");
+    assertThat(report).matches("orca-out/[0-9]{8}-[0-9]{6}-[0-9a-f]+/report.html");
+    assertThat(List.of("result.json", "report.html", "junit.xml", "summary.md"))
+        .allSatisfy(name -> assertThat(folder.resolve(report).resolveSibling(name)).exists());
     assertThat(console.err()).isEmpty();
   }
 
@@ -140,7 +141,7 @@ class RunTest {
     Files.writeString(folder.resolve("Rows.java"), Sources.feeding("Rows", "rows.csv"));
     Files.writeString(folder.resolve("rows.csv"), "name\nann\nbob\n");
     run("run", "Rows.java", "--out", "out");
-    assertThat(console.out()).contains("all 1 passed every time");
+    assertThat(console.out()).contains("no check failed");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     assertThat(result.at("/checks/0/passed").asInt()).isEqualTo(6);
     assertThat(result.at("/info/lock").findValuesAsText("name"))
@@ -155,7 +156,7 @@ class RunTest {
             .replaceFirst("\\.threshold\\(.*\\)", ""));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
     assertThat(console.out())
-        .contains("threshold failed: errorRate(scenario greet) was 100% (default limit 5%)");
+        .containsPattern("FAILED +failed requests of scenario \"greet\" +100% +5% by default");
   }
 
   @Test
@@ -169,7 +170,7 @@ class RunTest {
     Path summary = Files.writeString(folder.resolve("step.md"), "before\n");
     console.with("GITHUB_STEP_SUMMARY", summary.toString());
     run("run", "Small.java");
-    assertThat(Files.readString(summary)).startsWith("before\n## ✅ Orca: small: PASSED");
+    assertThat(Files.readString(summary)).startsWith("before\n## ✅ PASSED small: ");
   }
 
   @Test
@@ -186,7 +187,7 @@ class RunTest {
         .singleElement()
         .asString()
         .startsWith("::error title=Orca%3A small%3A FAILED::")
-        .contains("threshold failed: errorRate was 100%25 (limit 50%25)");
+        .contains("failed: failed requests was 100%25, limit 50%25");
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");

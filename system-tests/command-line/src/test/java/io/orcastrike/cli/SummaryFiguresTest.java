@@ -34,9 +34,9 @@ class SummaryFiguresTest {
     String out = runAgainstSlowStub(2);
 
     assertThat(out).startsWith("PASSED").containsOnlyOnce("one of Orca's own connections");
-    assertThat(out.substring(0, out.indexOf("  Next ")))
+    assertThat(out.substring(0, out.indexOf("  Report ")))
         .containsSubsequence(
-            "Warning", "waiting for one of Orca's own connections", "sharedConnections");
+            "warning", "waiting for one of Orca's own connections", "Next", "sharedConnections");
   }
 
   @Test

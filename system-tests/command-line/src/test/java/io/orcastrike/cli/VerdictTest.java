@@ -57,8 +57,11 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("threshold failed: errorRate was 100% in the window from 00:00 to 00:05")
-        .contains("12 arrivals a second for 10 minutes", "but it ended early");
+        .containsPattern("FAILED +failed requests in its worst 5 s +100% +1% ")
+        .contains(
+            "12 arrivals a second for 10 minutes",
+            "but it ended early",
+            "because a threshold failed");
   }
 
   @Test
@@ -71,7 +74,8 @@ class VerdictTest {
             "");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).contains("threshold failed: dropped(buyers) was ");
+    assertThat(console.out())
+        .containsPattern("FAILED +dropped arrivals of \"buyers\" +[\\d.]+% +1% by default");
   }
 
   @Test
@@ -100,7 +104,8 @@ class VerdictTest {
     assertThat(exit).isEqualTo(98);
     assertThat(console.out())
         .startsWith("INVALID")
-        .contains("ran out of open files 20 times: raise the limit (ulimit -n)");
+        .containsSubsequence(
+            "ran out of open files 20 times", "Next", "Raise the limit (ulimit -n)");
   }
 
   @Test

@@ -163,7 +163,7 @@ class MistakesTest {
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
-        .extracting(Notice::kind, Notice::text)
+        .extracting(Notice::kind, Notice::toString)
         .containsExactly(
             tuple(Notice.Kind.TEST, noStep),
             tuple(Notice.Kind.TARGET, "check \"has items\" failed 7 of 12 times"));

@@ -282,7 +282,7 @@ class OracleTest {
       switch (line.name()) {
         case "all requests" -> checkLine(output, line, all);
         case "" -> checkLine(output, line, within);
-        case "(unnamed requests)" -> checkLine(output, line, within.where("label", Oracle.UNNAMED));
+        case "(between requests)" -> checkLine(output, line, within.where("label", Oracle.UNNAMED));
         default -> checkLine(output, line, within.where("label", line.name()));
       }
     }
