@@ -101,8 +101,7 @@ class ProcessTest {
     signal(process, "TERM");
     assertThat(out(process))
         .startsWith("UNFINISHED  found: so far handles at least 50 arrivals a second")
-        .contains("capacity.json");
-    assertThat(process.waitFor()).isEqualTo(143);
+        .contains("report.html"); assertThat(process.waitFor()).isEqualTo(143);
   }
 
   /** By SIGTERM: a shell has what it starts in the background ignore SIGINT. */
