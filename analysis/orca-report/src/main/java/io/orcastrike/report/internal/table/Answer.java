@@ -30,6 +30,7 @@ public record Answer(RunReport report) {
   public static final String NEXT = "Next";
 
   private static final int MAX_NOTICES = 5;
+  private static final int MAX_TARGETS = 9;
   private static final int MAX_THRESHOLDS = 4;
 
   /** One part of the answer, whose texts each begin a line. */
@@ -59,9 +60,7 @@ public record Answer(RunReport report) {
   public List<Part> facts() {
     return present(
         Stream.of(
-            new Part("Target", report.info().targets()),
-            new Part("Load", load()),
-            new Part("Result", result())));
+            new Part("Target", targets()), new Part("Load", load()), new Part("Result", result())));
   }
 
   /** Returns the thresholds that decided the verdict. */
@@ -80,9 +79,11 @@ public record Answer(RunReport report) {
             .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
             .flatMap(each -> each.text().lines().limit(1))
             .toList();
+    // Further faults do not explain the one that the headline has told in full.
+    boolean isTold = headlineOf().quoted().filter(it -> untold(List.of(it)).isEmpty()).isPresent();
     return present(
         Stream.of(
-            new Part("Why", untold(reasons(true))),
+            new Part(isTold ? "Also" : "Why", untold(reasons(true))),
             new Part("Cause", causes),
             new Part("Warning", untold(reasons(false))),
             new Part(NEXT, next())));
@@ -179,6 +180,14 @@ public record Answer(RunReport report) {
             && result.faults().stream().allMatch(each -> each.kind() == Fault.Kind.TOO_SLOW);
     return Optional.of(result.requests().stream().findFirst().orElse(result).explanation())
         .filter(text -> isNew && !text.isEmpty());
+  }
+
+  /** A result keeps only the first targets, so their number is not known. */
+  private List<String> targets() {
+    List<String> all = report.info().targets();
+    return all.size() <= MAX_TARGETS
+        ? all
+        : Stream.concat(all.stream().limit(MAX_TARGETS), Stream.of("and more")).toList();
   }
 
   private List<String> load() {

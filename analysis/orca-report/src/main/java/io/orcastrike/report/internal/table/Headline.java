@@ -33,16 +33,13 @@ record Headline(String text, Optional<Notice> quoted) {
   /** Takes the reasons why a run did not pass, or the warnings of one that did. */
   static Headline of(RunReport report, List<Notice> reasons) {
     String plan = report.info().plan();
-    // A threshold that failed comes first, and then one without data.
+
     Optional<Notice> first =
         reasons.stream()
             .filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, ""))
             .min(
-                Comparator.comparing(
-                    each ->
-                        threshold(report, each)
-                            .map(ThresholdResult::state)
-                            .orElse(State.UNDECIDED)));
+                Comparator.comparingDouble(
+                    each -> threshold(report, each).map(Headline::rank).orElse(2.0)));
     if (first.isEmpty() || !Set.of(Verdict.PASSED, Verdict.FAILED).contains(report.verdict())) {
       return new Headline(plan + ": " + general(report), Optional.empty());
     }
@@ -72,6 +69,15 @@ record Headline(String text, Optional<Notice> quoted) {
                 .flatMap(Headline::gist)
                 .orElseGet(() -> general(report));
     return new Headline(start + ": " + gist, Optional.empty());
+  }
+
+  /** The threshold that is furthest beyond its limit comes first, and then one without data. */
+  private static double rank(ThresholdResult result) {
+    return switch (result.state()) {
+      case FAILED -> Math.min(0, result.margin().orElse(Double.NEGATIVE_INFINITY));
+      case NO_DATA -> 1;
+      default -> 2;
+    };
   }
 
   /** Returns the threshold that a reason is about. */

@@ -52,7 +52,9 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
         each ->
             each.state() == State.PASSED
                 ? hasPassed
-                : each.origin() == Origin.PLAN || each.faults().isEmpty() || leads.test(each),
+                : (each.origin() == Origin.PLAN && each.state() == State.FAILED)
+                    || each.faults().isEmpty()
+                    || leads.test(each),
         report.verdict() == Verdict.USAGE ? 0 : max);
   }
 

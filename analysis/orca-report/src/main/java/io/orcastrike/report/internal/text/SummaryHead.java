@@ -2,7 +2,9 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Answer;
+import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.ThresholdTable;
+import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,14 +12,14 @@ import java.util.stream.Stream;
 /** Lays out the {@link Answer} as text. */
 final class SummaryHead {
   private static final int MAX_TEXTS = 10;
-  private static final int MAX_NAME = 60;
 
   private SummaryHead() {}
 
   static void add(Answer answer, TextPage page) {
     TextStyle style = TextStyle.of(StatusStyle.of(answer.report().verdict()));
     List<String> headline =
-        TerminalText.hanging(answer.headline(), TextPage.COLUMNS - answer.verdict().length() - 2);
+        TerminalText.hanging(
+            answer.headline(), page.capabilities().textColumns() - answer.verdict().length() - 2);
     page.add(List.of(style.on(answer.verdict(), page.capabilities()) + "  " + headline.getFirst()));
     page.labelled("", headline.subList(1, headline.size()));
     answer.facts().forEach(part -> add(part, page));
@@ -31,13 +33,11 @@ final class SummaryHead {
   }
 
   static List<String> lines(ThresholdTable thresholds, TerminalCapabilities capabilities) {
+    Table<ThresholdResult> table =
+        thresholds.table(each -> new ThresholdMark(each).mark(capabilities));
     List<String> lines =
         new ArrayList<>(
-            TextTable.layOut(
-                thresholds.table(each -> new ThresholdMark(each).mark(capabilities)),
-                capabilities,
-                MAX_NAME,
-                each -> new ThresholdMark(each).paint()));
+            TextTable.wrapping(table, 1, capabilities, each -> new ThresholdMark(each).paint()));
     if (!thresholds.rest().isEmpty()) {
       lines.add(
           capabilities.text("     ", "  ") + TextStyle.DIM.on(thresholds.rest(), capabilities));

@@ -67,10 +67,7 @@ public final class TextTable {
     }
     int fitting = max;
     List<Column<R>> columns = table.columns();
-    TextTable text =
-        new TextTable(capabilities, columns.stream().map(TextTable::title).toArray(String[]::new));
-    text.left(
-        IntStream.range(0, columns.size()).filter(i -> !columns.get(i).isNumeric()).toArray());
+    TextTable text = titled(columns, capabilities);
     for (R row : table.rows()) {
       Stream<String> cells =
           columns.stream().map(column -> fitted(column, row, table.rows(), fitting));
@@ -84,18 +81,46 @@ public final class TextTable {
     return List.copyOf(lines);
   }
 
+  /** Lays out a table without shortening anything. One column is wrapped to make it fit. */
+  static <R> List<String> wrapping(
+      Table<R> table,
+      int wrapped,
+      TerminalCapabilities capabilities,
+      Function<R, TextStyle> style) {
+    Column<R> names = table.columns().get(wrapped);
+    int others = width(table, Integer.MAX_VALUE) - width(names, table.rows(), Integer.MAX_VALUE);
+    int room = Math.max(MIN_TEXT, capabilities.textColumns() - others);
+    TextTable text = titled(table.columns(), capabilities);
+    for (R row : table.rows()) {
+      String[] cells =
+          table.columns().stream().map(column -> column.cell(row).text()).toArray(String[]::new);
+      for (String line : TerminalText.wrapped(cells[wrapped], room, Integer.MAX_VALUE)) {
+        cells[wrapped] = line;
+        text.row(style.apply(row), cells);
+        Arrays.fill(cells, "");
+      }
+    }
+    return table.rows().isEmpty() ? List.of() : text.lines();
+  }
+
+  private static <R> TextTable titled(List<Column<R>> columns, TerminalCapabilities capabilities) {
+    return new TextTable(
+            capabilities, columns.stream().map(TextTable::title).toArray(String[]::new))
+        .left(
+            IntStream.range(0, columns.size()).filter(i -> !columns.get(i).isNumeric()).toArray());
+  }
+
   /** Returns the width of a table whose texts are shortened to at most some columns. */
   private static <R> int width(Table<R> table, int maxText) {
-    int width = 0;
-    for (Column<R> column : table.columns()) {
-      int widest =
-          table.rows().stream()
-              .mapToInt(row -> TerminalText.columns(fitted(column, row, table.rows(), maxText)))
-              .max()
-              .orElse(0);
-      width += 2 + Math.max(title(column).length(), widest);
-    }
-    return width;
+    return table.columns().stream()
+        .mapToInt(column -> 2 + width(column, table.rows(), maxText))
+        .sum();
+  }
+
+  private static <R> int width(Column<R> column, List<R> rows, int maxText) {
+    return rows.stream()
+        .mapToInt(row -> TerminalText.columns(fitted(column, row, rows, maxText)))
+        .reduce(title(column).length(), Math::max);
   }
 
   private static boolean isText(Cell cell) {
