@@ -145,7 +145,7 @@ public record Answer(RunReport report) {
   private List<String> untold(List<Notice> notices) {
     Optional<Notice> told = headlineOf().quoted();
     List<String> texts = new ArrayList<>();
-    for (Notice each : notices.subList(0, Math.min(notices.size(), MAX_NOTICES))) {
+    for (Notice each : notices) {
       Optional<ThresholdResult> threshold = Headline.threshold(report, each);
       // The load says that a threshold ended it, and the headline that Orca was too busy.
       boolean isKnown =
@@ -165,10 +165,12 @@ public record Answer(RunReport report) {
         texts.add(each.explanation());
       }
     }
-    if (notices.size() > MAX_NOTICES) {
-      texts.add("and %s more in result.json".formatted(notices.size() - MAX_NOTICES));
-    }
     texts.removeIf(String::isEmpty);
+    int more = texts.size() - MAX_NOTICES;
+    if (more > 0) {
+      texts.subList(MAX_NOTICES, texts.size()).clear();
+      texts.add("and %s more in result.json".formatted(more));
+    }
     return texts;
   }
 

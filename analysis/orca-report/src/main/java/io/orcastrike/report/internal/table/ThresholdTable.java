@@ -38,9 +38,11 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
 
   /**
    * Returns the thresholds that explain the verdict. Of the defaults with one cause, one will do.
+   * The figures of an invalid run explain nothing, unless they are among its reasons.
    */
   static ThresholdTable deciding(RunReport report, int max) {
     boolean hasPassed = report.verdict() == Verdict.PASSED;
+    boolean isValid = report.verdict() != Verdict.INVALID;
     // The sentence of a slowdown has the two times, which say more than their factor.
     Predicate<ThresholdResult> leads =
         each ->
@@ -52,7 +54,8 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
         each ->
             each.state() == State.PASSED
                 ? hasPassed
-                : each.origin() == Origin.PLAN || each.faults().isEmpty() || leads.test(each),
+                : leads.test(each)
+                    || (isValid && (each.origin() == Origin.PLAN || each.faults().isEmpty())),
         report.verdict() == Verdict.USAGE ? 0 : max);
   }
 
