@@ -126,7 +126,7 @@ class OrcaTestTest {
     assertThat(failure(results, "breaksItsOwnRule").getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(Examples.Bad.class.getName()));
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageContaining("threshold failed: p95(scenario checkout) was ")
+        .hasMessageContaining("FAILED  p95 of scenario \"checkout\"")
         .hasMessageContaining("/breaksItsThreshold/report.html");
   }
 
@@ -137,12 +137,9 @@ class OrcaTestTest {
     assertThat(failure(run(Examples.Bad.class), "fails"))
         .isInstanceOf(AssertionError.class)
         .message()
-        .startsWith("FAILED  shop")
+        .startsWith("FAILED  shop: \"pay\" failed 20 of 20 times: IOException: card refused")
         .containsSubsequence(
-            "Load     20 iterations by ",
-            "Result   20 requests, 20 failed (100%)",
-            "Why      \"pay\" failed 20 of 20 times: IOException: card refused",
-            "Next     ")
+            "Load     20 iterations by ", "Result   20 requests, 20 failed (100%)", "Next     ")
         .containsOnlyOnce("card refused")
         .containsOnlyOnce("report.html")
         .endsWith("report: " + page.toAbsolutePath().toUri());

@@ -69,7 +69,7 @@ class ComparisonAnswerTest {
   @Test
   void suggestsProbesIfTheTargetIsSlower() {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
-        .allMatch(output -> output.contains("waiting for, run again with --jvm and --database"));
+        .allMatch(output -> output.contains("find the cause, run again with --jvm and --database"));
   }
 
   @Test

@@ -39,7 +39,7 @@ class LatencySummaryTest {
             "  buy 40",
             "    send 20",
             "    form 10",
-            "    (unnamed requests) 10",
+            "    (between requests) 10",
             "  ping 10");
     assertThat(summary(run)).doesNotContain("log in", "    (iterations)");
   }

@@ -61,7 +61,11 @@ final class Reports {
     return RunReportData.toBuilder(SampleReports.failed())
         .reasons(
             List.of(
-                Notice.of(Kind.THRESHOLD, "p95(scenario pay) < 5 ms was 9 ms"),
+                new Notice(
+                    Kind.THRESHOLD,
+                    "p95(scenario pay) < 5 ms",
+                    "p95(scenario pay) < 5 ms was 9 ms",
+                    ""),
                 Notice.of(Kind.RUN, HOSTILE)))
         .iterationTotals(totals)
         .workloadTotals(Map.of("shoppers", totals))

@@ -28,9 +28,7 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
   protected void assertReported(RunReport report) throws IOException {
     String text = Files.readString(folder.resolve("results/summary.md"));
     assertThat(text)
-        .startsWith("## ")
-        .contains("Orca: ")
-        .contains(report.verdict().name().replace('_', ' '))
+        .containsPattern("\\A## \\S+ " + report.verdict().name().replace('_', ' ') + " ")
         .contains(report.info().runId());
     long requests = report.measured().count();
     if (requests > 0) {

@@ -41,33 +41,34 @@ class SummaryMarkdownTest {
   }
 
   @Test
-  void startsWithTheAnswerAndHidesNothingInFolds() throws Exception {
+  void startsWithTheAnswerAndFoldsOnlyTheListOfAllThresholds() throws Exception {
     new SummaryMarkdown(folder).ended(Reports.full());
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
             """
-            ## ❌ Orca: shop: FAILED
+            ## ❌ FAILED shop: p95 of scenario "pay" was too high
 
-            The run broke its thresholds (limits, such as on time and errors).
-
+            - **Target:** shop
             - **Load:** 10 users for 20 seconds\\
-              sent to shop\\
             """)
         .containsSubsequence(
             "- **Result:** 1 request, 1 failed (100%)",
-            "- **Why:** p95(scenario pay) &lt; 5 ms was 9 ms",
+            "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | 00:03 |",
+            "- **Why:** &lt;script>",
             "- **Next:** ",
             "- nothing to worry about",
-            "| ❌ **FAILED** | p95(scenario pay) &lt; 5 ms | 9 ms | 00:03 |",
+            "<details><summary>All thresholds",
+            "| ✅ | failed requests | 0% | 1% |",
+            "</details>",
             "| request | count | ok/s | errors |",
             "Sinks",
             "Validity: load not generated as planned; 3 drones",
             "Run `20260101-000000-7f3a` of `shop`")
-        .doesNotContain("<details>");
+        .containsOnlyOnce("<details>");
   }
 
   @Test
-  void foldsPassedDefaultsIntoOneRow() {
+  void leavesOutPassedDefaults() {
     ThresholdResult passed =
         ThresholdResultData.builder(
                 Threshold.parse("errorRate(scenario pay) < 5%"),
@@ -76,13 +77,13 @@ class SummaryMarkdownTest {
             .observed(OptionalDouble.of(0))
             .build();
     RunReport report =
-        RunReportData.toBuilder(Reports.full())
+        RunReportData.toBuilder(SampleReports.passed())
             .thresholds(Collections.nCopies(300, passed))
             .build();
 
     assertThat(SummaryMarkdown.text(report))
-        .contains("| ✅ | 300 default thresholds passed |")
-        .doesNotContain("by default");
+        .contains("Orca's default ones passed")
+        .doesNotContain("| threshold |", "failed requests");
   }
 
   @Test

@@ -7,16 +7,19 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
@@ -26,18 +29,24 @@ class ThresholdSummaryTest {
   @Test
   void shortensManyFailuresInTheTextButNotInTheFiles() {
     for (int i = 1; i <= 14; i++) {
-      failed(Origin.DEFAULT, "errorRate(scenario s" + i + ") < 5%");
+      failed(Origin.DEFAULT, "errorRate(scenario s" + i + ") <= 5%");
     }
 
     assertThat(TextSummary.of(report()).text())
         .containsSubsequence(
-            "Why      failed: errorRate(scenario s5)",
-            "Why      and 9 more in result.json",
-            "errorRate(scenario s12) < 5% by default",
-            "and 2 more in result.json")
-        .doesNotContain("failed: errorRate(scenario s6)", "s13)");
+            "scenario \"s4\"",
+            "10 more thresholds failed",
+            "all thresholds",
+            "scenario \"s12\"",
+            "5% by default",
+            "2 more thresholds failed")
+        .containsOnlyOnce("\"s5\"")
+        .doesNotContain("s13", "Why");
     assertThat(List.of(ReportPage.of(report()).html(), SummaryMarkdown.text(report())))
-        .allSatisfy(text -> assertThat(text).contains("errorRate(scenario s14)"));
+        .allSatisfy(
+            text ->
+                assertThat(text.replace("&quot;", "\""))
+                    .contains("failed requests of scenario \"s14\""));
   }
 
   @Test
@@ -50,12 +59,21 @@ class ThresholdSummaryTest {
     }
 
     assertThat(TextSummary.of(report()).text())
-        .contains("errorRate(scenario s5) < 1%", "lost(l5) <= 0 by default");
+        .containsPattern("failed requests of scenario \"s5\" +100% +1%")
+        .containsPattern("lost writes of \"l5\" +1 +0 by default");
   }
 
   @Test
   void putsTheWarningOfADefaultBesideTheVerdict() {
-    Notice warning = new Notice(Notice.Kind.DEFAULT_THRESHOLD, "", "many failed", "add a limit");
+    Notice warning =
+        new Notice(
+            Notice.Kind.DEFAULT_THRESHOLD,
+            "errorRate <= 5% by default",
+            "many failed",
+            "errorRate was 9% (default limit 5%)",
+            Optional.of("add a limit"),
+            List.of(FaultData.fault(Fault.Kind.STEP_FAILED).build()));
+    String headline = "shop, with a warning: many failed";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
             .reasons(List.of(warning))
@@ -63,20 +81,22 @@ class ThresholdSummaryTest {
             .build();
 
     assertThat(TextSummary.of(report).brief())
-        .containsSubsequence("Warning  many failed", "add a limit");
+        .containsSubsequence(headline, "Next     Add a limit.");
     assertThat(TextSummary.of(report).text()).containsOnlyOnce("many failed");
     assertThat(ReportPage.of(report).html())
-        .containsSubsequence(
-            "Did it pass?", "Warning", "many failed", "add a limit", "Is it valid?");
+        .containsSubsequence("Did it pass?", headline, "Add a limit.", "Is it valid?");
     assertThat(SummaryMarkdown.text(report))
-        .containsSubsequence("PASSED", "**Warning:** many failed", "add a limit", "| threshold |");
-    String expected = "Warning: many failed; add a limit";
+        .containsSubsequence("PASSED", headline, "| threshold |", "**Next:** Add a limit.");
     assertThat(
             SummaryMarkdown.text(
                 report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))
-        .containsSubsequence(expected, "<summary>The run");
+        .containsSubsequence("Warning: many failed", "<summary>The run", "Add a limit.");
     assertThat(JUnitXml.text(report))
-        .containsSubsequence("failures=\"0\"", "<system-out>PASSED: ", expected, "</system-out>");
+        .containsSubsequence(
+            "failures=\"0\"",
+            "<system-out>PASSED  " + headline,
+            "Next: Add a limit.",
+            "</system-out>");
   }
 
   @Test
@@ -92,8 +112,8 @@ class ThresholdSummaryTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .contains("The plan has no thresholds")
-                    .doesNotContain("kept its thresholds"));
+                    .contains("the plan has no thresholds")
+                    .doesNotContainPattern("thresholds? passed"));
     assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("threshold");
   }
 

@@ -154,7 +154,7 @@ class LedgerReportTest {
                 unread("a|b").build()));
 
     assertThat(SummaryMarkdown.text(report))
-        .contains("| lost(orders) &lt;= 0 | 4 | 00:03 |")
+        .contains("| lost writes of \"orders\" | 4 | 0 | 00:03 |")
         .contains(
             """
             | ledger | attempted | acknowledged | lost | duplicated | unexpected | recovered |

@@ -19,6 +19,7 @@ import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,7 +121,9 @@ class ProfileReportTest {
     RunReport disturbed =
         RunReportData.toBuilder(REPORT)
             .validity(Validity.AS_PLANNED)
-            .warnings(List.of(new Notice(Notice.Kind.PROBE, "", "busy", "", List.of(busy))))
+            .warnings(
+                List.of(
+                    new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(busy))))
             .build();
 
     assertThat(ReportPage.of(disturbed).html())

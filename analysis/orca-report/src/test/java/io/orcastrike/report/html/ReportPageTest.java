@@ -73,9 +73,9 @@ class ReportPageTest {
         RunReportData.toBuilder(REPORT).thresholds(REPORT.thresholds().reversed()).build();
     Element section = first(body(report), "thresholds");
 
-    assertThat(section.getElementsByTagName("code").item(0).getTextContent()).startsWith("p99");
+    assertThat(section.getElementsByTagName("span").item(0).getTextContent()).startsWith("p99");
     assertThat(section.getElementsByTagName("details").item(0).getTextContent())
-        .contains("1 other threshold passed", "errorRate < 5%");
+        .contains("1 other threshold passed", "failed requests", "limit 5%");
   }
 
   @Test
@@ -102,7 +102,7 @@ class ReportPageTest {
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
-        .contains("FAILED", "The run broke its thresholds")
+        .contains("FAILED browse: a threshold failed", "p99 of scenario \"browse\"")
         .contains("threshold p99(scenario browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")

@@ -89,13 +89,13 @@ class TargetSeriesTest {
   @Test
   void namesFindingsAndTheLoadAtABreach() {
     assertThat(SummaryMarkdown.text(REPORT))
-        .containsSubsequence("**Finding:**", "a connection from &lt;main>", "| 00:30 (120/s) |");
+        .containsSubsequence("| 00:30, at 120/s |", "**Cause:**", "a connection from &lt;main>");
     assertThat(ReportPage.of(REPORT).html())
         .containsSubsequence(
             "from &lt;main&gt; <a href=\"#chart-lane-4\">",
             "first failed at 00:30 (120/s)",
             "<figure id=\"chart-lane-4\">");
     assertThat(TextSummary.of(REPORT).text())
-        .containsSubsequence("Finding  " + ProbedRun.FINDING, "first failed at 00:30 (120/s)");
+        .containsSubsequence("first failed", "00:30, at 120/s", "Cause    " + ProbedRun.FINDING);
   }
 }

@@ -284,9 +284,9 @@ class DefaultThresholdsTest {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
     assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
         .isEqualTo(
-            "6 of 100 arrivals of scenario \"a\" were cut off, so their later steps were"
-                + " not tested; raise grace(...) to let them finish; threshold failed:"
-                + " interrupted(scenario a) was 6% (default limit 5%)");
+            "6 of 100 arrivals of scenario \"a\" were cut off, so their later steps were not"
+                + " tested; threshold failed: interrupted(scenario a) was 6% (default limit 5%);"
+                + " raise grace(...) to let them finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
     arrivalsCutOff(ARRIVALS, 3, 4).fails();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
@@ -314,9 +314,9 @@ class DefaultThresholdsTest {
     drops(10, 1_000).passes();
     assertThat(drops(11, 1_000).fails())
         .isEqualTo(
-            "11 of 1,000 arrivals of workload \"load\" were not started, because too many"
-                + " earlier ones were still running; threshold failed: dropped(load) was 1.1%"
-                + " (default limit 1%)");
+            "11 of 1,000 arrivals of workload \"load\" were not started, because too many earlier"
+                + " ones were still running; threshold failed: dropped(load) was 1.1% (default"
+                + " limit 1%); if the response times are acceptable, raise maxInFlight(...)");
     drops(2, 10).passes();
     drops(3, 10).fails();
     drops(3, 10).fails(dropped("other").atMost(1), ON_ERRORS, ON_TIME);

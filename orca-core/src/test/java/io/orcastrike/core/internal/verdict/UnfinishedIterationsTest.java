@@ -76,8 +76,10 @@ class UnfinishedIterationsTest {
     assertThat(report.reasons())
         .map(Notice::text)
         .containsExactly(
-            "%s of %s arrivals of scenario \"a\" were cut off, so their later steps were not tested; raise grace(...) to let them finish"
+            "%s of %s arrivals of scenario \"a\" were cut off, so their later steps were not tested"
                 .formatted(cut, 100 + cut));
+    assertThat(report.reasons().getFirst().advice())
+        .hasValue("raise grace(...) to let them finish");
   }
 
   @Test
@@ -109,7 +111,8 @@ class UnfinishedIterationsTest {
     assertThat(report.reasons())
         .map(Notice::toString)
         .containsExactly(
-            "only 40 of 100 iterations of workload \"load\" started within its maximum duration");
+            "only 40 of 100 iterations of workload \"load\" started within its maximum duration;"
+                + " raise maxDuration(...), or add users");
     assertThat(run.report(end -> end.workloads(totals).isTrial(true)).verdict())
         .isEqualTo(Verdict.PASSED);
   }
@@ -124,8 +127,8 @@ class UnfinishedIterationsTest {
     assertThat(run.reasons())
         .containsExactly(
             "5 of 5 iterations of scenario \"a\" were cut off, so their later steps were not"
-                + " tested; raise grace(...) to let them finish, or let a loop end with while"
-                + " (it.isActive()); threshold failed: interrupted(scenario a) was 100% (default"
-                + " limit 75%)");
+                + " tested; threshold failed: interrupted(scenario a) was 100% (default limit 75%);"
+                + " raise grace(...) to let them finish, or let a loop end with while"
+                + " (it.isActive())");
   }
 }

@@ -60,7 +60,7 @@ class ValidityCheckTest {
 
     assertThat(warned.validity()).isEqualTo(Validity.LATE);
     assertThat(warned.warnings())
-        .map(Notice::text)
+        .map(Notice::toString)
         .containsExactly(
             "the machine that generated the load was busy, so the p95 of \"a\" (24 ms) may"
                 + " be up to 12 ms too high; for exact times, give Orca more free CPU");
@@ -134,7 +134,7 @@ class ValidityCheckTest {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.FILES, 30L)));
 
     assertThat(reasons())
-        .containsExactly("d1 ran out of open files 30 times: raise the limit (ulimit -n)");
+        .containsExactly("d1 ran out of open files 30 times; raise the limit (ulimit -n)");
   }
 
   @Test
@@ -203,7 +203,10 @@ class ValidityCheckTest {
                 late(700_000),
                 new DroneHealthData(1, 0, 10, OptionalDouble.of(0.25)),
                 false));
-    assertThat(run().reasons()).contains("d2 used up to 100% of its container's CPU limit of 0.25");
+    assertThat(run().reasons())
+        .contains(
+            "d2 used up to 100% of its container's CPU limit of 0.25; raise the container's CPU"
+                + " limit");
   }
 
   /** A generator that is always so late. */

@@ -294,8 +294,8 @@ class VerdictRulesTest {
         .map(Notice::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); because",
-            "for a conclusive result, give Orca more free CPU or more machines, or reduce the"
-                + " load");
+            "the machine that generated the load was too busy; give Orca more free CPU or more"
+                + " machines, or reduce the load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }

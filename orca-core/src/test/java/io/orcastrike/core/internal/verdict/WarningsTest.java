@@ -77,7 +77,7 @@ class WarningsTest {
   void namesADroneThatHasNearlyAllTheErrors() {
     assertThat(failures(2, 50))
         .containsExactly(
-            "50 of 52 failed iterations ran on d2; check its network and configuration");
+            "50 of 52 failed iterations ran on d2; check that drone's network and configuration");
     assertThat(failures(6, 50)).isEmpty();
     assertThat(failures(0, 9)).isEmpty();
   }
@@ -103,7 +103,7 @@ class WarningsTest {
         .map(Notice::toString)
         .containsExactly(
             "the target ended 3 of 60 grpc connections that the test was holding; a normal end is"
-                + " not a loss, so check its log and its timeouts");
+                + " not a loss, so check the service's log and its timeouts");
     assertThat(endedHolds(3, 61).warnings()).isEmpty();
     assertThat(endedHolds(2, 2).warnings()).isEmpty();
     assertThat(endedHolds(0, 60).warnings()).isEmpty();
@@ -146,7 +146,8 @@ class WarningsTest {
         .map(Notice::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
-                + " for a response");
+                + " for a response; to fail such a run, limit the response time in windows with"
+                + " over(...)");
   }
 
   @Test

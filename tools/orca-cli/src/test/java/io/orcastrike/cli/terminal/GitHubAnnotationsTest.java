@@ -22,11 +22,11 @@ class GitHubAnnotationsTest {
         .satisfiesExactly(
             error ->
                 assertThat(error)
-                    .startsWith("::error title=Orca%3A shop%3A FAILED::FAILED: ")
+                    .startsWith("::error title=Orca%3A shop%3A FAILED::FAILED  shop: p99.9 ")
                     .containsSubsequence(
                         "%0ALoad: 2,000 arrivals a second",
                         "%0AResult: 4,000 requests, 1,000 failed (25%25)",
-                        "%0AWhy: threshold p99.9 < 200 ms failed",
+                        "%0Afailed: p99.9 of all requests, measured 212 ms, limit 200 ms",
                         "%0ANext: "),
             warning ->
                 assertThat(warning)

@@ -10,6 +10,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
@@ -53,6 +54,8 @@ class LedgerSummaryTest {
             .explanation(MISSING)
             .build();
     return RunReportData.toBuilder(SampleReports.passed())
+        .verdict(state == State.PASSED ? Verdict.PASSED : Verdict.FAILED)
+        .warnings(List.of())
         .reasons(List.of(reasons))
         .thresholds(List.of(lost))
         .ledgers(
@@ -77,24 +80,26 @@ class LedgerSummaryTest {
   }
 
   @Test
-  void explainsAFailureOnceAndWrapsItOnlyOnATerminal() {
+  void explainsAFailureOnceAndWrapsItToFitATerminal() {
     Notice reason = new Notice(Notice.Kind.THRESHOLD, "lost(orders) <= 0", REASON, MISSING);
     TextSummary summary = TextSummary.of(report(0, State.FAILED, reason));
 
-    assertThat(summary.text()).containsSubsequence(REASON, MISSING).containsOnlyOnce("are missing");
+    assertThat(summary.text().replaceAll("\\s+", " "))
+        .containsSubsequence("there were lost writes of \"orders\"", MISSING)
+        .containsOnlyOnce("are missing");
     assertThat(summary.truncate(true).text().lines())
         .containsSequence(
-            "  Why      " + REASON,
-            "           2 acknowledged writes are missing, all written between 00:06 and 00:08:",
-            "             abcdefghij-a0-300, abcdefghij-a0-301");
+            "  Why      2 acknowledged writes are missing, all written between 00:06 and",
+            "             00:08: abcdefghij-a0-300, abcdefghij-a0-301");
   }
 
   @Test
-  void explainsToleratedLossesBelowTheirThreshold() {
+  void explainsToleratedLossesInANote() {
     assertThat(TextSummary.of(report(4, State.PASSED)).unicode(true).truncate(true).text().lines())
+        .anyMatch(line -> line.matches("  ✓  lost writes of \"orders\" +2 +4"))
         .containsSequence(
-            "  ✓  lost(orders) <= 4  was 2",
-            "     2 acknowledged writes are missing, all written between 00:06 and 00:08:",
-            "     abcdefghij-a0-300, abcdefghij-a0-301");
+            "  Note     lost writes of \"orders\": 2 acknowledged writes are missing, all",
+            "             written between 00:06 and 00:08: abcdefghij-a0-300,",
+            "             abcdefghij-a0-301");
   }
 }

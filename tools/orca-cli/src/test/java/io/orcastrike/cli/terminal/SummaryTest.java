@@ -40,17 +40,16 @@ class SummaryTest {
             "FAILED  shop",
             "Load     2,000 arrivals a second for 4 minutes",
             "Result   4,000 requests, 1,000 failed (25%)",
-            "Why      threshold p99.9 < 200 ms failed",
+            "first failed",
+            "✗  p99.9 of all requests",
+            "212 ms  200 ms  00:41",
             "Next     ",
-            "Command  orca run shop.jar --seed 42",
             "Files    out/result.json",
-            "warnings",
-            "the clock of d1 was stepped",
+            "Repeat   orca run shop.jar --seed 42",
+            "Note     the clock of d1 was stepped",
             "a file could not be written",
-            "thresholds",
-            "✗  p99.9 < 200 ms",
-            "was 212 ms  first failed at 00:41",
-            "requests (times of the successful ones)",
+            "all thresholds",
+            "requests, with the times of those that succeeded",
             "browse",
             "errors",
             "201  00:03-01:10  pay / card",
@@ -58,8 +57,8 @@ class SummaryTest {
             "custom metrics",
             "orders  1,234",
             "validity",
-            "data is missing; 1 drone (Orca's load generator) sent the requests, using up to 61%"
-                + " CPU",
+            "data is missing",
+            "1 drone sent the requests, using up to 61% CPU",
             "iterations: started 144,000, interrupted 412, dropped by the in-flight limit 300",
             "incomplete data",
             "why",
@@ -133,12 +132,17 @@ class SummaryTest {
                 List.of(
                     threshold("p99 < 250 ms", Origin.PLAN, State.PASSED),
                     threshold("errorRate(scenario pay) < 5%", Origin.DEFAULT, State.PASSED),
-                    threshold("errorRate(scenario browse) < 5%", Origin.DEFAULT, State.FAILED),
+                    threshold("errorRate(scenario browse) <= 5%", Origin.DEFAULT, State.FAILED),
                     threshold("slowdown < 2", Origin.DEFAULT, State.PASSED)))
             .build();
     assertThat(text(report, UNICODE))
-        .containsSubsequence("✗  errorRate(scenario browse) < 5%", "✓  3 other thresholds passed")
-        .doesNotContain("p99 < 250 ms", "errorRate(scenario pay)", "slowdown");
+        .containsSubsequence(
+            "✗  failed requests of scenario \"browse\"",
+            "1 more threshold passed",
+            "all thresholds",
+            "✓  p99 of all requests")
+        .containsOnlyOnce("p99 of all requests")
+        .doesNotContain("scenario \"pay\"", "slowdown");
   }
 
   @Test
@@ -160,10 +164,10 @@ class SummaryTest {
                 .files(List.of(Path.of("out/result.json")))
                 .brief()
                 .lines())
-        .startsWith("FAILED  shop")
-        .contains("  Why      threshold p99.9 < 200 ms failed")
-        .doesNotContain("", "thresholds")
-        .endsWith("out/result.json");
+        .startsWith("FAILED  shop: p99.9 of all requests was too high")
+        .anyMatch(line -> line.endsWith("212 ms  200 ms  00:41"))
+        .doesNotContain("all thresholds", "errors", "validity")
+        .endsWith("  Files    out/result.json");
   }
 
   @Test

@@ -53,7 +53,7 @@ class LowestFailureTest {
             Duration.ofSeconds(1),
             SearchOutcome.NEVER_PASSED,
             capacity);
-    TextPage page = new TextPage(new TerminalCapabilities(false, false, false));
+    TextPage page = new TextPage(new TerminalCapabilities(false, false, false), true);
 
     new CapacityText(new CapacityAnswer(result, Optional.empty(), Optional.empty()), List.of())
         .addDetails(page, List.of());

@@ -12,6 +12,7 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -26,6 +27,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
@@ -41,7 +43,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +56,7 @@ class AnswerTest {
   private static final String SLOW = "responses were too slow";
   private static final String SEE_THE_LOG =
       "Look for these errors in the log of the server that sent them.";
-  private static final String ENDED_EARLY =
-      "but it ended early, at 00:20, so the rest of that load was not tested";
+  private static final String ENDED_EARLY = "but it ended early, at 00:20";
 
   private static final TargetMetric METRIC =
       new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
@@ -69,12 +72,15 @@ class AnswerTest {
                     .as(name)
                     .containsSubsequence(
                         "FAILED",
-                        "The run broke its thresholds",
+                        "shop: " + PAY,
                         LOAD,
-                        "65 requests, 15 failed (23%); 95% of the successful ones took at most 1.00"
-                            + " ms (p95)",
-                        PAY,
-                        "threshold failed: errorRate was 23% (limit 1%)",
+                        "65 requests, 15 failed (23%), 95% of the others within 1 ms",
+                        "failed requests",
+                        "100%",
+                        "1%",
+                        "p95 of all requests",
+                        "1 ms",
+                        "0.5 ms",
                         SLOW,
                         SEE_THE_LOG,
                         "run again with --jvm and --database")
@@ -99,7 +105,8 @@ class AnswerTest {
     List<Notice> warnings = List.of(Notice.of(Kind.DEFAULT_THRESHOLD, PAY));
     RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);
 
-    assertThat(part(warned, "Warning")).containsExactly(PAY);
+    assertThat(headline(warned)).isEqualTo("shop, with a warning: " + PAY);
+    assertThat(part(warned, "Warning")).isEmpty();
     assertThat(part(warned, "Why")).isEmpty();
     assertThat(next(warned))
         .containsExactly("Decide whether you can accept what the warning says.");
@@ -113,20 +120,31 @@ class AnswerTest {
         failed().thresholds(List.of(threshold("p95 < 1 ms", State.NO_DATA))).reasons(reasons);
     RunReportDataBuilder broken = failed("errorRate < 1%").reasons(reasons);
 
-    assertThat(part(withoutData, "Why")).containsExactly(lag);
+    assertThat(headline(withoutData)).isEqualTo("shop: " + lag);
     assertThat(part(withoutData, "Warning")).isEmpty();
+    assertThat(headline(broken)).isEqualTo("shop: a threshold failed");
     assertThat(part(broken, "Why")).isEmpty();
     assertThat(part(broken, "Warning")).containsExactly(lag);
   }
 
   @Test
-  void givesTheCauseOfEachFailedThresholdUnderWhy() {
-    assertThat(part(failingAndSlow(), "Why"))
-        .containsExactly(
-            PAY,
-            "threshold failed: errorRate was 23% (limit 1%)",
-            SLOW,
-            "threshold failed: p95 was 1 ms (limit 0.5 ms)");
+  void givesTheFirstCauseInTheHeadlineAndTheOthersUnderWhy() {
+    assertThat(headline(failingAndSlow())).isEqualTo("shop: " + PAY);
+    assertThat(part(failingAndSlow(), "Why")).containsExactly(SLOW);
+  }
+
+  @Test
+  void limitsOnlyTheReasonsThatAreNotInTheTable() {
+    String[] rules =
+        IntStream.rangeClosed(1, 6).mapToObj(i -> "p9" + i + " < 1 ms").toArray(String[]::new);
+    List<Notice> reasons =
+        Stream.concat(
+                Stream.of(rules).map(rule -> new Notice(Kind.THRESHOLD, rule, "failed", "")),
+                Stream.of("a", "b", "c", "d", "e", "f", "g").map(text -> Notice.of(Kind.RUN, text)))
+            .toList();
+
+    assertThat(part(failed(rules).reasons(reasons), "Why"))
+        .containsExactly("a", "b", "c", "d", "e", "and 2 more in result.json");
   }
 
   @Test
@@ -184,16 +202,16 @@ class AnswerTest {
         List.of(
             FindingData.builder("Mail.send held a lock\nwhile p95 was above 1 s", METRIC, 1)
                 .build()));
-    assertThat(part(probed, "Finding"))
-        .containsExactly("Mail.send held a lock", "while p95 was above 1 s");
-    assertThat(next(probed)).singleElement().asString().startsWith("Start with the first finding");
+    assertThat(part(probed, "Cause")).containsExactly("Mail.send held a lock");
+    assertThat(new Answer(probed.build()).evidence()).containsExactly("while p95 was above 1 s");
+    assertThat(next(probed)).singleElement().asString().startsWith("Start with the cause");
   }
 
   @Test
   void doesNotBlameTheServiceForAnInvalidRun() {
     RunReportDataBuilder invalid = failed("p95 < 1 ms").verdict(Verdict.INVALID);
 
-    assertThat(new Answer(invalid.build()).headline()).endsWith("the service cannot be judged");
+    assertThat(headline(invalid)).endsWith("the service cannot be judged");
     assertThat(next(invalid))
         .singleElement()
         .asString()
@@ -214,9 +232,13 @@ class AnswerTest {
     assertThat(
             List.of(
                 passed().verdict(Verdict.INTERRUPTED).validity(Validity.PARTIAL),
-                passed().iterationTotals(unreached),
-                failed("errorRate < 1%").reasons(List.of(aborted)).validity(Validity.PARTIAL)))
+                passed().iterationTotals(unreached)))
         .allSatisfy(run -> assertThat(part(run, "Load")).containsExactly(LOAD, ENDED_EARLY));
+    assertThat(
+            part(
+                failed("errorRate < 1%").reasons(List.of(aborted)).validity(Validity.PARTIAL),
+                "Load"))
+        .containsExactly(LOAD, ENDED_EARLY + ", because a threshold failed");
   }
 
   @Test
@@ -231,7 +253,9 @@ class AnswerTest {
 
   @Test
   void namesNoLoadIfNoneWasGenerated() {
-    assertThat(parts(SampleReports.neverBegan())).map(Answer.Part::label).containsExactly("Why");
+    assertThat(parts(SampleReports.neverBegan()))
+        .map(Answer.Part::label)
+        .containsExactly("Target", "Why");
   }
 
   @Test
@@ -287,8 +311,9 @@ class AnswerTest {
 
     assertThat(lines.subList(Math.max(0, lines.size() - 40), lines.size()))
         .containsSubsequence(
-            "requests (times of the successful ones)", "thresholds", "FAILED  shop")
-        .allMatch(line -> line.length() <= 120);
+            "requests, with the times of those that succeeded", "FAILED  shop: " + PAY)
+        .anyMatch(line -> line.contains("p95 of all requests"))
+        .allMatch(line -> line.length() <= 100);
   }
 
   private Map<String, String> outputs(RunReport report) throws IOException {
@@ -302,6 +327,10 @@ class AnswerTest {
 
   private static String onTerminal(RunReport report) {
     return TextSummary.of(report).truncate(true).outcomeLast(true).text();
+  }
+
+  private static String headline(RunReportDataBuilder report) {
+    return new Answer(report.build()).headline();
   }
 
   private static List<String> next(RunReportDataBuilder report) {
@@ -350,16 +379,13 @@ class AnswerTest {
         .errors(errors(500))
         .reasons(
             List.of(
-                new Notice(
-                    Kind.THRESHOLD,
-                    "errorRate < 1%",
-                    PAY,
-                    "threshold failed: errorRate was 23% (limit 1%)"),
-                new Notice(
-                    Kind.THRESHOLD,
-                    "p95 < 0.5 ms",
-                    SLOW,
-                    "threshold failed: p95 was 1 ms (limit 0.5 ms)")));
+                reason("errorRate < 1%", PAY, Fault.Kind.STEP_FAILED),
+                reason("p95 < 0.5 ms", SLOW, Fault.Kind.TOO_SLOW)));
+  }
+
+  private static Notice reason(String rule, String text, Fault.Kind kind) {
+    List<Fault> faults = List.of(FaultData.fault(kind).build());
+    return new Notice(Kind.THRESHOLD, rule, text, "threshold failed", Optional.empty(), faults);
   }
 
   /** Returns a request that always failed with a status, or without a response if that is 0. */
