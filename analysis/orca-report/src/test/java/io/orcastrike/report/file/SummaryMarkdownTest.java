@@ -54,7 +54,7 @@ class SummaryMarkdownTest {
         .containsSubsequence(
             "- **Result:** 1 request, 1 failed (100%)",
             "| ❌ | p95 of scenario \"pay\" | 9 ms | 5 ms | 00:03 |",
-            "- **Why:** &lt;script>",
+            "- **Also:** &lt;script>",
             "- **Next:** ",
             "- nothing to worry about",
             "<details><summary>All thresholds",

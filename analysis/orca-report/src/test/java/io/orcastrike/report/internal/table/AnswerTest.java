@@ -128,9 +128,9 @@ class AnswerTest {
   }
 
   @Test
-  void givesTheFirstCauseInTheHeadlineAndTheOthersUnderWhy() {
+  void givesTheFirstCauseInTheHeadlineAndTheOthersUnderAlso() {
     assertThat(headline(failingAndSlow())).isEqualTo("shop: " + PAY);
-    assertThat(part(failingAndSlow(), "Why")).containsExactly(SLOW);
+    assertThat(part(failingAndSlow(), "Also")).containsExactly(SLOW);
   }
 
   @Test
@@ -143,7 +143,7 @@ class AnswerTest {
                 Stream.of("a", "b", "c", "d", "e", "f", "g").map(text -> Notice.of(Kind.RUN, text)))
             .toList();
 
-    assertThat(part(failed(rules).reasons(reasons), "Why"))
+    assertThat(part(failed(rules).reasons(reasons), "Also"))
         .containsExactly("a", "b", "c", "d", "e", "and 2 more in result.json");
   }
 
