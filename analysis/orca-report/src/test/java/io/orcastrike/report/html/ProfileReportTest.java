@@ -102,15 +102,15 @@ class ProfileReportTest {
         .containsSequence(
             "Places with the most threads in shop:9010",
             "place activity slow fast",
-            "Orders.place (line 40) waiting for a connection, held by Billing.reserve (line 88) 23"
-                + " 0",
+            "Orders.place (line 40) waiting for a connection, held by Billing.reserve... 23 0",
             "Billing.reserve (line 88) waiting for PostgreSQL 9.5 0.35",
-            "Mail.send (line 7) in <mail> using the CPU in Mime.encode 2 2",
-            NOTE);
+            "Mail.send (line 7) in <mail> using the CPU in Mime.encode 2 2");
+    assertThat(TextSummary.of(REPORT).text()).containsIgnoringWhitespaces("Mime.encode 2 2" + NOTE);
     assertThat(SummaryMarkdown.text(REPORT))
         .containsSubsequence(
             "held the database connections",
             "| place | activity | slow | fast |",
+            "held by Billing.reserve (line 88) | 23 | 0 |",
             "| 9.5 | 0.35 |",
             NOTE);
   }
