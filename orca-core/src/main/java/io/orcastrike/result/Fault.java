@@ -118,7 +118,12 @@ public interface Fault {
     /** The counts of the iterations do not balance. */
     UNBALANCED,
     /** A kind that only a later version knows. It occurs only in results read from files. */
-    OTHER
+    OTHER;
+
+    /** Tells whether it slowed the target down from outside, so that the times may be too high. */
+    public boolean disturbsTarget() {
+      return this == TARGET_MACHINE_BUSY || this == TARGET_PAUSED_BY_DUMPS;
+    }
   }
 
   /** Returns what went wrong. */

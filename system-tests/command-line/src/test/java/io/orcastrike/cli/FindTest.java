@@ -53,11 +53,11 @@ class FindTest {
     assertThat(console.out())
         .startsWith("FOUND  slots: handles 238 arrivals a second, but not 260")
         .containsSubsequence(
-            "238 arrivals a second passed 1 of 1 trial",
-            "260 arrivals a second failed 1 of 1 trial",
-            "Command  orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
-            "Files    found/report.html",
-            "capacity.json",
+            "238 arrivals a second passed in one trial",
+            "260 arrivals a second failed in one trial",
+            "Report   ",
+            "report.html",
+            "Repeat   orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
             "thresholds",
             "errorRate < 1%",
             "trials, by load");
@@ -126,7 +126,7 @@ class FindTest {
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
         .startsWith("NEVER PASSED  slots: cannot handle even 10 arrivals a second")
-        .containsSubsequence("failed 1 of 1 trial", "was 100%, limit 1%", "no lower load")
+        .containsSubsequence("failed in one trial", "was 100%, limit 1%", "no lower load")
         .doesNotContain("trials, by load");
   }
 
@@ -204,7 +204,7 @@ class FindTest {
     assertThat(console.out())
         .startsWith("FOUND  closed: handles 3 users (")
         .containsPattern("\\([\\d.]+ requests a second\\), but not 4")
-        .contains("3 users passed 1 of 1 trial")
+        .contains("3 users passed in one trial")
         .containsPattern("users +requests/s +errors");
     assertThat(console.err()).contains("Trial 1 passed at 2 users");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));

@@ -26,6 +26,9 @@ final class CapacitySummary {
 
   private String text() {
     if (tried.low().isEmpty()) {
+      if (tried.everPassed().isPresent()) {
+        return "results were mixed, and no load is known to be safe";
+      }
       if (tried.high().isEmpty()) {
         return "no passing load was found";
       }

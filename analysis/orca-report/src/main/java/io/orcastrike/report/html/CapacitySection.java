@@ -54,11 +54,11 @@ final class CapacitySection {
         "Trials",
         TrialTable.addTo(Table.of(capacity.trials()), capacity.unit()));
     LowestFailure.of(capacity)
-        .filter(failure -> failure.trial().diagnosis().size() > 1) // the answer has the first
+        .filter(failure -> failure.lines().size() > 1) // the answer has the first
         .ifPresent(
             failure -> {
               html.element("h3", "Why " + failure.text());
-              TextList.write(html, failure.trial().diagnosis());
+              TextList.write(html, failure.lines());
             });
     html.end();
     trials.stream()

@@ -46,7 +46,8 @@ final class OverviewSection {
     if (tightest.isPresent()) {
       Limit limit = tightest.get();
       ThresholdWords words = new ThresholdWords(limit.result());
-      html.element("h2", "Response time and load: " + words.figure(), "class", "asked");
+      html.element(
+          "h2", "Response time and load: " + limit.result().description(), "class", "asked");
       String span = limit.result().windowStart().isPresent() ? "per window" : "for the whole run";
       html.add(
           charts.overviewOfTimes(

@@ -81,27 +81,35 @@ final class TimeBreakdownSection {
     html.begin("section", "class", "answer", "id", "spent");
     html.element("h2", "Where did the time go?", "class", "asked");
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
-      TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario().name(), "dir", "auto", "class", "name");
-      if (spent.leftOut().isPresent()) {
-        html.text(" cannot be broken down: most calls of \"").element("bdi", spent.leftOut().get());
-        html.text("\" began in the warm-up, which is not measured.").end();
-        continue;
+      if (spent.leftOut().isEmpty()) {
+        writeLargest(html, spent);
       }
-      String share = Formats.percent(largest.share());
-      Optional<Duration> mean = spent.scenario().iterations().mean();
-      html.text(
-          mean.isEmpty()
-              ? " %s of the time in ".formatted(share)
-              : " %s on average without pauses, %s of it "
-                  .formatted(Formats.time(mean.get()), share));
-      html.element("bdi", largest.name()).end();
+      html.end();
       html.add(TimeBreakdownSection.svg(spent));
+      if (spent.leftOut().isPresent()) {
+        html.begin("p", "class", "quiet")
+            .text("Most calls of \"")
+            .element("bdi", spent.leftOut().get());
+        html.text("\" began in the warm-up, which is not measured.").end();
+      }
     }
     if (scenarios.size() > MAX_SCENARIOS) {
       String more = Formats.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
       html.element("p", more + " took less time", "class", "quiet");
     }
     html.end();
+  }
+
+  private static void writeLargest(HtmlWriter html, TimeBreakdown spent) {
+    TimeBreakdown.Part largest = spent.largest();
+    String share = Formats.percent(largest.share());
+    Optional<Duration> mean = spent.scenario().iterations().mean();
+    html.text(
+        mean.isEmpty()
+            ? " %s of the time in ".formatted(share)
+            : " %s on average without pauses, %s of it "
+                .formatted(Formats.time(mean.get()), share));
+    html.element("bdi", largest.name());
   }
 }

@@ -3,18 +3,13 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import java.util.List;
-import java.util.Set;
 
 /** Says whether the load was generated as planned, with the warnings that the answer leaves out. */
 final class ValiditySummary {
-  private static final Set<Fault.Kind> DISTURBANCES =
-      Set.of(Fault.Kind.TARGET_MACHINE_BUSY, Fault.Kind.TARGET_PAUSED_BY_DUMPS);
-
   private ValiditySummary() {}
 
   static void write(HtmlWriter html, RunReport report) {
@@ -22,7 +17,7 @@ final class ValiditySummary {
     boolean isDisturbed =
         report.warnings().stream()
             .flatMap(warning -> warning.faults().stream())
-            .anyMatch(fault -> DISTURBANCES.contains(fault.kind()));
+            .anyMatch(fault -> fault.kind().disturbsTarget());
     StatusStyle tone =
         switch (validity) {
           case AS_PLANNED -> isDisturbed ? StatusStyle.DOUBTFUL : StatusStyle.GOOD;

@@ -254,7 +254,8 @@ class CapacitySearchTest {
       trials.add(SimulatedTarget.trial(next.getAsDouble(), outcome));
     }
     assertThat(answer(search, trials))
-        .contains("results were mixed from 200", "At 200 arrivals a second, FAILED it was");
+        .contains("results were mixed from 200", "At 200 arrivals a second, FAILED it was")
+        .doesNotContain("--to");
   }
 
   @Test
@@ -281,8 +282,8 @@ class CapacitySearchTest {
     assertThat(answer(search, trials))
         .containsSubsequence(
             "so far handles 673 arrivals a second, but not 800",
-            "passed 1 of 1 trial",
-            "failed 1 of 1 trial",
+            "passed in one trial",
+            "failed in one trial",
             "ended after 6 trials");
   }
 
@@ -331,6 +332,20 @@ class CapacitySearchTest {
     assertThatThrownBy(
             () -> new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1, 300, 0.05, 2, 0))
         .hasMessage("trials must be 1 to 200, was 0");
+  }
+
+  @Test
+  void blamesNeitherOrcaNorEveryLoadAfterMixedResults() {
+    List<Trial> trials =
+        List.of(
+            SimulatedTarget.trial(100, INVALID),
+            SimulatedTarget.trial(100, PASSED),
+            SimulatedTarget.trial(100, FAILED),
+            SimulatedTarget.trial(100, PASSED),
+            SimulatedTarget.trial(200, FAILED));
+    assertThat(answer(SEARCH, trials))
+        .startsWith("results were mixed")
+        .doesNotContain("its own limit");
   }
 
   private static CapacitySearch search(double from) {

@@ -11,6 +11,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -82,6 +83,35 @@ class SearchGalleryTest {
         .containsSubsequence("FOUND", "handles 71 users", "but not 100");
   }
 
+  @Test
+  void warnsOfDisturbedTrialsThatDecided() {
+    CapacityFinder.Result found =
+        search(
+            20,
+            users ->
+                (users < 80 ? passed(users) : slow(users))
+                    .disturbances(List.of("it was busy"))
+                    .build());
+    RunReport best =
+        RunReportData.toBuilder(RUN)
+            .warnings(List.of(Notice.of(Notice.Kind.DEFAULT_THRESHOLD, "it slowed down")))
+            .build();
+
+    assertThat(TextSummary.of(found).brief())
+        .contains("Warning  At 100 users, it was busy")
+        .containsOnlyOnce("busy");
+    assertThat(SummaryMarkdown.text(found.search(), Optional.of(best), Optional.empty()))
+        .contains("it was busy", "it slowed down");
+  }
+
+  @Test
+  void advisesFixingTheRunThatEndedIt() {
+    assertThat(
+            SummaryMarkdown.text(
+                search(3, SearchGalleryTest::upTo80).search(), Optional.empty(), Optional.of(RUN)))
+        .contains("Fix what ended the search");
+  }
+
   private static CapacityFinder.Result search(int maxTrials, DoubleFunction<Trial> target) {
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 25, 1, 400, 0.5, 3, maxTrials);
     List<Trial> trials = new ArrayList<>();
@@ -100,7 +130,10 @@ class SearchGalleryTest {
   private static Trial upTo80(double users) {
     return users < 80
         ? passed(users).build()
-        : slow(users).diagnosis(List.of("38 threads were using the CPU in BCrypt.key")).build();
+        : slow(users)
+            .diagnosis(
+                List.of("38 threads were using the CPU in BCrypt.key\nwhile p95 was above 1 s"))
+            .build();
   }
 
   private static TrialDataBuilder slow(double users) {

@@ -27,9 +27,12 @@ import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.internal.capacity.Journey;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.RunReportData;
 import java.net.SocketException;
 import java.time.Duration;
@@ -194,6 +197,22 @@ class SteadyRunTest {
       Message read = codec.decode(codec.encode(new Envelope(header, invitation))).message();
       assertThat(((Message.Invitation) read).overrides().decode()).isEqualTo(overrides);
     }
+  }
+
+  @Test
+  void givesReasonInWordsAndKeepsDisturbances() throws Exception {
+    RunReport report =
+        steady(PLANNED, it -> {}, 100, Threshold.parse("count > 5000")).start().await();
+    Fault fault = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).build();
+    Notice busy = new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(fault));
+
+    Trial trial =
+        READING
+            .of(100, RunReportData.toBuilder(report).warnings(List.of(busy)).build())
+            .orElseThrow();
+
+    assertThat(trial.reason()).isEqualTo("number of requests was too low");
+    assertThat(trial.disturbances()).containsExactly("busy");
   }
 
   private static Orca.Builder steady(

@@ -107,8 +107,8 @@ class TimeBreakdownTest {
         html, TimeBreakdown.of(measured, run(scenario("s", request("log in", 60)))));
 
     assertThat(html.toString())
-        .contains("log in", "began in the warm-up")
-        .doesNotContain("profile");
+        .contains("log in", "began in the warm-up", "<svg", "profile: 100%")
+        .doesNotContain("<bdi>profile", "of the time in");
     assertThat(TimeBreakdown.of(measured, measured).getFirst().leftOut()).isEmpty();
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.result.Profile;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.internal.FaultData;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,10 @@ final class Conditions {
     return KINDS.contains(metric.cause());
   }
 
-  /** Returns the finding for the slow seconds, with the highest figure first, if there is one. */
+  /**
+   * Returns the finding for the slow seconds, if there is one. The highest figure comes first, but
+   * other processes come last, since they are no fault of the target.
+   */
   static Optional<Suspect> of(List<TargetSeries> series, SlowSeconds seconds) {
     Stream<Suspect> measured =
         series.stream()
@@ -50,7 +54,9 @@ final class Conditions {
     Set<Kind> mentioned = EnumSet.noneOf(Kind.class);
     List<Suspect> all =
         Stream.concat(measured, series.stream().flatMap(one -> fullHeap(one, seconds)))
-            .sorted(comparingDouble(one -> -one.share()))
+            .sorted(
+                Comparator.comparing((Suspect one) -> one.blame().kind() == Kind.CPU_CONTENTION)
+                    .thenComparingDouble(one -> -one.share()))
             .filter(one -> mentioned.add(one.blame().kind()))
             .toList();
     List<String> lines = all.stream().flatMap(one -> one.lines().stream()).toList();

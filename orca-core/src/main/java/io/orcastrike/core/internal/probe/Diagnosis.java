@@ -54,7 +54,7 @@ public record Diagnosis(
     List<String> warnings = new ArrayList<>(Leaks.of(load, series));
     if (!seconds.slow().isEmpty()) {
       Set<String> silent = silent(seconds, series);
-      List<String> tooFew = tooFewDumps(profiles, silent);
+      List<String> tooFew = tooFewDumps(dumps, seconds, silent);
       warnings.addAll(tooFew);
       if (!silent.isEmpty()) {
         warnings.add(
@@ -105,15 +105,22 @@ public record Diagnosis(
     return silent;
   }
 
-  private static List<String> tooFewDumps(List<Profile> profiles, Set<String> silent) {
-    return profiles.stream()
-        .filter(one -> one.slowDumps() < RequestTime.MIN_SAMPLES && !silent.contains(one.source()))
-        .map(
-            one ->
-                ("%s: the slow seconds have %s, too few to be sure of the cause; run longer, and on"
-                        + " a machine with idle processors, where Orca can take dumps more often")
-                    .formatted(one.source(), Formats.plural(one.slowDumps(), "thread dump")))
-        .toList();
+  /** One long pause before the load can leave a sampled JVM without any further dump. */
+  private static List<String> tooFewDumps(
+      List<DumpHistory> histories, SlowSeconds seconds, Set<String> silent) {
+    List<String> warnings = new ArrayList<>();
+    for (DumpHistory one : histories) {
+      boolean wasSampled = one.sawLoad() || !one.beforeLoad().isEmpty();
+      int dumps = one.of(RequestTime.slowSeconds(one, seconds)).size();
+      if (wasSampled && dumps < RequestTime.MIN_SAMPLES && !silent.contains(one.source())) {
+        warnings.add(
+            ("%s: the slow seconds have %s, too few to be sure of the cause. The longer a dump"
+                    + " pauses the JVM, the later Orca takes the next, so run longer, and on a"
+                    + " machine with idle processors")
+                .formatted(one.source(), Formats.plural(dumps, "thread dump")));
+      }
+    }
+    return warnings;
   }
 
   private static Profile profile(DumpHistory history, SlowSeconds seconds) {

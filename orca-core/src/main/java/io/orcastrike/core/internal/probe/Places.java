@@ -51,7 +51,7 @@ final class Places {
   private static Place place(Key key, Threads threads, Map<Key, Threads> usual) {
     Threads holders = threads.blockers();
     Optional<String> holder =
-        holders.count() > 0 && !holders.site().method().equals(threads.site().method())
+        holders.count() > 0 && !holders.site().label().equals(threads.site().label())
             ? Optional.of(holders.site().label())
             : Optional.empty();
     return new Place(

@@ -39,6 +39,7 @@ import java.util.function.Predicate;
 final class RequestTime {
   /**
    * A cause must appear in this many dumps. In fewer it may be chance, however many threads wait.
+   * Only if a run has fewer dumps, and warns of that, is one enough for many running threads.
    */
   static final int MIN_SAMPLES = 3;
 
@@ -250,8 +251,7 @@ final class RequestTime {
   private boolean isNew(Group group, Set<Cause> listed, Set<String> named) {
     // Many running threads make dumps so expensive that a run may afford only one.
     boolean isOverloaded = isRunning(group) && group.excess() >= Findings.MANY_THREADS;
-    int needed =
-        isOverloaded ? Math.min(MIN_SAMPLES, Math.ceilDiv(allSlowDumps.size(), 2)) : MIN_SAMPLES;
+    int needed = isOverloaded && allSlowDumps.size() < MIN_SAMPLES ? 1 : MIN_SAMPLES;
     return allSlowDumps.stream().filter(group.threads()::appearIn).count() >= needed
         && group.threads().only(RequestTime::isStuck).count() == 0
         && !named.contains(group.cause().name())

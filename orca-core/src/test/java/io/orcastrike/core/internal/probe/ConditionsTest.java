@@ -97,4 +97,11 @@ class ConditionsTest {
     assertThat(new TargetModel(start -> 0.01).series(OTHERS, "others", s -> 0.9).findings(false))
         .isEmpty();
   }
+
+  @Test
+  void putsOtherProcessesLast() {
+    target.series(OTHERS, "others", s -> 0.9).series(PAUSES, "paused", s -> 0.4);
+
+    assertThat(target.findings(true)).singleElement().returns(GARBAGE_COLLECTION, Finding::kind);
+  }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.profile.Activity;
 import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
 import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Profile.Place;
 import java.util.HashMap;
@@ -91,7 +92,7 @@ class PlacesTest {
   }
 
   @Test
-  void namesNoHolderInTheSameMethod() {
+  void namesNoHolderOnTheSameLine() {
     target.dumps(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, RESERVE), 40)), 0);
 
     assertThat(places().getFirst().holder()).isEmpty();
@@ -110,5 +111,35 @@ class PlacesTest {
     var fast = new TargetModel(start -> 0.01).dumps(second -> Map.of(LIST, 1), 0);
 
     assertThat(fast.diagnosis(false).profiles().getFirst().places()).isEmpty();
+  }
+
+  @Test
+  void namesHolderOnAnotherLineOfTheSameMethod() {
+    Site site = new Site("Billing.reserve", "Billing.reserve (line 90)");
+    var holder = new SampledThread(List.of(), site, Activity.RUNNING, "running", "", null);
+    target.dumps(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, holder), 40)), 0);
+
+    assertThat(places().getFirst().holder()).contains(site.label());
+  }
+
+  @Test
+  void doesNotNameThreadsThatRanInOnlyTwoOfFourDumps() {
+    target.dumps(
+        s ->
+            s < 20 || s > 23
+                ? null
+                : TargetModel.dump(s < 22 ? Map.of(HASH, 400) : Map.of(), 0, false));
+
+    assertThat(DumpExamples.methods(target)).isEmpty();
+  }
+
+  @Test
+  void saysWhyNoDumpFollowedTheOneBeforeTheLoad() {
+    target.dumpsFromBeforeLoad(s -> s < 0 ? TargetModel.dump(Map.of(), 0, false) : null);
+
+    assertThat(target.diagnosis(true).warnings())
+        .singleElement()
+        .asString()
+        .contains("0 thread dumps", "pauses the JVM");
   }
 }

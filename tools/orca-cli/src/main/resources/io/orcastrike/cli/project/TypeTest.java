@@ -8,7 +8,7 @@ import io.orcastrike.result.RunReport;
 /** Runs the load test: as a smoke test by default, in full with $BUILD test -Dorca.smoke=false. */
 class $TYPETest {
   @OrcaTest($TYPE.class)
-  void passesItsThresholds(RunReport report) {
+  void passes(RunReport report) {
     assertThat(report).passed();
   }
 }

@@ -30,4 +30,9 @@ public record LowestFailure(int number, Trial trial) {
   public String text() {
     return "%s failed (trial %s)".formatted(trial.unit().text(trial.load()), number);
   }
+
+  /** Returns the lines of the diagnosis. The first is the main cause. */
+  public List<String> lines() {
+    return trial.diagnosis().stream().flatMap(String::lines).toList();
+  }
 }

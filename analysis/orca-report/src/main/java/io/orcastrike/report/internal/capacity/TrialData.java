@@ -24,12 +24,14 @@ public record TrialData(
     String reason,
     List<String> breaches,
     List<String> diagnosis,
+    List<String> disturbances,
     String runId)
     implements Capacity.Trial {
   /** Copies the lists. */
   public TrialData {
     breaches = List.copyOf(breaches);
     diagnosis = List.copyOf(diagnosis);
+    disturbances = List.copyOf(disturbances);
   }
 
   @Override

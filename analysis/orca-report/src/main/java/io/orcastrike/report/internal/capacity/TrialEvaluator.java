@@ -16,6 +16,7 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -178,6 +179,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
         .reason(reason)
         .breaches(breaches(report))
         .diagnosis(diagnosis(report))
+        .disturbances(disturbances(report))
         .runId(report.info().runId())
         .build();
   }
@@ -223,7 +225,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   private static List<String> diagnosis(RunReport report) {
     if (!report.findings().isEmpty()) {
-      return report.findings().stream().map(each -> each.text().replace("\n", ", ")).toList();
+      return report.findings().stream().map(Finding::text).toList();
     }
     return report.warnings().stream()
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
@@ -250,8 +252,27 @@ public record TrialEvaluator(Plan plan, Journey journey) {
     }
     return report.reasons().stream()
         .filter(reason -> isValid || reason.kind() == Notice.Kind.THRESHOLD)
-        .map(reason -> reason.kind() == Notice.Kind.THRESHOLD ? reason.text() : reason.toString())
+        .map(
+            reason ->
+                reason.kind() == Notice.Kind.THRESHOLD
+                    ? inWords(reason, report)
+                    : reason.toString())
         .findFirst()
         .orElse("");
+  }
+
+  private static String inWords(Notice reason, RunReport report) {
+    return report.thresholds().stream()
+        .filter(each -> reason.faults().isEmpty() && each.expression().equals(reason.subject()))
+        .map(each -> new ThresholdWords(each).outcome())
+        .findFirst()
+        .orElse(reason.text());
+  }
+
+  private static List<String> disturbances(RunReport report) {
+    return report.warnings().stream()
+        .filter(each -> each.faults().stream().anyMatch(fault -> fault.kind().disturbsTarget()))
+        .map(Notice::text)
+        .toList();
   }
 }

@@ -2,12 +2,34 @@ package io.orcastrike.report.internal.format;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import java.time.Duration;
 
 /** A threshold within a sentence. */
 public record ThresholdWords(ThresholdResult result) {
-  /** Returns the figure that is limited. */
+  /** Returns the figure that is limited, with its window. */
   public String figure() {
-    return result.description();
+    return result.description()
+        + result
+            .windowEnd()
+            .map(
+                end ->
+                    " in a window of "
+                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
+            .orElse("");
+  }
+
+  /** Says, without figures, how a threshold did not pass. */
+  public String outcome() {
+    if (result.state() != State.FAILED) {
+      return result.description() + " could not be judged";
+    }
+    return switch (result.kind()) {
+      case FINAL_CHECK -> "the " + result.description() + " failed";
+      case LEDGER -> "there were " + result.description();
+      default ->
+          result.description() + " was too " + (result.comparison().isMinimum() ? "low" : "high");
+    };
   }
 
   /** Returns the bound, such as {@code 1 s}. */

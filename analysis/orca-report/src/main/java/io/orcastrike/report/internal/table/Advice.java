@@ -106,7 +106,7 @@ record Advice(RunReport report) {
     Set<Threshold.Kind> slow = Set.of(LATENCY, SLOWDOWN, DROPPED);
     if (timedOut || hasFailed(steps.isEmpty() ? Threshold.Kind::measuresSpeed : slow::contains)) {
       steps.add(
-          !report.findings().isEmpty()
+          !new Answer(report).causes().isEmpty()
               ? "Start with the cause above. The report has the evidence."
               : useProbes()
                   .orElse(

@@ -71,21 +71,24 @@ public record Answer(RunReport report) {
 
   /** Returns what the headline leaves out: reasons, causes, warnings, and what to do next. */
   public List<Part> conclusions() {
+    return present(
+        Stream.of(
+            new Part("Why", untold(reasons(true))),
+            new Part("Cause", causes()),
+            new Part("Warning", untold(reasons(false))),
+            new Part(NEXT, next())));
+  }
+
+  /** Returns the first line of each finding that no warning repeats. */
+  List<String> causes() {
     boolean warnsOfOthers =
         report.reasons().stream()
             .flatMap(each -> each.faults().stream())
             .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
-    List<String> causes =
-        report.findings().stream()
-            .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
-            .flatMap(each -> each.text().lines().limit(1))
-            .toList();
-    return present(
-        Stream.of(
-            new Part("Why", untold(reasons(true))),
-            new Part("Cause", causes),
-            new Part("Warning", untold(reasons(false))),
-            new Part(NEXT, next())));
+    return report.findings().stream()
+        .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
+        .flatMap(each -> each.text().lines().limit(1))
+        .toList();
   }
 
   /** Returns what the findings say after their first lines. */

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -58,8 +60,9 @@ public record CapacityAnswer(
             new Answer.Part(
                 "Cause",
                 LowestFailure.of(capacity())
-                    .map(each -> each.trial().diagnosis().subList(0, 1))
+                    .map(each -> each.lines().stream().limit(1).toList())
                     .orElse(List.of())),
+            new Answer.Part("Warning", disturbances()),
             new Answer.Part("Next", next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
@@ -88,7 +91,7 @@ public record CapacityAnswer(
     capacity().low().ifPresent(load -> lines.add(tally(load, Outcome.PASSED, "passed")));
     capacity().high().ifPresent(load -> lines.add(tally(load, Outcome.FAILED, "failed")));
     double high = capacity().high().orElse(Double.POSITIVE_INFINITY);
-    above(Outcome.FAILED)
+    firstFailure()
         .filter(trial -> trial.load() < high)
         .ifPresent(trial -> lines.add("results were mixed from " + words(trial.load())));
     return lines;
@@ -100,6 +103,9 @@ public record CapacityAnswer(
             .filter(trial -> trial.load() == load)
             .map(Trial::outcome)
             .toList();
+    if (all.size() == 1) {
+      return "%s %s in one trial".formatted(words(load), verb);
+    }
     return "%s %s %s of %s"
         .formatted(
             words(load),
@@ -110,14 +116,13 @@ public record CapacityAnswer(
 
   private List<String> why() {
     List<String> lines = new ArrayList<>();
-    above(Outcome.FAILED)
+    failure()
         .ifPresent(
             trial -> {
               lines.add("At %s, %s".formatted(words(trial.load()), trial.reason()));
               lines.addAll(first(trial.breaches()));
             });
-    above(Outcome.INVALID)
-        .filter(trial -> trial.load() < capacity().high().orElse(Double.POSITIVE_INFINITY))
+    lastAt(capacity().outOfReach(), trial -> trial.outcome() == Outcome.INVALID)
         .ifPresent(
             trial -> {
               lines.add("At %s, Orca reached its own limit:".formatted(words(trial.load())));
@@ -127,18 +132,52 @@ public record CapacityAnswer(
     return lines;
   }
 
-  /** Returns the last trial with an outcome at the lowest such load above the passing one. */
-  private Optional<Trial> above(Outcome outcome) {
+  /** Returns what disturbed the trials at the ends of the range. One trial stands for all. */
+  private List<String> disturbances() {
+    Predicate<Trial> isDisturbed = trial -> !trial.disturbances().isEmpty();
+    return failure()
+        .filter(isDisturbed)
+        .or(() -> lastAt(capacity().high(), isDisturbed))
+        .or(() -> lastAt(capacity().low(), isDisturbed))
+        .stream()
+        .flatMap(
+            trial ->
+                trial.disturbances().stream()
+                    .map(text -> "At %s, %s".formatted(words(trial.load()), text)))
+        .toList();
+  }
+
+  private Optional<Trial> lastAt(OptionalDouble load, Predicate<Trial> wanted) {
     return capacity().trials().reversed().stream()
-        .filter(trial -> trial.outcome() == outcome && trial.load() > capacity().low().orElse(0))
+        .filter(trial -> load.equals(OptionalDouble.of(trial.load())) && wanted.test(trial))
+        .findFirst();
+  }
+
+  /** Returns the failed trial that the answer explains. */
+  private Optional<Trial> failure() {
+    return LowestFailure.of(capacity()).map(LowestFailure::trial).or(this::firstFailure);
+  }
+
+  /** Returns the last failed trial at the lowest load that ever failed. */
+  private Optional<Trial> firstFailure() {
+    return capacity().trials().reversed().stream()
+        .filter(trial -> trial.outcome() == Outcome.FAILED)
         .min(Comparator.comparingDouble(Trial::load));
   }
 
   private List<String> next() {
+    if (failed.isPresent()) {
+      return List.of("Fix what ended the search, and run it again.");
+    }
     int count = capacity().trials().size();
     return switch (result.outcome()) {
-      case FOUND, OUT_OF_REACH -> List.of();
-      case NEVER_FAILED -> List.of("The search reached its highest load. Raise that with --to.");
+      case FOUND -> List.of();
+      case OUT_OF_REACH -> List.of("Give Orca more resources or more drones, and search again.");
+      case NEVER_FAILED ->
+          List.of(
+              firstFailure().isEmpty()
+                  ? "The search reached its highest load. Raise that with --to."
+                  : "No load failed every time. Measure for longer with --hold.");
       case NEVER_PASSED ->
           List.of("The search tries no lower load. Check the service and the limits.");
       case UNFINISHED ->

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -56,7 +57,10 @@ record Headline(String text, Optional<Notice> quoted) {
             : plan + ", with " + (reasons.size() == 1 ? "a warning" : reasons.size() + " warnings");
     Optional<ThresholdResult> threshold =
         threshold(report, reason).filter(any -> reason.faults().isEmpty());
-    String whole = start + ": " + threshold.map(Headline::outcome).orElse(reason.text());
+    String whole =
+        start
+            + ": "
+            + threshold.map(ThresholdWords::new).map(ThresholdWords::outcome).orElse(reason.text());
     if (whole.codePoints().map(it -> it < FIRST_WIDE ? 1 : 2).sum() <= MAX_LENGTH) {
       return new Headline(whole, first);
     }
@@ -79,18 +83,6 @@ record Headline(String text, Optional<Notice> quoted) {
     return report.thresholds().stream()
         .filter(each -> reason.isAbout(Notice.Kind.THRESHOLD, each.expression()))
         .findFirst();
-  }
-
-  private static String outcome(ThresholdResult result) {
-    if (result.state() != State.FAILED) {
-      return result.description() + " could not be judged";
-    }
-    return switch (result.kind()) {
-      case FINAL_CHECK -> "the " + result.description() + " failed";
-      case LEDGER -> "there were " + result.description();
-      default ->
-          result.description() + " was too " + (result.comparison().isMinimum() ? "low" : "high");
-    };
   }
 
   /** Says in a few words what a fault is, if its sentence can be long. */

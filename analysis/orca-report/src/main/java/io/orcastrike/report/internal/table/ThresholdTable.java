@@ -2,13 +2,13 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
     Table<ThresholdResult> table =
         Table.of(shown)
             .name("", mark)
-            .name("threshold", ThresholdTable::name)
+            .name("threshold", each -> new ThresholdWords(each).figure())
             .column(
                 "measured",
                 Column.Kind.NUMBER,
@@ -127,17 +127,6 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
                     + " "
                     + state));
     return shown.isEmpty() ? "" : text.toString();
-  }
-
-  private static String name(ThresholdResult result) {
-    return result.description()
-        + result
-            .windowEnd()
-            .map(
-                end ->
-                    " in a window of "
-                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
-            .orElse("");
   }
 
   private static String measured(ThresholdResult result, boolean inSeconds) {

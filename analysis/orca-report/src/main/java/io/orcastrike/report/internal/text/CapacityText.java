@@ -30,14 +30,16 @@ public record CapacityText(CapacityAnswer answer, List<String> warnings) impleme
   @Override
   public void addDetails(TextPage page, List<String> others) {
     LowestFailure.of(answer.capacity())
-        .filter(failure -> failure.trial().diagnosis().size() > 1) // the answer has the first
+        .filter(failure -> failure.lines().size() > 1) // the answer has the first
         .ifPresent(
             failure -> {
               page.title("why " + failure.text());
               failure
                   .trial()
                   .diagnosis()
-                  .forEach(each -> SummaryHead.add(new Answer.Part("Seen", List.of(each)), page));
+                  .forEach(
+                      each ->
+                          SummaryHead.add(new Answer.Part("Seen", each.lines().toList()), page));
             });
     page.section("thresholds", page.indented(answer.capacity().thresholds(), TextStyle.PLAIN));
     page.section("trials, by load", trials(page.capabilities()));
