@@ -126,7 +126,7 @@ class OrcaTestTest {
     assertThat(failure(results, "breaksItsOwnRule").getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(Examples.Bad.class.getName()));
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageContaining("threshold failed: p95(scenario checkout) was ")
+        .hasMessageMatching("(?s).*FAILED +p95 of scenario \"checkout\" .* 0.001 ms.*")
         .hasMessageContaining("/breaksItsThreshold/report.html");
   }
 
@@ -141,7 +141,7 @@ class OrcaTestTest {
         .containsSubsequence(
             "Load     20 iterations by ",
             "Result   20 requests, 20 failed (100%)",
-            "Why      \"pay\" failed 20 of 20 times: IOException: card refused",
+            "shop: \"pay\" failed 20 of 20 times: IOException: card refused",
             "Next     ")
         .containsOnlyOnce("card refused")
         .containsOnlyOnce("report.html")
