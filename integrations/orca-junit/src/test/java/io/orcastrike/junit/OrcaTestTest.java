@@ -126,7 +126,7 @@ class OrcaTestTest {
     assertThat(failure(results, "breaksItsOwnRule").getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(Examples.Bad.class.getName()));
     assertThat(failure(results, "breaksItsThreshold"))
-        .hasMessageContaining("FAILED  p95 of scenario \"checkout\"")
+        .hasMessageMatching("(?s).*FAILED +p95 of scenario \"checkout\" .* 0.001 ms.*")
         .hasMessageContaining("/breaksItsThreshold/report.html");
   }
 
@@ -139,7 +139,10 @@ class OrcaTestTest {
         .message()
         .startsWith("FAILED  shop: \"pay\" failed 20 of 20 times: IOException: card refused")
         .containsSubsequence(
-            "Load     20 iterations by ", "Result   20 requests, 20 failed (100%)", "Next     ")
+            "Load     20 iterations by ",
+            "Result   20 requests, 20 failed (100%)",
+            "shop: \"pay\" failed 20 of 20 times: IOException: card refused",
+            "Next     ")
         .containsOnlyOnce("card refused")
         .containsOnlyOnce("report.html")
         .endsWith("report: " + page.toAbsolutePath().toUri());

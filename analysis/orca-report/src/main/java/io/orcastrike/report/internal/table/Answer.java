@@ -70,23 +70,26 @@ public record Answer(RunReport report) {
 
   /** Returns what the headline leaves out: reasons, causes, warnings, and what to do next. */
   public List<Part> conclusions() {
-    boolean warnsOfOthers =
-        report.reasons().stream()
-            .flatMap(each -> each.faults().stream())
-            .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
-    List<String> causes =
-        report.findings().stream()
-            .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
-            .flatMap(each -> each.text().lines().limit(1))
-            .toList();
     // Further faults do not explain the one that the headline has told in full.
     boolean isTold = headlineOf().quoted().filter(it -> untold(List.of(it)).isEmpty()).isPresent();
     return present(
         Stream.of(
             new Part(isTold ? "Also" : "Why", untold(reasons(true))),
-            new Part("Cause", causes),
+            new Part("Cause", causes()),
             new Part("Warning", untold(reasons(false))),
             new Part(NEXT, next())));
+  }
+
+  /** Returns the first line of each finding that no warning repeats. */
+  List<String> causes() {
+    boolean warnsOfOthers =
+        report.reasons().stream()
+            .flatMap(each -> each.faults().stream())
+            .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
+    return report.findings().stream()
+        .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
+        .flatMap(each -> each.text().lines().limit(1))
+        .toList();
   }
 
   /** Returns what the findings say after their first lines. */

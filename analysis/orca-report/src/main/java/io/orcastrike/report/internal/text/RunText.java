@@ -16,7 +16,7 @@ import java.util.List;
 /** A run's result as text. */
 public record RunText(RunReport report) implements Summary {
   private static final int MAX_NAME = 60;
-  private static final int MAX_PLACE = 36;
+
   private static final int MAX_STATEMENTS = 5;
   private static final int MAX_STATEMENT = 70;
 
@@ -35,7 +35,7 @@ public record RunText(RunReport report) implements Summary {
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),
-          TextTable.layOut(places.table(), capabilities, MAX_PLACE, row -> TextStyle.PLAIN));
+          TextTable.wrapping(places.table(), 1, capabilities, row -> TextStyle.PLAIN));
       page.add(page.indented(List.of(places.note()), TextStyle.DIM));
     }
     addNotes(page, warnings);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 public final class TextTable {
   private static final int MIN_TEXT = 12;
+  private static final int MAX_TEXT = 48;
 
   private record Row(TextStyle paint, List<String> cells) {}
 
@@ -81,20 +82,22 @@ public final class TextTable {
     return List.copyOf(lines);
   }
 
-  /** Lays out a table without shortening anything. One column is wrapped to make it fit. */
+  /** Lays out a table in which one column is wrapped, and not shortened, to make it fit. */
   static <R> List<String> wrapping(
       Table<R> table,
       int wrapped,
       TerminalCapabilities capabilities,
       Function<R, TextStyle> style) {
     Column<R> names = table.columns().get(wrapped);
-    int others = width(table, Integer.MAX_VALUE) - width(names, table.rows(), Integer.MAX_VALUE);
+    int others = width(table, MAX_TEXT) - width(names, table.rows(), MAX_TEXT);
     int room = Math.max(MIN_TEXT, capabilities.textColumns() - others);
     TextTable text = titled(table.columns(), capabilities);
     for (R row : table.rows()) {
       String[] cells =
-          table.columns().stream().map(column -> column.cell(row).text()).toArray(String[]::new);
-      for (String line : TerminalText.wrapped(cells[wrapped], room, Integer.MAX_VALUE)) {
+          table.columns().stream()
+              .map(column -> fitted(column, row, table.rows(), MAX_TEXT))
+              .toArray(String[]::new);
+      for (String line : TerminalText.wrapped(names.cell(row).text(), room, Integer.MAX_VALUE)) {
         cells[wrapped] = line;
         text.row(style.apply(row), cells);
         Arrays.fill(cells, "");
