@@ -215,7 +215,7 @@ public record Answer(RunReport report) {
                   Formats.clock(report.elapsed().toSeconds()),
                   aborted ? ", because a threshold failed" : ""));
     }
-    return load;
+    return List.copyOf(load);
   }
 
   private boolean endedEarly() {
