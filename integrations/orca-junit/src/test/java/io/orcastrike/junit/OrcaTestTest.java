@@ -139,10 +139,7 @@ class OrcaTestTest {
         .message()
         .startsWith("FAILED  shop: \"pay\" failed 20 of 20 times: IOException: card refused")
         .containsSubsequence(
-            "Load     20 iterations by ",
-            "Result   20 requests, 20 failed (100%)",
-            "shop: \"pay\" failed 20 of 20 times: IOException: card refused",
-            "Next     ")
+            "Load     20 iterations by ", "Result   20 requests, 20 failed (100%)", "Next     ")
         .containsOnlyOnce("card refused")
         .containsOnlyOnce("report.html")
         .endsWith("report: " + page.toAbsolutePath().toUri());

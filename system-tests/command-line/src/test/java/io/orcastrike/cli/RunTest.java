@@ -187,7 +187,7 @@ class RunTest {
         .singleElement()
         .asString()
         .startsWith("::error title=Orca%3A small%3A FAILED::")
-        .contains("failed: failed requests was 100%25, limit 50%25");
+        .contains("failed: failed requests, measured 100%25, limit 50%25");
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");

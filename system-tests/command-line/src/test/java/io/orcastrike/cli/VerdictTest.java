@@ -57,7 +57,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .containsPattern("FAILED +failed requests in its worst 5 s +100% +1% ")
+        .containsPattern("FAILED +failed requests in a window of 5 s +100% +1% ")
         .contains(
             "12 arrivals a second for 10 minutes",
             "but it ended early",

@@ -35,11 +35,11 @@ class ThresholdSummaryTest {
     assertThat(TextSummary.of(report()).text())
         .containsSubsequence(
             "scenario \"s4\"",
-            "10 more thresholds failed",
+            "10 more limits failed",
             "all thresholds",
             "scenario \"s12\"",
             "5% by default",
-            "2 more thresholds failed")
+            "2 more limits failed")
         .containsOnlyOnce("\"s5\"")
         .doesNotContain("s13", "Why");
     assertThat(List.of(ReportPage.of(report()).html(), SummaryMarkdown.text(report())))

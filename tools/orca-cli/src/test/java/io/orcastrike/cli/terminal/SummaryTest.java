@@ -138,7 +138,7 @@ class SummaryTest {
     assertThat(text(report, UNICODE))
         .containsSubsequence(
             "✗  failed requests of scenario \"browse\"",
-            "1 more threshold passed",
+            "1 more limit passed",
             "all thresholds",
             "✓  p99 of all requests")
         .containsOnlyOnce("p99 of all requests")

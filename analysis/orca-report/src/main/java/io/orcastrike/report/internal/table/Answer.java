@@ -71,7 +71,13 @@ public record Answer(RunReport report) {
   /** Returns what the headline leaves out: reasons, causes, warnings, and what to do next. */
   public List<Part> conclusions() {
     // Further faults do not explain the one that the headline has told in full.
-    boolean isTold = headlineOf().quoted().filter(it -> untold(List.of(it)).isEmpty()).isPresent();
+    boolean isTold =
+        headlineOf()
+            .quoted()
+            .filter(it -> untold(List.of(it)).isEmpty())
+            .filter(
+                it -> report.thresholds().stream().anyMatch(each -> each.state() == State.FAILED))
+            .isPresent();
     return present(
         Stream.of(
             new Part(isTold ? "Also" : "Why", untold(reasons(true))),
@@ -188,7 +194,7 @@ public record Answer(RunReport report) {
   }
 
   /** A result keeps only the first targets, so their number is not known. */
-  private List<String> targets() {
+  List<String> targets() {
     List<String> all = report.info().targets();
     return all.size() <= MAX_TARGETS
         ? all

@@ -53,7 +53,7 @@ public record CapacityAnswer(
   public List<Answer.Part> parts() {
     return Stream.of(
             new Answer.Part(
-                "Target", first(shown.map(run -> run.info().targets()).orElse(List.of()))),
+                "Target", shown.map(run -> new Answer(run).targets()).orElse(List.of())),
             new Answer.Part("Limits", first(limits())),
             new Answer.Part("Trials", trials()),
             new Answer.Part("Why", why()),

@@ -76,7 +76,7 @@ record Headline(String text, Optional<Notice> quoted) {
   }
 
   /** The threshold that is furthest beyond its limit comes first, and then one without data. */
-  private static double rank(ThresholdResult result) {
+  static double rank(ThresholdResult result) {
     return switch (result.state()) {
       case FAILED -> Math.min(0, result.margin().orElse(Double.NEGATIVE_INFINITY));
       case NO_DATA -> 1;

@@ -73,7 +73,8 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
                     : each.requests().stream())
         .sorted(
             Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
-                .thenComparing(ThresholdResult::state))
+                .thenComparing(ThresholdResult::state)
+                .thenComparingDouble(Headline::rank))
         .forEach(each -> (shown.size() < max && selected.test(each) ? shown : others).add(each));
     return new ThresholdTable(shown, others);
   }
@@ -126,9 +127,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
     counts.forEach(
         (state, count) ->
             text.add(
-                (text.length() == 0
-                        ? Formats.plural(count, "more threshold")
-                        : Formats.count(count))
+                (text.length() == 0 ? Formats.plural(count, "more limit") : Formats.count(count))
                     + " "
                     + state));
     return shown.isEmpty() ? "" : text.toString();

@@ -22,8 +22,8 @@ public record CapacityText(CapacityAnswer answer, List<String> warnings) impleme
 
   @Override
   public void addOutcome(TextPage page) {
-    String outcome = TextStyle.of(answer.style()).on(answer.outcome(), page.capabilities());
-    page.add(List.of(outcome + "  " + TerminalText.harmless(answer.headline())));
+    SummaryHead.addHeadline(
+        answer.outcome(), TextStyle.of(answer.style()), answer.headline(), page);
     answer.parts().forEach(part -> SummaryHead.add(part, page));
   }
 

@@ -17,11 +17,7 @@ final class SummaryHead {
 
   static void add(Answer answer, TextPage page) {
     TextStyle style = TextStyle.of(StatusStyle.of(answer.report().verdict()));
-    List<String> headline =
-        TerminalText.hanging(
-            answer.headline(), page.capabilities().textColumns() - answer.verdict().length() - 2);
-    page.add(List.of(style.on(answer.verdict(), page.capabilities()) + "  " + headline.getFirst()));
-    page.labelled("", headline.subList(1, headline.size()));
+    addHeadline(answer.verdict(), style, answer.headline(), page);
     answer.facts().forEach(part -> add(part, page));
     List<String> table = lines(answer.thresholds(), page.capabilities());
     if (!table.isEmpty()) {
@@ -30,6 +26,13 @@ final class SummaryHead {
       page.add(List.of(""));
     }
     answer.conclusions().forEach(part -> add(part, page));
+  }
+
+  static void addHeadline(String outcome, TextStyle style, String text, TextPage page) {
+    List<String> lines =
+        TerminalText.hanging(text, page.capabilities().textColumns() - outcome.length() - 2);
+    page.add(List.of(style.on(outcome, page.capabilities()) + "  " + lines.getFirst()));
+    page.labelled("", lines.subList(1, lines.size()));
   }
 
   static List<String> lines(ThresholdTable thresholds, TerminalCapabilities capabilities) {
