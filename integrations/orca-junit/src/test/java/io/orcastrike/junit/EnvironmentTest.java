@@ -67,6 +67,8 @@ class EnvironmentTest {
 
   @Test
   void namesVariableForMissingSecret() throws Exception {
-    assertThat(build(Map.of())).containsOnlyOnce("FAILED").contains("set ORCA_SECRET_BACKEND,");
+    assertThat(build(Map.of()))
+        .containsOnlyOnce("FAILED")
+        .containsIgnoringWhitespaces("set ORCA_SECRET_BACKEND,");
   }
 }

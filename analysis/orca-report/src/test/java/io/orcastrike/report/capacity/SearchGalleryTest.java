@@ -15,6 +15,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
@@ -29,6 +30,10 @@ import org.junit.jupiter.api.Test;
 class SearchGalleryTest {
   private static final RunReport RUN =
       RunReportData.toBuilder(SampleReports.passed())
+          .info(
+              RunInfoData.toBuilder(SampleReports.passed().info())
+                  .targets(List.of("https://bank.example"))
+                  .build())
           .thresholds(List.of(limit("p95(each request) < 1 s"), limit("errorRate < 1%")))
           .build();
 

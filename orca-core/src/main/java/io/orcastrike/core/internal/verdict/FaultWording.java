@@ -128,7 +128,9 @@ public record FaultWording(Measurements run) {
                   Formats.clock(since),
                   Formats.clock(since + time.toSeconds()),
                   place(fault))
-              .advising("to fail such a run, limit the response time in windows with over(...)");
+              .advising(
+                  "a stall can delay too few requests to move a percentile of the whole run. To"
+                      + " make it fail the run, add a limit on time with .over(ofSeconds(10))");
       case CONNECTIONS_LOST ->
           say(Kind.TARGET, "%s lost %s connections%s", place(fault), counts, cause(fault));
       case CONNECTIONS_ENDED ->

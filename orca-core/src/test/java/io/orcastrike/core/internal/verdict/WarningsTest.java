@@ -44,8 +44,8 @@ class WarningsTest {
         .isEqualTo(poolWait(80).warnings())
         .map(Notice::toString)
         .containsExactly(
-            "80% of the time was spent waiting for one of Orca's own connections; unless"
-                + " the target stalled, raise sharedConnections or connectionsPerUser");
+            "80% of the time was spent waiting for one of Orca's own connections; unless the target"
+                + " stalled, raise sharedConnections or connectionsPerUser");
   }
 
   @Test
@@ -146,8 +146,9 @@ class WarningsTest {
         .map(Notice::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while \"get\" waited"
-                + " for a response; to fail such a run, limit the response time in windows with"
-                + " over(...)");
+                + " for a response; a stall can delay too few requests to move a percentile of the"
+                + " whole run. To make it fail the run, add a limit on time with"
+                + " .over(ofSeconds(10))");
   }
 
   @Test

@@ -10,6 +10,9 @@ import java.util.Arrays;
 
 /** A run's charts as static SVG. The scripts replace them with their own. */
 public final class StaticCharts {
+  /** More dots than these would hide the line of a small chart. */
+  private static final int MAX_DOTS = 40;
+
   /** More points would be indistinguishable and only enlarge the page. */
   private static final int MAX_POINTS = 150;
 
@@ -34,7 +37,7 @@ public final class StaticCharts {
   }
 
   /**
-   * Returns a small chart of one figure of the response times, with a dot for each measured point.
+   * Returns a small chart of one figure of the response times, with dots if there are few points.
    *
    * @param limit in milliseconds; NaN if there is none
    */
@@ -62,7 +65,8 @@ public final class StaticCharts {
                 middles(warmUp),
                 early);
     for (int i = 0; i < at.length; i++) {
-      if (values[i] > 0) {
+      boolean isOnLine = (i > 0 && values[i - 1] > 0) || (i + 1 < at.length && values[i + 1] > 0);
+      if (values[i] > 0 && (at.length <= MAX_DOTS || !isOnLine)) {
         plot.dot(ChartColor.BLUE, at[i], values[i]);
       }
     }

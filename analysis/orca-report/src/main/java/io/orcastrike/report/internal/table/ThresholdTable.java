@@ -36,29 +36,25 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
     return of(report, each -> true, max);
   }
 
-  /**
-   * Returns the thresholds that explain the verdict. Of the defaults with one cause, one will do.
-   * The figures of an invalid run explain nothing, unless they are among its reasons.
-   */
+  /** Returns the thresholds that explain the verdict. */
   static ThresholdTable deciding(RunReport report, int max) {
-    boolean hasPassed = report.verdict() == Verdict.PASSED;
-    boolean isValid = report.verdict() != Verdict.INVALID;
-    // The sentence of a slowdown has the two times, which say more than their factor.
-    Predicate<ThresholdResult> leads =
-        each ->
-            each.kind() != Threshold.Kind.SLOWDOWN
-                && report.reasons().stream()
-                    .anyMatch(it -> it.isAbout(Notice.Kind.THRESHOLD, each.expression()));
-    return of(
-        report,
-        each ->
-            each.state() == State.PASSED
-                ? hasPassed
-                : leads.test(each)
-                    || (isValid
-                        && ((each.origin() == Origin.PLAN && each.state() == State.FAILED)
-                            || each.faults().isEmpty())),
-        report.verdict() == Verdict.USAGE ? 0 : max);
+    return of(report, each -> explains(each, report), max);
+  }
+
+  private static boolean explains(ThresholdResult result, RunReport report) {
+    boolean isReason =
+        report.reasons().stream()
+            .anyMatch(each -> each.isAbout(Notice.Kind.THRESHOLD, result.expression()));
+    if (result.state() == State.PASSED) {
+      return report.verdict() == Verdict.PASSED;
+    }
+    if (report.verdict() == Verdict.INVALID || report.verdict() == Verdict.USAGE) {
+      return isReason; // the other figures cannot be relied on
+    }
+    // The sentence of a slowdown has the two times, which say more than the default's factor.
+    boolean isFactor =
+        result.kind() == Threshold.Kind.SLOWDOWN && result.origin() == Origin.DEFAULT;
+    return result.faults().isEmpty() || (!isFactor && (isReason || result.state() == State.FAILED));
   }
 
   private static ThresholdTable of(RunReport report, Predicate<ThresholdResult> selected, int max) {
