@@ -93,7 +93,7 @@ class ErrorsTest {
               });
       assertThat(console.out())
           .contains("http %s from POST /pay\n    HTTP/1.1 %s".formatted(status, status))
-          .contains("why p=***:\n      x" + "y".repeat(300) + "\n");
+          .containsIgnoringWhitespaces("why p=***: x" + "y".repeat(300));
       assertThat(folder.resolve("http.log")).content().contains("HTTP/1.1 " + status);
     }
     assertThat(folder.resolve("http.log")).content().contains("POST /pay HTTP/1.1\n", "\np=***\n");

@@ -49,13 +49,7 @@ final class ThresholdSection {
     }
     html.end();
     bar(html, judged);
-    html.element(
-        "p",
-        (threshold.comparison().isMinimum() ? "minimum " : "limit ")
-            + threshold.limit()
-            + (threshold.origin() == ThresholdResult.Origin.DEFAULT ? " by default" : ""),
-        "class",
-        "quiet");
+    html.element("p", judged.limit(), "class", "quiet");
     if (threshold.state() == ThresholdResult.State.FAILED
         && threshold.firstFailedAt().isPresent()) {
       html.element("p", judged.breachText());

@@ -4,6 +4,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.Arrays;
@@ -36,12 +37,28 @@ public final class StaticCharts {
             .line("failed /s", ChartColor.RED, false, timeline.middles(), failed));
   }
 
+  /** Returns a small chart of the p95 of all requests. */
+  public HtmlWriter overviewOfTimes(RunReport report) {
+    return overviewOfTimes(
+        new Statistic.Percentile(95), report.measured(), report.warmUp(), Double.NaN, "");
+  }
+
+  /** Returns a small chart of a limit and its figure. */
+  public HtmlWriter overviewOfTimes(RunReport report, ChartedLimit limit, String limitText) {
+    return overviewOfTimes(
+        limit.metric().statistic().orElseThrow(),
+        limit.select(report.measured()),
+        limit.select(report.warmUp()),
+        limit.result().bound(),
+        limitText);
+  }
+
   /**
    * Returns a small chart of one figure of the response times, with dots if there are few points.
    *
    * @param limit in milliseconds; NaN if there is none
    */
-  public HtmlWriter overviewOfTimes(
+  private HtmlWriter overviewOfTimes(
       Statistic figure, Stats measured, Stats warmUp, double limit, String limitText) {
     double[] at = middles(measured);
     double[] values = millis(measured, figure);
