@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.table.Cell;
@@ -43,7 +44,7 @@ record MarkdownTables(RunReport report) {
     StringBuilder text = new StringBuilder();
     for (PlaceTable places : PlaceTable.of(report)) {
       text.append("\n**%s**\n".formatted(plain(places.title()))).append(table(places.table()));
-      text.append("\n%s\n".formatted(places.note()));
+      text.append(wrapped("\n" + places.note()));
     }
     return text.toString();
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.report.file;
 
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.wrapped;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Formats;
@@ -128,7 +129,8 @@ public final class SummaryMarkdown implements ResultSink {
   }
 
   private static void addParts(StringBuilder to, List<Answer.Part> parts) {
-    parts.forEach(part -> to.append("- **%s:** %s\n".formatted(part.label(), lines(part.texts()))));
+    parts.forEach(
+        part -> to.append(wrapped("- **%s:** %s\n".formatted(part.label(), lines(part.texts())))));
   }
 
   private static String folded(String title, String body) {
@@ -139,7 +141,7 @@ public final class SummaryMarkdown implements ResultSink {
 
   private static void addParagraph(StringBuilder to, List<String> sentences) {
     if (!sentences.isEmpty()) {
-      to.append(sentences.stream().collect(Collectors.joining(" ", "\n", "\n")));
+      to.append(wrapped("\n" + String.join(" ", sentences)));
     }
   }
 
@@ -175,8 +177,10 @@ public final class SummaryMarkdown implements ResultSink {
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
     if (!report.drones().isEmpty()) {
       document.append(
-          "\nValidity: %s; %s.\n"
-              .formatted(report.validity().description(), RunTables.generators(report.drones())));
+          wrapped(
+              "\nValidity: %s; %s.\n"
+                  .formatted(
+                      report.validity().description(), RunTables.generators(report.drones()))));
     }
     document.append(
         "\nRun `%s` of `%s`, seed %s, Orca %s\n"
@@ -212,7 +216,7 @@ public final class SummaryMarkdown implements ResultSink {
       return;
     }
     to.append(title.isEmpty() ? "\n" : "\n%s:\n\n".formatted(title));
-    texts.stream().limit(MAX_TEXTS).forEach(line -> to.append("- %s\n".formatted(plain(line))));
+    texts.stream().limit(MAX_TEXTS).forEach(line -> to.append(wrapped("- " + plain(line))));
     if (texts.size() > MAX_TEXTS) {
       to.append("- and %s more in result.json\n".formatted(texts.size() - MAX_TEXTS));
     }

@@ -107,7 +107,7 @@ class LatencySummaryTest {
     assertThat(outputs(report))
         .allSatisfy(
             text ->
-                assertThat(text)
+                assertThat(text.replaceAll("\n +", " "))
                     .contains("Not counted: 20 requests of the warm-up, of which 0 failed")
                     .contains("3 requests that ended after the load"));
     assertThat(summary(run(scenario("s", request("pay", 5)))))

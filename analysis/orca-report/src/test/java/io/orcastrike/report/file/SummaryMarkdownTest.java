@@ -68,6 +68,14 @@ class SummaryMarkdownTest {
   }
 
   @Test
+  void wrapsLongLinesWithoutStartingANewBlock() {
+    String start = "- " + "word ".repeat(17);
+
+    assertThat(MarkdownFormatter.wrapped(start + "minimal - 1. > 2 end"))
+        .isEqualTo(start.strip() + "\n  minimal - 1. > 2 end\n");
+  }
+
+  @Test
   void leavesOutPassedDefaults() {
     ThresholdResult passed =
         ThresholdResultData.builder(

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Formats text as GitHub Flavored Markdown. */
@@ -7,7 +8,33 @@ public final class MarkdownFormatter {
   /** Control characters, and those that reverse the direction of the text after them. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]");
 
+  /** A line that begins with a letter or a quotation mark cannot start a list or another block. */
+  private static final Pattern SAFE_BREAK = Pattern.compile(" (?=[\\p{L}\"])");
+
+  /** Leaves room for the backslash of a hard line break. */
+  private static final int MAX_COLUMNS = 99;
+
   private MarkdownFormatter() {}
+
+  /** Wraps each line of a paragraph or an item at 100 columns, where that keeps its meaning. */
+  public static String wrapped(String markdown) {
+    StringJoiner lines = new StringJoiner("\n", "", "\n");
+    for (String whole : markdown.lines().toList()) {
+      String[] words = SAFE_BREAK.split(whole);
+      String line = words[0];
+      for (int i = 1; i < words.length; i++) {
+        String longer = line + " " + words[i];
+        if (i == 1 || longer.codePoints().map(CharacterWidth::of).sum() <= MAX_COLUMNS) {
+          line = longer;
+        } else {
+          lines.add(line);
+          line = "  " + words[i];
+        }
+      }
+      lines.add(line);
+    }
+    return lines.toString();
+  }
 
   /** Escapes characters that are special in Markdown, tables or HTML. */
   public static String plain(String text) {

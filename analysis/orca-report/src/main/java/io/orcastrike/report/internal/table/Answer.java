@@ -70,19 +70,18 @@ public record Answer(RunReport report) {
 
   /** Returns what the headline leaves out: reasons, causes, warnings, and what to do next. */
   public List<Part> conclusions() {
+    Optional<Notice> told = headlineOf().quoted();
     // Further faults do not explain the one that the headline has told in full.
     boolean isTold =
-        headlineOf()
-            .quoted()
-            .filter(it -> untold(List.of(it)).isEmpty())
+        told.filter(it -> untold(List.of(it), told).isEmpty())
             .filter(
                 it -> report.thresholds().stream().anyMatch(each -> each.state() == State.FAILED))
             .isPresent();
     return present(
         Stream.of(
-            new Part(isTold ? "Also" : "Why", untold(reasons(true))),
+            new Part(isTold ? "Also" : "Why", untold(reasons(true), told)),
             new Part("Cause", causes()),
-            new Part("Warning", untold(reasons(false))),
+            new Part("Warning", untold(reasons(false), told)),
             new Part(NEXT, next())));
   }
 
@@ -152,8 +151,7 @@ public record Answer(RunReport report) {
   }
 
   /** Returns what neither the headline nor the table says of some notices. */
-  private List<String> untold(List<Notice> notices) {
-    Optional<Notice> told = headlineOf().quoted();
+  private List<String> untold(List<Notice> notices, Optional<Notice> told) {
     List<String> texts = new ArrayList<>();
     for (Notice each : notices) {
       Optional<ThresholdResult> threshold = Headline.threshold(report, each);

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.CharacterWidth;
 import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
@@ -25,9 +26,6 @@ record Headline(String text, Optional<Notice> quoted) {
   /** With the verdict before it, this fits 100 columns. */
   private static final int MAX_LENGTH = 92;
 
-  /** Characters from this one on may take two columns. */
-  private static final int FIRST_WIDE = 0x1100;
-
   private static final Set<Fault.Kind> BUSY =
       Set.of(Fault.Kind.DRONES_LATE, Fault.Kind.DRONE_FROZEN, Fault.Kind.USERS_DELAYED);
 
@@ -48,31 +46,31 @@ record Headline(String text, Optional<Notice> quoted) {
       return new Headline(plan + ": the service could not be reached", Optional.empty());
     }
     Notice reason = first.get();
-    String start =
+    String warned =
         report.verdict() == Verdict.FAILED
-            ? plan
-            : plan + ", with " + (reasons.size() == 1 ? "a warning" : reasons.size() + " warnings");
+            ? ""
+            : ", with " + (reasons.size() == 1 ? "a warning" : reasons.size() + " warnings");
+    String start = plan + warned;
     Optional<ThresholdResult> threshold =
         threshold(report, reason).filter(any -> reason.faults().isEmpty());
     String whole =
         start
             + ": "
             + threshold.map(ThresholdWords::new).map(ThresholdWords::outcome).orElse(reason.text());
-    if (whole.codePoints().map(it -> it < FIRST_WIDE ? 1 : 2).sum() <= MAX_LENGTH) {
+    if (whole.codePoints().map(CharacterWidth::of).sum() <= MAX_LENGTH) {
       return new Headline(whole, first);
     }
     Stats all = report.measured();
     boolean severalFailed =
         reason.faults().size() > 1 && reason.faults().getFirst().kind() == Fault.Kind.STEP_FAILED;
-    String gist =
+    Optional<String> gist =
         severalFailed
-            ? "%s of %s requests failed"
-                .formatted(Formats.count(all.failed()), Formats.count(all.count()))
-            : reason.faults().stream()
-                .findFirst()
-                .flatMap(Headline::gist)
-                .orElseGet(() -> general(report));
-    return new Headline(start + ": " + gist, Optional.empty());
+            ? Optional.of(
+                "%s of %s requests failed"
+                    .formatted(Formats.count(all.failed()), Formats.count(all.count())))
+            : reason.faults().stream().findFirst().flatMap(Headline::gist);
+    String vague = plan + ": " + general(report) + warned;
+    return new Headline(gist.map(text -> start + ": " + text).orElse(vague), Optional.empty());
   }
 
   /** The threshold that is furthest beyond its limit comes first, and then one without data. */

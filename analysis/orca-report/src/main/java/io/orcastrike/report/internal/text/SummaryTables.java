@@ -26,7 +26,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_DRONES = 10;
   private static final int MAX_CHECKS = 20;
   private static final int MAX_CONNECTIONS = 10;
-  private static final int MAX_COLUMNS = 94;
+  private static final int MAX_TEXT = 47;
   private static final int MAX_NAME = 36;
 
   List<String> latency() {
@@ -49,20 +49,17 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     List<StepRow> rows =
         StepRow.of(report.measured()).stream().filter(row -> row.stats().succeeded() > 0).toList();
     return TextTable.layOut(
-        StepTable.notableStatuses(rows, MAX_STEPS),
-        capabilities,
-        MAX_COLUMNS / 2,
-        row -> TextStyle.PLAIN);
+        StepTable.notableStatuses(rows, MAX_STEPS), capabilities, MAX_TEXT, row -> TextStyle.PLAIN);
   }
 
   List<String> errors() {
     return TextTable.layOut(
         ErrorTable.brief(report, MAX_ERRORS),
         capabilities,
-        MAX_COLUMNS / 2,
+        MAX_TEXT,
         group -> TextStyle.PLAIN,
         (group, table) -> {
-          ErrorText text = new ErrorText(group, capabilities, MAX_COLUMNS);
+          ErrorText text = new ErrorText(group, capabilities, 2 * MAX_TEXT);
           table.note(TextStyle.PLAIN, text.message());
           text.more().forEach(line -> table.note(TextStyle.DIM, line));
         });
@@ -80,7 +77,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     return TextTable.layOut(
         ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS),
         capabilities,
-        MAX_COLUMNS / 2,
+        MAX_TEXT,
         end -> TextStyle.PLAIN);
   }
 
@@ -117,26 +114,27 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   }
 
   List<String> customMetrics() {
-    TextTable table = new TextTable(capabilities, "", "").left(0, 1);
-    for (RunTables.CustomMetric metric :
-        RunTables.customMetrics(report, Integer.MAX_VALUE).rows()) {
-      table.row(TextStyle.PLAIN, capabilities.brief(metric.name(), MAX_NAME), metric.summary());
-    }
-    return table.lines();
+    Table<RunTables.CustomMetric> table =
+        Table.of(RunTables.customMetrics(report, Integer.MAX_VALUE).rows())
+            .text("", RunTables.CustomMetric::name)
+            .text("", RunTables.CustomMetric::summary);
+    return TextTable.wrapping(table, 1, capabilities, metric -> TextStyle.PLAIN);
   }
 
   List<String> drones() {
-    Table<DroneResult> table =
-        RunTables.drones(report, MAX_DRONES)
-            .withoutDetails()
-            .text("", drone -> isComplete(drone) ? "" : "incomplete data");
+    Table<DroneResult> table = RunTables.drones(report, MAX_DRONES).withoutDetails();
     List<String> lines =
         new ArrayList<>(
             TextTable.layOut(
                 table,
                 capabilities,
                 MAX_NAME,
-                drone -> isComplete(drone) ? TextStyle.PLAIN : TextStyle.BAD));
+                drone -> isComplete(drone) ? TextStyle.PLAIN : TextStyle.BAD,
+                (drone, text) -> {
+                  if (!isComplete(drone)) {
+                    text.note(TextStyle.BAD, "incomplete data");
+                  }
+                }));
     start().ifPresent(lines::add);
     return lines;
   }

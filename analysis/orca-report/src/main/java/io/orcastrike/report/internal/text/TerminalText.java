@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.format.CharacterWidth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -63,7 +63,7 @@ public final class TextTable {
       return List.of();
     }
     int max = capabilities.terminal() ? maxText : TextPage.COLUMNS;
-    while (max > MIN_TEXT && width(table, max) > TextPage.COLUMNS) {
+    while (max > MIN_TEXT && width(table, max) > capabilities.textColumns()) {
       max -= 2;
     }
     int fitting = max;
@@ -145,7 +145,8 @@ public final class TextTable {
 
   /** Adds an indented text that spans all columns, on as many lines as it needs. */
   void note(TextStyle paint, String text) {
-    TerminalText.hanging(text, TextPage.COLUMNS - 4).forEach(line -> row(paint, "  " + line));
+    TerminalText.hanging(text, capabilities.textColumns() - 4)
+        .forEach(line -> row(paint, "  " + line));
   }
 
   /** Sets columns flush left. */

@@ -101,6 +101,16 @@ class AnswerTest {
   }
 
   @Test
+  void leavesALongWarningOutOfTheHeadline() {
+    String text = "the clock was stepped ".repeat(5);
+    List<Notice> warnings = List.of(Notice.of(Kind.DRONE, text));
+    RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);
+
+    assertThat(headline(warned)).startsWith("shop: ").endsWith(" passed, with a warning");
+    assertThat(part(warned, "Warning")).containsExactly(text);
+  }
+
+  @Test
   void asksForADecisionOnAWarning() {
     List<Notice> warnings = List.of(Notice.of(Kind.DEFAULT_THRESHOLD, PAY));
     RunReportDataBuilder warned = passed().reasons(warnings).warnings(warnings);

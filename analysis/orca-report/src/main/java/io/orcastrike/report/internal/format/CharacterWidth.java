@@ -1,11 +1,11 @@
-package io.orcastrike.report.internal.text;
+package io.orcastrike.report.internal.format;
 
 /** The columns that a character takes in a terminal; an approximation of Unicode's UAX #11. */
-final class CharacterWidth {
+public final class CharacterWidth {
   private CharacterWidth() {}
 
   /** Returns 0 for combining and invisible characters, 2 for East Asian ones and emoji, else 1. */
-  static int of(int character) {
+  public static int of(int character) {
     return switch (Character.getType(character)) {
       case Character.CONTROL,
           Character.FORMAT,
