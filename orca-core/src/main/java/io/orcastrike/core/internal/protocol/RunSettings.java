@@ -44,9 +44,10 @@ public record RunSettings(
     tags = Map.copyOf(tags);
   }
 
-  /** A word of a command, without its quotes. */
+  /** A word of a command, without the quotes around it. They may also open after a {@code =}. */
   private static final Pattern WORD =
-      Pattern.compile("(?<=\\s').*?(?='(?:\\s|$))|(?<!\\S)[^\\s']\\S*");
+      Pattern.compile(
+          "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)");
 
   /** Returns these settings for an output: without the passwords in URLs. */
   public RunSettings masked() {
