@@ -48,9 +48,7 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
     if (sample.seconds <= 0 && sample.amount == 0) {
       return Optional.empty();
     }
-    // Rounding removes floating-point error, so that a rate can equal its bound exactly.
-    double value =
-        isRate() ? Math.rint(sample.amount / divisor(sample.seconds) * 1e9) / 1e9 : sample.amount;
+    double value = isRate() ? rounded(sample.amount / divisor(sample.seconds)) : sample.amount;
     double idle = Math.max(sample.idleSeconds, sample.earlierGap) / Math.max(1, sample.seconds);
     // The arrivals that were lost were due in the idle time, so only the larger loss counts.
     double generated = sample.known(missing) * Math.min(1, (1 - idle) / sample.known(0));
@@ -58,7 +56,14 @@ record TotalReader(Metric metric, Selector of, boolean hasPeriod) implements Met
     // Load that catches up after an idle time crowds into a window.
     double low = isRate() ? value / (1 + idle) : value;
     return Optional.of(
-        new MetricReading(value, low, isOpen ? Double.POSITIVE_INFINITY : value / generated));
+        new MetricReading(
+            value, low, isOpen ? Double.POSITIVE_INFINITY : rounded(value / generated)));
+  }
+
+  /** Removes floating-point error, so that a figure can equal its bound exactly. */
+  private static double rounded(double value) {
+    double whole = Math.rint(value);
+    return Math.abs(value - whole) <= 2 * Math.ulp(value) ? whole : Math.rint(value * 1e9) / 1e9;
   }
 
   @Override
