@@ -73,6 +73,14 @@ class GrpcRunTest {
     }
   }
 
+  @Test
+  void namesTheServiceThatWasCalled() throws Exception {
+    try (EchoServer server = new EchoServer();
+        Run run = start(local(EchoLoad::new), server, "UNAVAILABLE")) {
+      assertThat(run.await().info().targets()).containsExactly("grpc://" + server.target());
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"UNAVAILABLE", "a b UNAVAILABLE"}) // thrown, and never read
   void countsEachFailureOnce(String words) throws Exception {

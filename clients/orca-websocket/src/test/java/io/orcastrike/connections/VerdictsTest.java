@@ -77,6 +77,19 @@ class VerdictsTest {
         .containsEntry("grpc messages received", 4L);
   }
 
+  @Test
+  void namesTheServiceOfAWebSocket() throws Exception {
+    RunReport report =
+        run(
+            List.of(Protocol.WEBSOCKET),
+            LoadProfile.iterations(1),
+            (caller, it) -> caller.open(it).close());
+
+    assertThat(report.info().targets())
+        .filteredOn(target -> !target.startsWith("grpc:")) // every caller opens that client too
+        .containsExactly("http://127.0.0.1:" + servers.port(Protocol.WEBSOCKET));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "WEBSOCKET, 3, 59, FAILED",
