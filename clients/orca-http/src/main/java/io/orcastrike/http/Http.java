@@ -42,7 +42,7 @@ public final class Http implements AutoCloseable {
   private final HttpSettings settings;
   private final WireClient wire;
   private final ObjLongConsumer<String> counters;
-  private final Tokens tokens;
+  private final ClientTokens tokens;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
 
@@ -76,7 +76,7 @@ public final class Http implements AutoCloseable {
             : null;
     this.settings = settings;
     this.counters = counters;
-    this.tokens = new Tokens(this::user, warnings);
+    this.tokens = new ClientTokens(this::user, warnings);
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
     this.shared = wire.connections(settings.limit());
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
@@ -225,7 +225,7 @@ public final class Http implements AutoCloseable {
     return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
-  Tokens tokens() {
+  ClientTokens tokens() {
     return tokens;
   }
 

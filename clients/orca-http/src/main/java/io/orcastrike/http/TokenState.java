@@ -25,7 +25,7 @@ final class TokenState {
 
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
-  private final Tokens tokens;
+  private final ClientTokens tokens;
 
   private final LongSupplier nanos;
 
@@ -45,7 +45,7 @@ final class TokenState {
    *
    * @param nanos the time, as {@link System#nanoTime}
    */
-  TokenState(Tokens tokens, LongSupplier nanos) {
+  TokenState(ClientTokens tokens, LongSupplier nanos) {
     this.tokens = tokens;
     this.nanos = nanos;
     this.renewAt = nanos.getAsLong();

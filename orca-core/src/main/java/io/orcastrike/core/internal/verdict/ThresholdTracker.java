@@ -290,7 +290,8 @@ final class ThresholdTracker implements ThresholdEvaluator {
             figure.fails
                 ? bestCase.deciding(whole(bestCase, totals, run), minCases, unknown)
                 : figure;
-    State state = state(figure, whole, best.apply(0), 0);
+    Figure bestKnown = best.apply(0);
+    State state = state(figure, whole, bestKnown, 0);
     result
         .state(state)
         .observed(
@@ -310,7 +311,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
     if (state == State.FAILED) {
       result.faults(new Causes(run).of(threshold, reader, result.build()));
     } else if (figure.fails && !bestCase.hasOutliers) {
-      result.bestCase(shown(best.apply(0).value, whole));
+      result.bestCase(shown(bestKnown.value, whole));
     }
     Remark remark =
         figure.until > 0 ? Remark.Plain.NONE : reader.remark(whole, run, state == State.PASSED);

@@ -22,6 +22,9 @@ public final class Judge {
           "thresholds? failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
               + " \\1[ )]");
 
+  private static final Pattern ROW_AT_ITS_LIMIT =
+      Pattern.compile("✗ .*  (\\d[\\d.,]*(?: ?(?:ms|s|%|/s))?)  +(?:at least )?\\1(?:  |$)");
+
   private Judge() {}
 
   /**
@@ -113,7 +116,7 @@ public final class Judge {
 
   /** Returns the first impossible or contradictory statement in a text. */
   public static Optional<String> checkText(String text) {
-    return Stream.of(IMPOSSIBLE, FAILED_AT_ITS_LIMIT)
+    return Stream.of(IMPOSSIBLE, FAILED_AT_ITS_LIMIT, ROW_AT_ITS_LIMIT)
         .flatMap(pattern -> text.lines().filter(line -> pattern.matcher(line).find()))
         .findFirst()
         .map(line -> "impossible: " + line);

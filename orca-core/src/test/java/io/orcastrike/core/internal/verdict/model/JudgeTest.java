@@ -55,6 +55,8 @@ class JudgeTest {
         "it may be -3 478 ms",
         "errors 106%",
         "threshold failed: throughput was 11.2/s (minimum 11.2/s)",
+        "  ✗  throughput of   11.2/s  at least 11.2/s  00:05, at 10/s",
+        "  ✗  p95 of all requests   1 s    1 s",
         "p95 NaN ms"
       })
   void detectsImpossibleOutput(String text) {

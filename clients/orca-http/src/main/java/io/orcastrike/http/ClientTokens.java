@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Safe for use by many threads.
  */
-final class Tokens {
+final class ClientTokens {
   private final Function<Iteration, HttpUser> users;
   private final Consumer<String> warnings;
   private final BoundedCache<Object, TokenState> shared = newCache();
@@ -25,7 +25,7 @@ final class Tokens {
   private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private LongSupplier clock = System::nanoTime;
 
-  Tokens(Function<Iteration, HttpUser> users, Consumer<String> warnings) {
+  ClientTokens(Function<Iteration, HttpUser> users, Consumer<String> warnings) {
     this.users = users;
     this.warnings = warnings;
   }
