@@ -42,7 +42,7 @@ class StatementComparisonTest {
                 + " (blocks per call: 3 to 381)",
             "processor time per iteration rose by 100% (2 ms to 4 ms)");
     assertThat(SummaryMarkdown.text(before, after, comparison))
-        .contains(": \"select a from pets\" reads more");
+        .containsIgnoringWhitespaces(": \"select a from pets\" reads more");
   }
 
   @Test

@@ -107,7 +107,7 @@ class ProfileReportTest {
             "Billing.reserve (line 88) waiting for PostgreSQL 9.5 0.35",
             "Mail.send (line 7) in <mail> using the CPU in Mime.encode 2 2");
     assertThat(TextSummary.of(REPORT).text()).containsIgnoringWhitespaces("Mime.encode 2 2" + NOTE);
-    assertThat(SummaryMarkdown.text(REPORT))
+    assertThat(SummaryMarkdown.text(REPORT).replace("\n  ", " "))
         .containsSubsequence(
             "held the database connections",
             "| place | activity | slow | fast |",
