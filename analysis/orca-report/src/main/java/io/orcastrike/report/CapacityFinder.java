@@ -10,8 +10,6 @@ import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
-import io.orcastrike.report.internal.capacity.TrialEvaluator;
-import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,12 +83,12 @@ public final class CapacityFinder {
    *
    * @param search its settings and findings, as in {@code capacity.json}
    * @param verdict passed if a passing load was found, failed if no load passed, inconclusive if
-   *     the drones or the trials did not suffice; or that of whatever ended the search early
+   *     results were mixed or the drones or the trials did not suffice; or that of whatever ended
+   *     the search early
    * @param best the run at the highest passing load, or the last trial if none passed
    * @param failed the run that did not take place as planned, and so ended the search
    * @param files the files of the search that were written, without those of its trials
-   * @param warnings the default thresholds that the best run broke with only a warning, and files
-   *     that could not be written
+   * @param warnings the files that could not be written
    */
   @Experimental
   public record Result(
@@ -152,15 +149,13 @@ public final class CapacityFinder {
             search.ending(trials.trials()),
             search.conclude(thresholds, trials.trials()));
     files.write(result, trials.best(), trials.failed());
-    Stream<String> broken =
-        trials.best().stream().flatMap(TrialEvaluator::warnings).map(Notice::toString);
     return new Result(
         result,
         verdict(result.outcome()),
         trials.best(),
         trials.failed(),
         files.written(),
-        Stream.concat(broken, files.warnings().stream()).toList());
+        files.warnings());
   }
 
   private Verdict verdict(SearchOutcome outcome) {
@@ -169,7 +164,7 @@ public final class CapacityFinder {
         switch (outcome) {
           case FOUND, NEVER_FAILED -> Verdict.PASSED;
           case NEVER_PASSED -> Verdict.FAILED;
-          case OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
+          case MIXED, OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
         });
   }
 

@@ -49,6 +49,7 @@ class FindTest {
   void findsTheCapacityOfATarget() throws Exception {
     write(COUNTS, "");
     int exitCode = find("--threshold", "errorRate < 1%", "--precision", "10%", "--out", "found");
+    assertThat(console.err() + console.out()).containsOnlyOnce("no latency threshold");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
         .startsWith("FOUND  slots: handles 238 arrivals a second, but not 260")
@@ -59,7 +60,7 @@ class FindTest {
             "report.html",
             "Repeat   orca find Slots.java --threshold 'errorRate < 1%' --precision 10% --hold 1s",
             "thresholds",
-            "errorRate < 1%",
+            "failed requests: limit 1%",
             "trials, by load");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
@@ -143,7 +144,7 @@ class FindTest {
                     + " IllegalStateException(\"no\"); }\n}\n"));
     assertThat(find()).isEqualTo(4);
     assertThat(console.out())
-        .startsWith("UNFINISHED  slots: no passing load was found")
+        .startsWith("UNFINISHED  slots: no load could be judged")
         .contains("ended the search: NOT PREPARED, setUp failed");
   }
 

@@ -91,7 +91,10 @@ public record CapacitySearch(
     if (tried.isLimited()) {
       return SearchOutcome.OUT_OF_REACH;
     }
-    return tried.high().isEmpty() ? SearchOutcome.NEVER_FAILED : SearchOutcome.NEVER_PASSED;
+    if (tried.everFailed().isEmpty()) {
+      return SearchOutcome.NEVER_FAILED;
+    }
+    return tried.everPassed().isEmpty() ? SearchOutcome.NEVER_PASSED : SearchOutcome.MIXED;
   }
 
   /**

@@ -30,7 +30,7 @@ final class CapacitySummary {
         return "results were mixed, and no load is known to be safe";
       }
       if (tried.high().isEmpty()) {
-        return "no passing load was found";
+        return "no load could be judged";
       }
       String failing = unit.words(tried.high().getAsDouble());
       return ending == SearchOutcome.NEVER_PASSED

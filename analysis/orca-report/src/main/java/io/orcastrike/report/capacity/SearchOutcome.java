@@ -14,6 +14,8 @@ public enum SearchOutcome {
   NEVER_FAILED,
   /** No load passed, down to the minimum. */
   NEVER_PASSED,
+  /** Some trials passed and some failed, but no load reliably passed, or none reliably failed. */
+  MIXED,
   /** Orca or its drones did not reach a load at which a threshold fails. */
   OUT_OF_REACH,
   /** The search ended early: it ran out of trials or was stopped. */

@@ -7,7 +7,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -71,12 +70,6 @@ public final class SummaryMarkdown implements ResultSink {
             "## %s %s %s\n\n"
                 .formatted(mark(answer.style()), answer.outcome(), plain(answer.headline())));
     addParts(document, answer.parts());
-    addParts(
-        document,
-        best.stream()
-            .flatMap(TrialEvaluator::warnings)
-            .map(each -> new Answer.Part("Warning", List.of(each.text())))
-            .toList());
     Table<Capacity.Trial> trials =
         Table.of(search.capacity().trials()).text("trial", trial -> Formats.words(trial.outcome()));
     return document

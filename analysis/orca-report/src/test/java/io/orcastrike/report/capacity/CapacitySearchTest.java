@@ -256,6 +256,12 @@ class CapacitySearchTest {
     assertThat(answer(search, trials))
         .contains("results were mixed from 200", "At 200 arrivals a second, FAILED it was")
         .doesNotContain("--to");
+    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.MIXED);
+  }
+
+  @Test
+  void claimsNothingWithoutTrials() {
+    assertThat(answer(SEARCH, List.of())).startsWith("no load could be judged");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -20,10 +21,12 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.DoubleFunction;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +60,29 @@ class SearchGalleryTest {
   void neverPassed() throws Exception {
     Gallery.assertIs(
         "search-never-passed", TextSummary.of(search(20, users -> slow(users).build())));
+  }
+
+  @Test
+  void mixed() throws Exception {
+    Set<Double> seen = new HashSet<>();
+    CapacityFinder.Result found =
+        search(200, users -> (seen.add(users) ? slow(users) : passed(users)).build());
+    Gallery.assertIs("search-mixed", TextSummary.of(found));
+    assertThat(SummaryMarkdown.text(found.search(), found.best(), found.failed()))
+        .startsWith("## ⚠️ MIXED");
+  }
+
+  @Test
+  void listsThresholdsInWords() {
+    assertThat(TextSummary.of(search(20, SearchGalleryTest::upTo80)).text().lines())
+        .containsSequence("thresholds", "  p95 of each request: limit 1 s");
+  }
+
+  @Test
+  void drawsTheLimit() {
+    CapacitySearchResult found = search(20, SearchGalleryTest::upTo80).search();
+    assertThat(ReportPage.of(RUN).capacity(found, Optional.empty()).html())
+        .contains(">limit 1 s for p95<");
   }
 
   @Test
@@ -105,8 +131,27 @@ class SearchGalleryTest {
     assertThat(TextSummary.of(found).brief())
         .contains("Warning  At 100 users, it was busy")
         .containsOnlyOnce("busy");
-    assertThat(SummaryMarkdown.text(found.search(), Optional.of(best), Optional.empty()))
-        .contains("it was busy", "it slowed down");
+    var warned =
+        new CapacityFinder.Result(
+            found.search(),
+            Verdict.PASSED,
+            Optional.of(best),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    assertThat(
+            List.of(
+                TextSummary.of(warned).brief(),
+                SummaryMarkdown.text(found.search(), Optional.of(best), Optional.empty()),
+                ReportPage.of(best)
+                    .capacity(found.search(), Optional.empty())
+                    .html()
+                    .split("</dl>", 2)[0]))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .containsOnlyOnce("it was busy")
+                    .containsOnlyOnce("it slowed down"));
   }
 
   @Test

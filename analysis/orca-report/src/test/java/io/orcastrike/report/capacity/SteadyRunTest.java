@@ -200,6 +200,22 @@ class SteadyRunTest {
   }
 
   @Test
+  void givesTheReasonThatIsFurthestBeyondItsLimit() throws Exception {
+    RunReport report =
+        steady(
+                PLANNED,
+                it -> {},
+                100,
+                Threshold.parse("throughput > 150/s"),
+                Threshold.parse("count > 500000"))
+            .start()
+            .await();
+
+    assertThat(READING.of(100, report).orElseThrow().reason())
+        .isEqualTo("number of requests was too low");
+  }
+
+  @Test
   void givesReasonInWordsAndKeepsDisturbances() throws Exception {
     RunReport report =
         steady(PLANNED, it -> {}, 100, Threshold.parse("count > 5000")).start().await();

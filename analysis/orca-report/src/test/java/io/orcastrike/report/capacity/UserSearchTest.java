@@ -131,7 +131,7 @@ class UserSearchTest {
     Trial trial = result.capacity().trials().getFirst();
     assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
     assertThat(trial.reason()).contains("became slower");
-    assertThat(result.warnings()).singleElement().asString().contains("became slower");
+    assertThat(TextSummary.of(result).brief()).containsOnlyOnce("became slower");
   }
 
   @Test

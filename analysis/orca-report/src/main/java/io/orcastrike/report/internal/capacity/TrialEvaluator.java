@@ -14,9 +14,9 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.format.ThresholdWords;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -93,7 +93,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   }
 
   /** Returns the default thresholds that a run broke with only a warning. */
-  public static Stream<Notice> warnings(RunReport report) {
+  private static Stream<Notice> warnings(RunReport report) {
     return report.warnings().stream().filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD);
   }
 
@@ -225,7 +225,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   private static List<String> diagnosis(RunReport report) {
     if (!report.findings().isEmpty()) {
-      return report.findings().stream().map(Finding::text).toList();
+      return new Answer(report).findings();
     }
     return report.warnings().stream()
         .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
@@ -246,18 +246,16 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Where Orca reached a limit, names every such limit, or the threshold that failed anyway. */
   private static String reason(RunReport report) {
-    boolean isValid = report.invalid().isEmpty();
-    if (!isValid && report.verdict() != Verdict.FAILED) {
+    if (!report.invalid().isEmpty() && report.verdict() != Verdict.FAILED) {
       return String.join("; ", report.invalid());
     }
-    return report.reasons().stream()
-        .filter(reason -> isValid || reason.kind() == Notice.Kind.THRESHOLD)
+    return new Answer(report)
+        .mainReason()
         .map(
             reason ->
                 reason.kind() == Notice.Kind.THRESHOLD
                     ? inWords(reason, report)
                     : reason.toString())
-        .findFirst()
         .orElse("");
   }
 

@@ -6,6 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import java.util.Optional;
+import java.util.Set;
 
 /** A limit on the times of successes, which are the only ones known over time. */
 public record ChartedLimit(ThresholdResult result, Metric.Latency metric) {
@@ -20,6 +21,18 @@ public record ChartedLimit(ThresholdResult result, Metric.Latency metric) {
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // a default threshold, or one from a later version
     }
+  }
+
+  /** Returns the name of the limited figure, such as {@code p95}. */
+  public String statistic() {
+    return metric.statistic().orElseThrow().toString();
+  }
+
+  /** Tells whether it applies to all requests, together or name by name. */
+  public boolean coversAllRequests() {
+    return metric.selector().scenario().isEmpty()
+        && Set.of(Selector.Scope.REQUESTS, Selector.Scope.EACH_REQUEST)
+            .contains(metric.selector().scope());
   }
 
   /** Returns the figures that it applies to. */

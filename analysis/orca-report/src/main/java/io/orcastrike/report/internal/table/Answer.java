@@ -51,6 +51,12 @@ public record Answer(RunReport report) {
     return headlineOf().text();
   }
 
+  /** Returns the main reason why the run did not pass. */
+  public Optional<Notice> mainReason() {
+    List<Notice> causes = reasons(true);
+    return Headline.first(report, causes).or(() -> causes.stream().findFirst());
+  }
+
   private Headline headlineOf() {
     return Headline.of(
         report, report.verdict() == Verdict.PASSED ? report.reasons() : reasons(true));
@@ -88,13 +94,18 @@ public record Answer(RunReport report) {
 
   /** Returns the first line of each finding that no warning repeats. */
   List<String> causes() {
+    return findings().stream().flatMap(text -> text.lines().limit(1)).toList();
+  }
+
+  /** Returns the texts of the findings that no warning repeats. */
+  public List<String> findings() {
     boolean warnsOfOthers =
         report.reasons().stream()
             .flatMap(each -> each.faults().stream())
             .anyMatch(each -> each.kind() == Fault.Kind.TARGET_MACHINE_BUSY);
     return report.findings().stream()
         .filter(each -> !warnsOfOthers || each.kind() != Finding.Kind.CPU_CONTENTION)
-        .flatMap(each -> each.text().lines().limit(1))
+        .map(Finding::text)
         .toList();
   }
 

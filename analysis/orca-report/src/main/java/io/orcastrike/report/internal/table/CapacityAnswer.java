@@ -5,9 +5,9 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.internal.capacity.LowestFailure;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.ThresholdWords;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public record CapacityAnswer(
     return switch (result.outcome()) {
       case FOUND, NEVER_FAILED -> StatusStyle.GOOD;
       case NEVER_PASSED -> StatusStyle.BAD;
-      case OUT_OF_REACH, UNFINISHED -> StatusStyle.DOUBTFUL;
+      case MIXED, OUT_OF_REACH, UNFINISHED -> StatusStyle.DOUBTFUL;
     };
   }
 
@@ -62,7 +62,7 @@ public record CapacityAnswer(
                 LowestFailure.of(capacity())
                     .map(each -> each.lines().stream().limit(1).toList())
                     .orElse(List.of())),
-            new Answer.Part("Warning", disturbances()),
+            new Answer.Part("Warning", first(warnings())),
             new Answer.Part("Next", next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
@@ -77,7 +77,8 @@ public record CapacityAnswer(
             report.reasons().isEmpty() ? "" : ", " + report.reasons().getFirst());
   }
 
-  private List<String> limits() {
+  /** Returns the thresholds to meet, in words. */
+  public List<String> limits() {
     return shown.stream()
         .flatMap(run -> run.thresholds().stream())
         .filter(each -> each.origin() == ThresholdResult.Origin.PLAN)
@@ -132,6 +133,15 @@ public record CapacityAnswer(
     return lines;
   }
 
+  private List<String> warnings() {
+    Stream<String> defaults =
+        shown.stream()
+            .flatMap(run -> run.warnings().stream())
+            .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
+            .map(Notice::text);
+    return Stream.concat(disturbances().stream(), defaults).toList();
+  }
+
   /** Returns what disturbed the trials at the ends of the range. One trial stands for all. */
   private List<String> disturbances() {
     Predicate<Trial> isDisturbed = trial -> !trial.disturbances().isEmpty();
@@ -173,11 +183,8 @@ public record CapacityAnswer(
     return switch (result.outcome()) {
       case FOUND -> List.of();
       case OUT_OF_REACH -> List.of("Give Orca more resources or more drones, and search again.");
-      case NEVER_FAILED ->
-          List.of(
-              firstFailure().isEmpty()
-                  ? "The search reached its highest load. Raise that with --to."
-                  : "No load failed every time. Measure for longer with --hold.");
+      case NEVER_FAILED -> List.of("The search reached its highest load. Raise that with --to.");
+      case MIXED -> List.of("The trials contradict each other. Measure for longer with --hold.");
       case NEVER_PASSED ->
           List.of("The search tries no lower load. Check the service and the limits.");
       case UNFINISHED ->

@@ -35,12 +35,7 @@ record Headline(String text, Optional<Notice> quoted) {
   static Headline of(RunReport report, List<Notice> reasons) {
     String plan = report.info().plan();
 
-    Optional<Notice> first =
-        reasons.stream()
-            .filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, ""))
-            .min(
-                Comparator.comparingDouble(
-                    each -> threshold(report, each).map(Headline::rank).orElse(2.0)));
+    Optional<Notice> first = first(report, reasons);
     if (first.isEmpty() || !Set.of(Verdict.PASSED, Verdict.FAILED).contains(report.verdict())) {
       return new Headline(plan + ": " + general(report), Optional.empty());
     }
@@ -82,6 +77,15 @@ record Headline(String text, Optional<Notice> quoted) {
       case NO_DATA -> 1;
       default -> 2;
     };
+  }
+
+  /** Returns the reason that matters most. */
+  static Optional<Notice> first(RunReport report, List<Notice> reasons) {
+    return reasons.stream()
+        .filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, ""))
+        .min(
+            Comparator.comparingDouble(
+                each -> threshold(report, each).map(Headline::rank).orElse(2.0)));
   }
 
   /** Returns the threshold that a reason is about. */

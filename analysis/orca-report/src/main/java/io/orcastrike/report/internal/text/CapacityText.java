@@ -2,9 +2,9 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.internal.capacity.LowestFailure;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.CapacityAnswer;
+import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The result of a capacity search as text, answer first.
  *
- * @param warnings of the search
+ * @param warnings about the files of the search
  */
 public record CapacityText(CapacityAnswer answer, List<String> warnings) implements Summary {
   private static final int MAX_TEXT = 56;
@@ -41,7 +41,7 @@ public record CapacityText(CapacityAnswer answer, List<String> warnings) impleme
                       each ->
                           SummaryHead.add(new Answer.Part("Seen", each.lines().toList()), page));
             });
-    page.section("thresholds", page.indented(answer.capacity().thresholds(), TextStyle.PLAIN));
+    page.section("thresholds", page.indented(answer.limits(), TextStyle.PLAIN));
     page.section("trials, by load", trials(page.capabilities()));
     List<String> all = Stream.concat(warnings.stream(), others.stream()).toList();
     page.section("warnings", page.indented(all, TextStyle.DOUBTFUL));

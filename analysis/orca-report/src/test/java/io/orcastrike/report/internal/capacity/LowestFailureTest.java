@@ -14,14 +14,17 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.report.internal.table.CapacityAnswer;
+import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextPage;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.FaultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
@@ -70,6 +73,25 @@ class LowestFailureTest {
 
     assertThat(LowestFailure.of(capacity).orElseThrow().trial().diagnosis())
         .containsExactly("nothing stood out");
+  }
+
+  @Test
+  void leavesOutTheFindingThatAWarningRepeats() {
+    Fault fault = FaultData.fault(Fault.Kind.TARGET_MACHINE_BUSY).build();
+    Notice busy = new Notice(Notice.Kind.PROBE, "", "busy", "", Optional.empty(), List.of(fault));
+    RunReport report =
+        RunReportData.toBuilder(SampleReports.failed())
+            .findings(
+                List.of(
+                    FindingData.builder("others", POOL, 1)
+                        .kind(Finding.Kind.CPU_CONTENTION)
+                        .build(),
+                    FindingData.builder("pool", POOL, 1).build()))
+            .reasons(List.of(busy))
+            .warnings(List.of(busy))
+            .build();
+
+    assertThat(trial(220, report).diagnosis()).containsExactly("pool");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.capacity;
+package io.orcastrike.report.internal.table;
 
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Outcome;
