@@ -8,7 +8,6 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -83,8 +82,8 @@ public final class CapacityFinder {
    *
    * @param search its settings and findings, as in {@code capacity.json}
    * @param verdict passed if a passing load was found, failed if no load passed, inconclusive if
-   *     results were mixed or the drones or the trials did not suffice; or that of whatever ended
-   *     the search early
+   *     all results were mixed or the drones or the trials did not suffice; or that of whatever
+   *     ended the search early
    * @param best the run at the highest passing load, or the last trial if none passed
    * @param failed the run that did not take place as planned, and so ended the search
    * @param files the files of the search that were written, without those of its trials
@@ -150,21 +149,17 @@ public final class CapacityFinder {
             search.conclude(thresholds, trials.trials()));
     files.write(result, trials.best(), trials.failed());
     return new Result(
-        result,
-        verdict(result.outcome()),
-        trials.best(),
-        trials.failed(),
-        files.written(),
-        files.warnings());
+        result, verdict(result), trials.best(), trials.failed(), files.written(), files.warnings());
   }
 
-  private Verdict verdict(SearchOutcome outcome) {
+  private Verdict verdict(CapacitySearchResult result) {
     Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(RunReport::verdict));
     return ended.orElse(
-        switch (outcome) {
+        switch (result.outcome()) {
           case FOUND, NEVER_FAILED -> Verdict.PASSED;
           case NEVER_PASSED -> Verdict.FAILED;
-          case MIXED, OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
+          case MIXED -> result.capacity().low().isPresent() ? Verdict.PASSED : Verdict.INCONCLUSIVE;
+          case LIMITED_BY_ORCA, UNFINISHED -> Verdict.INCONCLUSIVE;
         });
   }
 

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PathTemplate;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -9,7 +8,6 @@ import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class Route {
   /** A fragment is never sent. A variable of Gatling is left for the template to reject. */
   private static final Pattern FRAGMENT = Pattern.compile("(?s)#(?!\\{).*");
-
-  /** A field of a query, up to its first placeholder. */
-  private static final Pattern LITERAL_FIELD = Pattern.compile("[?&][^&{]*");
 
   private final String name;
   private final String method;
@@ -60,16 +55,9 @@ final class Route {
     boolean isBelowBase = isOwn && rest.startsWith(base + "/");
     String shown = isBelowBase ? rest.substring(base.length()) : isUrl ? written : rest;
     // A URL usually comes from a response, so its query and parameters may hold a session.
-    this.name =
-        method + " " + (isUrl ? new RequestAddress(origin, shown).plainPath() : masked(shown));
+    this.name = method + " " + (isUrl ? new RequestAddress(origin, shown).plainPath() : shown);
     this.path = PathTemplate.of(rest);
     this.plain = path.hasPlaceholders() ? null : plain(settings);
-  }
-
-  private static String masked(String path) {
-    return LITERAL_FIELD
-        .matcher(path)
-        .replaceAll(field -> Matcher.quoteReplacement(Addresses.maskPasswords(field.group())));
   }
 
   /** Prebuilds the request for calls that never vary. */
@@ -100,7 +88,7 @@ final class Route {
     return from;
   }
 
-  /** Returns the method and the path as written, without base URL, keys or the query of a link. */
+  /** Returns the method and the path as written, without the base URL or the query of a link. */
   String name() {
     return name;
   }

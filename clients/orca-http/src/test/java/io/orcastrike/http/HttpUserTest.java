@@ -167,19 +167,6 @@ class HttpUserTest {
   }
 
   @Test
-  void masksOnlyLiteralCredentialsInNames() throws Exception {
-    http.close();
-    http = Protocol.to(target.url()).sharedConnections(1).withoutPhases().open();
-
-    http.user(it).get("/sso?api_key=abc&key=$1&token={t}&X-Auth-Token=d&tokens=2", "x");
-
-    assertThat(target.last().path())
-        .isEqualTo("/sso?api_key=abc&key=$1&token=x&X-Auth-Token=d&tokens=2");
-    assertThat(it.steps())
-        .containsExactly("GET /sso?api_key=***&key=$1&token={t}&X-Auth-Token=***&tokens=2");
-  }
-
-  @Test
   void prependsBasePath() throws Exception {
     http.close();
     http = Protocol.to(target.url() + "/api/v1/").sharedConnections(1).withoutPhases().open();

@@ -37,14 +37,11 @@ public final class Addresses {
           "(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)"
               + "|(?i)(?<=jdbc:oracle:\\w{3,4}:)[^@].*(?=@)");
 
-  /** A bare {@code key} is left out, since it usually selects a record. */
-  private static final String SECRET_NAME =
-      "([\\w.-]*(?:password|pwd|secret|token|(?:api|access|secret)[_-]?key)=)";
-
-  /** A credential in a query, or among options that semicolons separate and braces may quote. */
+  /** A password in a query, or among options that semicolons separate and braces may quote. */
   private static final Pattern PASSWORD_OPTION =
       Pattern.compile(
-          "(?i)(?<=[?&])" + SECRET_NAME + "[^&]+" + "|(?<=;)" + SECRET_NAME + "(?:\\{.*}|[^;]+)");
+          "(?i)(?<=[?&])([\\w.]*(?:password|pwd)=)[^&]+"
+              + "|(?<=;)([\\w.]*(?:password|pwd)=)(?:\\{.*}|[^;]+)");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -91,7 +88,7 @@ public final class Addresses {
   }
 
   /**
-   * Masks the logins, passwords and keys of the URLs in a parameter's value, and keeps the rest.
+   * Masks the logins and password options of the URLs in a parameter's value, and keeps the rest.
    */
   public static String maskPasswords(String value) {
     return LOGIN.matcher(maskOptions(value)).replaceAll(MASK);

@@ -89,7 +89,7 @@ public record CapacitySearch(
       return SearchOutcome.FOUND;
     }
     if (tried.isLimited()) {
-      return SearchOutcome.OUT_OF_REACH;
+      return SearchOutcome.LIMITED_BY_ORCA;
     }
     if (tried.everFailed().isEmpty()) {
       return SearchOutcome.NEVER_FAILED;

@@ -17,7 +17,7 @@ public enum SearchOutcome {
   /** Some trials passed and some failed, but no load reliably passed, or none reliably failed. */
   MIXED,
   /** Orca or its drones did not reach a load at which a threshold fails. */
-  OUT_OF_REACH,
+  LIMITED_BY_ORCA,
   /** The search ended early: it ran out of trials or was stopped. */
   UNFINISHED
 }

@@ -78,6 +78,7 @@ final class CapacitySection {
         .flatMap(run -> run.thresholds().stream())
         .flatMap(each -> ChartedLimit.of(each).stream())
         .filter(ChartedLimit::coversAllRequests)
+        .filter(each -> List.of("p50", "p95", "p99").contains(each.statistic()))
         .min(Comparator.comparingDouble(each -> each.result().bound()));
   }
 
@@ -102,10 +103,7 @@ final class CapacitySection {
             .line("p95", ChartColor.PURPLE, false, loads, p95)
             .line("p50", ChartColor.BLUE, false, loads, p50);
     limit
-        .map(
-            each ->
-                "limit %s for %s"
-                    .formatted(new ThresholdWords(each.result()).bound(), each.statistic()))
+        .map(each -> new ThresholdWords(each.result()).rule())
         .ifPresent(
             name ->
                 plot.line(

@@ -126,7 +126,7 @@ class CapacitySearchTest {
   void neverReportsDroneLimitAsCapacity() {
     List<Trial> trials = SimulatedTarget.of(700).reachedUpTo(300).trials(SEARCH);
     Capacity found = SEARCH.conclude(List.of(), trials);
-    assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.OUT_OF_REACH);
+    assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.LIMITED_BY_ORCA);
     assertThat(found.low().getAsDouble()).isBetween(283.0, 300.0);
     assertThat(found.high()).isEmpty();
     assertThat(answer(SEARCH, trials))
@@ -146,7 +146,7 @@ class CapacitySearchTest {
             SimulatedTarget.trial(50, INVALID),
             SimulatedTarget.trial(50, INVALID));
     CapacitySearch search = new CapacitySearch(LoadUnit.USERS, 100, 50, 100, 0.05, 1, 9);
-    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.OUT_OF_REACH);
+    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.LIMITED_BY_ORCA);
     assertThat(answer(search, trials))
         .containsSubsequence("cannot handle 100 users", "At 50 users, Orca reached its own limit");
   }

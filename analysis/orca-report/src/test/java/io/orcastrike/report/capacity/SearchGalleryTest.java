@@ -82,7 +82,7 @@ class SearchGalleryTest {
   void drawsTheLimit() {
     CapacitySearchResult found = search(20, SearchGalleryTest::upTo80).search();
     assertThat(ReportPage.of(RUN).capacity(found, Optional.empty()).html())
-        .contains(">limit 1 s for p95<");
+        .contains(">p95 of each request: limit 1 s<");
   }
 
   @Test

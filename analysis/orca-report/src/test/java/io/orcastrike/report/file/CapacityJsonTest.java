@@ -31,7 +31,7 @@ class CapacityJsonTest {
   void writesSearchResult() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/3");
-    assertThat(json.get("outcome").asText()).isEqualTo("OUT_OF_REACH");
+    assertThat(json.get("outcome").asText()).isEqualTo("LIMITED_BY_ORCA");
     assertThat(json.at("/capacity/low").asDouble()).isEqualTo(100);
     assertThat(json.at("/capacity/high").isNull()).isTrue();
     assertThat(json.get("holdSeconds").asDouble()).isEqualTo(1.5);
@@ -55,7 +55,7 @@ class CapacityJsonTest {
         new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 100, 1, 1e7, 0.05, 3, 20),
         Duration.ZERO,
         Duration.ofMillis(1_500),
-        SearchOutcome.OUT_OF_REACH,
+        SearchOutcome.LIMITED_BY_ORCA,
         Capacities.of(
             List.of("p95 < 1 ms"),
             OptionalDouble.of(100),

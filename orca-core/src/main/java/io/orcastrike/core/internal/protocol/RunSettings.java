@@ -47,7 +47,8 @@ public record RunSettings(
   /** A word of a command, without the quotes around it. They may also open after a {@code =}. */
   private static final Pattern WORD =
       Pattern.compile(
-          "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)");
+          "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)"
+              + "|(?<=['\"])\\S+");
 
   /** Returns these settings for an output: without the passwords in URLs. */
   public RunSettings masked() {

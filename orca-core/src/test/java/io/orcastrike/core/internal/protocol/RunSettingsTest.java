@@ -2,10 +2,16 @@ package io.orcastrike.core.internal.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RunSettingsTest {
+  @Test
+  void masksAPasswordInQuotesThatDoNotEndAWord() {
+    assertThat(masked("run \"db=x://ann:pw@db\";")).isEqualTo("run \"db=x://***@db\";");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -16,10 +22,12 @@ class RunSettingsTest {
         "run -Ddb='x://SECRET@db'"
       })
   void masksAQuotedPasswordAndKeepsTheRest(String command) {
-    RunSettings any = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
-    RunSettings settings =
-        RunSettingsBuilder.builder(any).command(command.replace("SECRET", "ann:it's open")).build();
+    assertThat(masked(command.replace("SECRET", "ann:it's open")))
+        .isEqualTo(command.replace("SECRET", "***"));
+  }
 
-    assertThat(settings.masked().command()).isEqualTo(command.replace("SECRET", "***"));
+  private static String masked(String command) {
+    RunSettings any = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
+    return RunSettingsBuilder.builder(any).command(command).build().masked().command();
   }
 }

@@ -41,9 +41,8 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -183,7 +182,6 @@ public final class FindCommand implements Callable<Integer> {
       Trials trials = new Trials(finder, inline, guard);
       try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
         result = finder.find(trials);
-        trials.warn();
       }
     } catch (OptionException e) {
       throw e.error;
@@ -196,7 +194,7 @@ public final class FindCommand implements Callable<Integer> {
     } catch (Error e) {
       throw TestErrorExplainer.of(e);
     }
-    printResult(result);
+    printResult(result, finder.warnings());
     return result.verdict().exitCode();
   }
 
@@ -217,7 +215,6 @@ public final class FindCommand implements Callable<Integer> {
     private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
     private final Optional<OtlpSink.Builder> otlp;
-    private final Set<String> warned = new HashSet<>();
 
     Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard)
         throws CliException {
@@ -230,16 +227,7 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public void planned(String trialTime) {
       console.screen().line(trialTime);
-      warn();
-    }
-
-    /** Prints the warnings about the settings that are new. */
-    void warn() {
-      for (String text : finder.warnings()) {
-        if (warned.add(text)) {
-          console.screen().line("warning: " + text);
-        }
-      }
+      finder.warnings().forEach(text -> console.screen().line("warning: " + text));
     }
 
     @Override
@@ -285,7 +273,7 @@ public final class FindCommand implements Callable<Integer> {
     }
   }
 
-  private void printResult(CapacityFinder.Result found) {
+  private void printResult(CapacityFinder.Result found, List<String> warnings) {
     TextSummary summary =
         console
             .styled(TextSummary.of(found))
@@ -298,7 +286,7 @@ public final class FindCommand implements Callable<Integer> {
       console.printSummary(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(summary.next(next()).text());
+      console.printSummary(summary.warnings(warnings).next(next()).text());
     }
   }
 

@@ -45,6 +45,8 @@ record Advice(RunReport report) {
       case INVALID ->
           unlessAdvised("Do not rely on these figures. Fix the cause above, and run again.");
       case INCONCLUSIVE -> List.of("Check the machines that generate the load, and run again.");
+      case UNKNOWN ->
+          List.of("Open the result with Orca %s or later.".formatted(report.info().orcaVersion()));
       default -> List.of();
     };
   }
@@ -107,7 +109,7 @@ record Advice(RunReport report) {
     if (timedOut || hasFailed(steps.isEmpty() ? Threshold.Kind::measuresSpeed : slow::contains)) {
       steps.add(
           !new Answer(report).causes().isEmpty()
-              ? "Start with the cause above. The report has the evidence."
+              ? "Start with the cause above. The report's findings have the evidence."
               : useProbes()
                   .orElse(
                       "Compare the report's charts of the service with those of the requests."));

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.table;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
@@ -257,7 +258,7 @@ public record Answer(RunReport report) {
     }
     boolean isClean = all.succeeded() == all.count();
     if (isClean) {
-      text.add("no errors");
+      text.add(foundWrongData() ? "all answered" : "no errors");
     }
     all.p95()
         .ifPresent(
@@ -277,6 +278,14 @@ public record Answer(RunReport report) {
             text.toString(),
             "%s of the failures happened between requests, in the test's code"
                 .formatted(Formats.count(unsent)));
+  }
+
+  /** Tells whether checks or ledgers found errors that no request shows. */
+  private boolean foundWrongData() {
+    Set<Threshold.Kind> kinds =
+        Set.of(Threshold.Kind.CHECK_RATE, Threshold.Kind.LEDGER, Threshold.Kind.FINAL_CHECK);
+    return report.thresholds().stream()
+        .anyMatch(each -> each.state() == State.FAILED && kinds.contains(each.kind()));
   }
 
   private List<String> next() {

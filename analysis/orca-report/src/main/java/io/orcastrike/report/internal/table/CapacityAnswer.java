@@ -41,7 +41,7 @@ public record CapacityAnswer(
     return switch (result.outcome()) {
       case FOUND, NEVER_FAILED -> StatusStyle.GOOD;
       case NEVER_PASSED -> StatusStyle.BAD;
-      case MIXED, OUT_OF_REACH, UNFINISHED -> StatusStyle.DOUBTFUL;
+      case MIXED, LIMITED_BY_ORCA, UNFINISHED -> StatusStyle.DOUBTFUL;
     };
   }
 
@@ -133,12 +133,13 @@ public record CapacityAnswer(
     return lines;
   }
 
-  private List<String> warnings() {
+  /** Returns all warnings, of which the answer has the first few. */
+  public List<String> warnings() {
     Stream<String> defaults =
         shown.stream()
             .flatMap(run -> run.warnings().stream())
             .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
-            .map(Notice::text);
+            .map(each -> "In the trial that the report shows, " + each.text());
     return Stream.concat(disturbances().stream(), defaults).toList();
   }
 
@@ -182,7 +183,7 @@ public record CapacityAnswer(
     int count = capacity().trials().size();
     return switch (result.outcome()) {
       case FOUND -> List.of();
-      case OUT_OF_REACH -> List.of("Give Orca more resources or more drones, and search again.");
+      case LIMITED_BY_ORCA -> List.of("Give Orca more resources or more drones, and search again.");
       case NEVER_FAILED -> List.of("The search reached its highest load. Raise that with --to.");
       case MIXED -> List.of("The trials contradict each other. Measure for longer with --hold.");
       case NEVER_PASSED ->

@@ -8,9 +8,9 @@ import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The result of a capacity search as text, answer first.
@@ -43,7 +43,10 @@ public record CapacityText(CapacityAnswer answer, List<String> warnings) impleme
             });
     page.section("thresholds", page.indented(answer.limits(), TextStyle.PLAIN));
     page.section("trials, by load", trials(page.capabilities()));
-    List<String> all = Stream.concat(warnings.stream(), others.stream()).toList();
+    List<String> all = new ArrayList<>(answer.warnings());
+    answer.parts().forEach(part -> all.removeAll(part.texts()));
+    all.addAll(warnings);
+    all.addAll(others);
     page.section("warnings", page.indented(all, TextStyle.DOUBTFUL));
   }
 

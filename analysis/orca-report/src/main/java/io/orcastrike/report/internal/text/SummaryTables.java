@@ -59,7 +59,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         MAX_TEXT,
         group -> TextStyle.PLAIN,
         (group, table) -> {
-          ErrorText text = new ErrorText(group, capabilities, 2 * MAX_TEXT);
+          ErrorText text = new ErrorText(group, capabilities, capabilities.textColumns() - 4);
           table.note(TextStyle.PLAIN, text.message());
           text.more().forEach(line -> table.note(TextStyle.DIM, line));
         });
@@ -114,11 +114,16 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   }
 
   List<String> customMetrics() {
-    Table<RunTables.CustomMetric> table =
-        Table.of(RunTables.customMetrics(report, Integer.MAX_VALUE).rows())
-            .text("", RunTables.CustomMetric::name)
-            .text("", RunTables.CustomMetric::summary);
-    return TextTable.wrapping(table, 1, capabilities, metric -> TextStyle.PLAIN);
+    TextTable table = new TextTable(capabilities, "", "").left(0, 1);
+    List<RunTables.CustomMetric> metrics =
+        RunTables.customMetrics(report, Integer.MAX_VALUE).rows();
+    int figures = metrics.stream().mapToInt(each -> each.summary().length()).max().orElse(0);
+    int room = Math.max(TextTable.MIN_TEXT, capabilities.textColumns() - figures - 4);
+    for (RunTables.CustomMetric metric : metrics) {
+      table.row(
+          TextStyle.PLAIN, TerminalText.brief(metric.name(), List.of(), room), metric.summary());
+    }
+    return table.lines();
   }
 
   List<String> drones() {

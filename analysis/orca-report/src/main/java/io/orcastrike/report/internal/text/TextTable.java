@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 public final class TextTable {
-  private static final int MIN_TEXT = 12;
+  static final int MIN_TEXT = 10;
   private static final int MAX_TEXT = 48;
 
   private record Row(TextStyle paint, List<String> cells) {}
