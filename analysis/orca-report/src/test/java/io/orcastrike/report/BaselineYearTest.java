@@ -40,9 +40,8 @@ class BaselineYearTest {
         .isEqualTo(new SimulatedTeam(SEED, Check.inMemory()).work(100).counts());
   }
 
-  /** The example in docs/guides/compare.md. */
   @ParameterizedTest
-  @CsvSource({"3, 3, NOISE", "10, 1.5, WORSE"})
+  @CsvSource({"1, 3, WORSE", "1, 1.5, NOISE", "3, 1.5, WORSE"})
   void noticesSmallerSlowdownsOnceItHasMoreRuns(int runs, double slower, Outcome expected) {
     Check baseline = Check.inMemory();
     for (int day = 0; day < runs; day++) {
@@ -52,7 +51,7 @@ class BaselineYearTest {
     Comparison comparison = baseline.of(run(runs, slower), Job.MAIN).orElseThrow();
 
     assertThat(comparison.outcome()).isEqualTo(expected);
-    assertThat(comparison.unjudged().isEmpty())
+    assertThat(comparison.warnings().isEmpty())
         .as("no warning")
         .isEqualTo(expected == Outcome.WORSE);
   }

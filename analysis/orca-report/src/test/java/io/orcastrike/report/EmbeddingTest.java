@@ -141,8 +141,8 @@ class EmbeddingTest {
     TextSummary summary =
         TextSummary.of(before, after, RunComparer.runs(before, after, CompareSettings.DEFAULT));
 
-    assertThat(summary.brief()).startsWith("WORSE").contains("browse is slower");
-    assertThat(summary.text()).startsWith(summary.brief()).contains("too few runs");
+    assertThat(summary.brief()).startsWith("WORSE").contains("\"browse\" rose");
+    assertThat(summary.text()).startsWith(summary.brief()).contains("Before: run");
   }
 
   @Test

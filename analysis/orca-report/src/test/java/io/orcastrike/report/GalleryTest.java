@@ -335,10 +335,15 @@ class GalleryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"comparison-worse, 3", "comparison-unchanged, 1"})
-  void compares(String name, int factor) throws Exception {
+  @CsvSource({
+    "comparison-worse, 3",
+    "comparison-unchanged, 1",
+    "comparison-better, 0.3",
+    "comparison-may-be-slower, 1.5"
+  })
+  void compares(String name, double factor) throws Exception {
     RunReport before = new GalleryTest().paying(100);
-    RunReport after = paying(100 * factor);
+    RunReport after = paying((int) (100 * factor));
 
     Gallery.assertIs(
         name,

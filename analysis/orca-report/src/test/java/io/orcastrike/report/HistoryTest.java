@@ -56,12 +56,12 @@ class HistoryTest {
   }
 
   @Test
-  void recordsFiguresWithTheLevelsOfTheComparison() throws IOException {
+  void recordsFiguresWithTheLimitsOfTheComparison() throws IOException {
     baseline().check(run(1).report());
     Comparison comparison = baseline().check(run(2).errors(0.2).report()).comparison().get();
 
     List<RunRecord> runs = records();
-    assertThat(runs.getFirst().measures()).isNotEmpty().allMatch(each -> each.level().isEmpty());
+    assertThat(runs.getFirst().measures()).isNotEmpty().allMatch(each -> each.limit().isEmpty());
     assertThat(runs.getLast().result()).isEqualTo(Result.WORSE);
     assertThat(runs.getLast().reason()).isEqualTo(comparison.reasons().getFirst());
     List<Measure> measures = runs.getLast().measures();
@@ -75,7 +75,7 @@ class HistoryTest {
           .anyMatch(
               change ->
                   change.after() == measure.value()
-                      && change.before() == measure.level().orElseThrow());
+                      && change.limit() == measure.limit().orElseThrow());
     }
   }
 
@@ -147,7 +147,7 @@ class HistoryTest {
           /measures/0/kind  | null
           /measures/0/value | null
           /measures/0/value | 1.7e308
-          /measures/0/level | "Infinity"
+          /measures/0/limit | "Infinity"
           /labels/test      | null
           /startedAt        | "+1000000000-01-01T00:00:00Z"
           """)

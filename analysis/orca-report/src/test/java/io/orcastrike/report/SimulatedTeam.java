@@ -227,12 +227,12 @@ final class SimulatedTeam {
     return figure == Figure.TIME
         ? comparison.changes().stream()
             .filter(change -> change.key().equals(judged) && change.figure().equals("p95"))
+            .mapToDouble(change -> change.limit() / change.before() - 1)
             .findFirst()
             .orElseThrow()
-            .smallest()
         : comparison.costs().stream()
             .filter(cost -> cost.name().equals(figure.cost))
-            .mapToDouble(cost -> cost.smallest() / cost.before())
+            .mapToDouble(cost -> cost.limit() / cost.before() - 1)
             .sum();
   }
 

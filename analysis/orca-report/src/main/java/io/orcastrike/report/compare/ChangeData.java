@@ -9,6 +9,10 @@ record ChangeData(
     String figure,
     double before,
     double after,
-    double smallest,
+    double limit,
     Comparison.Outcome outcome)
-    implements Comparison.Change {}
+    implements Comparison.Change {
+  ChangeData rated(Comparison.Outcome other) {
+    return new ChangeData(key, kind, figure, before, after, limit, other);
+  }
+}

@@ -1,12 +1,14 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,13 +20,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects changes in the key figures of the scenarios and steps that two runs share. A change must
- * be larger than the sampling error of the two runs. If there are enough runs, it must also exceed
- * the {@link Spread} between them. In a {@link History}, each figure is compared with the run that
- * sets its level.
+ * be larger than the sampling error of the two runs. Except for errors, it must also exceed the
+ * {@link Allowance}. Each figure is compared with the run that sets its level in the {@link
+ * History}.
  */
 final class ChangeDetector {
   /** The false-positive rate for two equal runs, over all figures together. */
@@ -45,37 +46,48 @@ final class ChangeDetector {
   /** The smallest change in error rate that matters. */
   private static final double MIN_ERRORS = 0.001;
 
-  /** The factor by which latency growth from first to last third must exceed the earlier run's. */
-  private static final double MIN_GROWTH = 1.25;
+  /** The smallest relative change in error rate that matters. */
+  private static final double MIN_MORE_ERRORS = 0.1;
 
-  /** Relative changes of this size or more count as undetectable. */
-  private static final double MAX_SMALLEST = 100;
+  /** The longest iteration that is short, as a share of the load's duration. */
+  private static final double SHORT = 0.1;
+
+  /** A time has no limit if not even this multiple would be significant. */
+  private static final double MAX_FACTOR = 100;
+
+  private static final int BISECTIONS = 20;
+
+  /** The mean size of fewer answers says little. */
+  private static final int MIN_ANSWERS = 10;
 
   private final RunSamples before;
   private final RunSamples after;
   private final CompareSettings settings;
   private final List<RunSamples> allBefore;
   private final List<RunSamples> allAfter;
-  private final @Nullable History history;
-  private final List<Figure> found = new ArrayList<>();
+  private final History history;
+  private final List<ChangeData> found = new ArrayList<>();
+  private final List<Change> possible = new ArrayList<>();
+  private final List<String> resized = new ArrayList<>();
   private boolean fellBehind;
 
   /** The names of scenarios, by the note that says what was not compared for them. */
   private final Map<String, List<String>> omissions = new LinkedHashMap<>();
 
-  /** A change between two runs, and the spread of its figure among all runs. */
-  private record Figure(Change change, Optional<Spread> spread) {}
-
-  /** The earlier run with which a figure is compared. */
-  private record Reference(RunSamples run, Optional<Spread> spread) {}
+  /**
+   * The run that sets a figure's level, the run that is judged, and the factor allowed between
+   * them.
+   */
+  private record Pair(RunSamples was, RunSamples is, double factor) {}
 
   ChangeDetector(
+      RunReport reference,
       List<RunReport> before,
       List<RunReport> after,
-      @Nullable History history,
+      History history,
       CompareSettings settings) {
     this.history = history;
-    this.before = new RunSamples(history == null ? RunComparer.median(before) : before.getLast());
+    this.before = new RunSamples(reference);
     this.after = new RunSamples(RunComparer.median(after));
     this.allBefore = before.stream().map(RunSamples::new).toList();
     this.allAfter = after.stream().map(RunSamples::new).toList();
@@ -99,7 +111,7 @@ final class ChangeDetector {
       figures += steps(scenario).size() * OF_STEP.size();
     }
     double deviationsOfSteps = deviations(figures);
-    List<List<Figure>> byScenario = new ArrayList<>();
+    List<Change> all = new ArrayList<>();
     for (String scenario : scenarios) {
       found.clear();
       boolean isSameLoad = !otherLoad.test(scenario) && before.hasLoadOf(after, scenario);
@@ -115,27 +127,42 @@ final class ChangeDetector {
         if (isSameLoad
             && coverSameParts(scenario)
             && (overall.equals(keys.getLast()) || !isShort(scenario))) {
-          addThroughput(overall, deviations);
+          pair(run -> run.total(overall) > 0 ? -run.throughput(overall).value() : Double.NaN)
+              .ifPresent(pair -> addThroughput(overall, pair, deviations));
         }
         addLatencies(overall, OF_SCENARIO, deviations);
-        addGrowth(overall, deviations);
+        pair(run -> run.growth(overall)).ifPresent(pair -> addGrowth(overall, pair, deviations));
       }
       for (Selector step : steps(scenario)) {
         addErrors(step);
+        addSize(step);
         addLatencies(step, OF_STEP, deviationsOfSteps);
       }
-      byScenario.add(List.copyOf(found));
+      // Failures may be fast, and the remaining successes are not comparable.
+      boolean fails = fails(found);
+      found.forEach(
+          each ->
+              all.add(
+                  fails && each.outcome() == Outcome.BETTER ? each.rated(Outcome.NOISE) : each));
     }
-    int family = byScenario.stream().mapToInt(List::size).sum();
-    List<Change> all = new ArrayList<>();
-    for (List<Figure> scenario : byScenario) {
-      List<Change> changes = scenario.stream().map(each -> againstSpread(each, family)).toList();
-      all.addAll(
-          fails(changes)
-              ? changes.stream().map(ChangeDetector::withoutImprovement).toList()
-              : changes);
+    for (Change each : all) {
+      if (each.outcome() != Outcome.NOISE) {
+        possible.removeIf(
+            other ->
+                other.key().equals(each.key())
+                    || (other.key().step().isEmpty()
+                        && other.key().scenario().equals(each.key().scenario())));
+      }
     }
     return all;
+  }
+
+  /** Describes the answers that changed in size, and the times that changed within their limits. */
+  List<String> warnings() {
+    return Stream.concat(
+            resized.stream().limit(Comparison.DESCRIBED_CHANGES),
+            ChangeSummary.ofPossible(possible).stream())
+        .toList();
   }
 
   /** Tells whether {@link #of} found that the target completed less than was due. */
@@ -184,84 +211,30 @@ final class ChangeDetector {
    */
   private boolean isShort(String scenario) {
     return Stream.of(before, after)
-        .noneMatch(
-            run -> run.isCutOff(scenario) || run.relativeLength(scenario) > settings.minChange());
+        .noneMatch(run -> run.isCutOff(scenario) || run.relativeLength(scenario) > SHORT);
   }
 
   /**
-   * Returns what to compare a figure with.
+   * Returns the runs in which to compare a figure, unless one side lacks it.
    *
    * @param figure the higher the worse; NaN if a run does not have it
    */
-  private Reference reference(ToDoubleFunction<RunSamples> figure) {
-    if (history == null) {
-      return new Reference(before, Spread.of(values(figure, allBefore), values(figure, allAfter)));
-    }
+  private Optional<Pair> pair(ToDoubleFunction<RunSamples> figure) {
+    Allowance allowance = Allowance.ofTimes(settings.minChange());
     return history
-        .level(allBefore.stream().mapToDouble(figure).toArray(), figure.applyAsDouble(after))
-        .map(level -> new Reference(allBefore.get(level.run()), level.spread()))
-        .orElse(new Reference(before, Optional.empty()));
-  }
-
-  /**
-   * Downgrades a change to noise if the spread between runs can explain it. Against a history whose
-   * spread is not known yet, only errors and checks can change.
-   *
-   * @param family the number of figures that are tested together
-   */
-  private Change againstSpread(Figure figure, int family) {
-    Change change = figure.change();
-    boolean isShare = change.kind() == Kind.ERRORS || change.kind() == Kind.CHECK;
-    if (figure.spread().isEmpty() && (history == null || isShare)) {
-      return change;
-    }
-    double margin =
-        figure.spread().map(spread -> spread.margin(family)).orElse(Double.POSITIVE_INFINITY);
-    double rise = figure.spread().map(Spread::difference).orElse(0.0);
-    double smallest =
-        switch (change.kind()) {
-          case ERRORS, CHECK -> margin;
-          case THROUGHPUT -> margin / change.before();
-          case LATENCY, GROWTH -> Math.expm1(margin);
-        };
-    return new ChangeData(
-        change.key(),
-        change.kind(),
-        change.figure(),
-        change.before(),
-        change.after(),
-        Math.max(change.smallest(), smallest < MAX_SMALLEST ? smallest : Double.POSITIVE_INFINITY),
-        (change.outcome() == Outcome.WORSE ? rise : -rise) > margin
-            ? change.outcome()
-            : Outcome.NOISE);
-  }
-
-  /** Leaves out the runs that do not have the figure. */
-  private static double[] values(ToDoubleFunction<RunSamples> figure, List<RunSamples> runs) {
-    return runs.stream().mapToDouble(figure).filter(Double::isFinite).toArray();
+        .level(allBefore.stream().mapToDouble(figure).toArray())
+        .flatMap(
+            level ->
+                History.judged(allAfter, figure)
+                    .map(
+                        later ->
+                            new Pair(allBefore.get(level.run()), later, level.factor(allowance))));
   }
 
   /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
-  private static boolean fails(List<Change> scenario) {
+  private static boolean fails(List<ChangeData> scenario) {
     return scenario.stream()
         .anyMatch(change -> change.outcome() == Outcome.WORSE && change.kind() != Kind.LATENCY);
-  }
-
-  /**
-   * Downgrades an improvement to noise: failures may be fast, and the remaining successes are not
-   * comparable.
-   */
-  private static Change withoutImprovement(Change change) {
-    return change.outcome() == Outcome.BETTER
-        ? new ChangeData(
-            change.key(),
-            change.kind(),
-            change.figure(),
-            change.before(),
-            change.after(),
-            change.smallest(),
-            Outcome.NOISE)
-        : change;
   }
 
   /**
@@ -304,81 +277,69 @@ final class ChangeDetector {
 
   private void addShare(
       Selector key, Kind kind, String figure, Function<RunSamples, EventShare> share) {
-    Reference reference = reference(run -> share.apply(run).value());
-    EventShare was = share.apply(reference.run());
-    EventShare is = share.apply(after);
-    if (was.all() > 0 && is.all() > 0) {
-      double smallest =
-          smallest(
-              MIN_ERRORS,
-              more -> isMore(new EventShare((was.value() + more) * is.all(), is.all()), was));
-      Outcome outcome = outcome(isMore(is, was), isMore(was, is));
-      found.add(
-          new Figure(
-              new ChangeData(key, kind, figure, was.value(), is.value(), smallest, outcome),
-              reference.spread()));
-    }
+    pair(run -> share.apply(run).value())
+        .ifPresent(
+            pair -> {
+              EventShare was = share.apply(pair.was());
+              EventShare is = share.apply(pair.is());
+              DoublePredicate isWorse =
+                  value -> isMore(new EventShare(value * is.all(), is.all()), was);
+              double limit = limit(was.value(), is.value(), 1, isWorse);
+              Outcome outcome = outcome(is.value() > limit, isMore(was, is));
+              found.add(new ChangeData(key, kind, figure, was.value(), is.value(), limit, outcome));
+            });
   }
 
-  private boolean isMore(EventShare errors, EventShare than) {
-    double min = Math.max(MIN_ERRORS, settings.minChange() * than.value());
+  private static boolean isMore(EventShare errors, EventShare than) {
+    double min = Math.max(MIN_ERRORS, MIN_MORE_ERRORS * than.value());
     return errors.value() - than.value() >= min && errors.isAbove(than, DEVIATIONS_OF_ERRORS);
   }
 
-  private void addThroughput(Selector key, double deviations) {
-    Reference reference =
-        reference(run -> run.total(key) > 0 ? -run.throughput(key).value() : Double.NaN);
-    EventRate was = reference.run().throughput(key);
-    EventRate is = after.throughput(key);
+  private void addThroughput(Selector key, Pair pair, double deviations) {
+    EventRate was = pair.was().throughput(key);
+    EventRate is = pair.is().throughput(key);
     if (was.value() + is.value() > 0) {
-      double smallest =
-          smallest(
-              settings.minChange(),
-              less ->
-                  isLess(new EventRate(was.value() * (1 - less), was.seconds()), was, deviations));
-      Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
-      fellBehind |= outcome == Outcome.WORSE && after.hasOnlyArrivals(key.scenario().orElseThrow());
+      // Arrivals come at their planned rate however fast the machine is.
+      boolean isPlanned = after.hasOnlyArrivals(key.scenario().orElseThrow());
+      double factor = isPlanned ? 1 + settings.minChange() : pair.factor();
+      double limit =
+          -limit(
+              -was.value() / factor,
+              -is.value(),
+              0,
+              negated -> was.isAbove(new EventRate(-negated, is.seconds()), deviations));
+      Outcome outcome =
+          outcome(
+              is.value() < limit, is.value() > factor * was.value() && is.isAbove(was, deviations));
+      fellBehind |= outcome == Outcome.WORSE && isPlanned;
       found.add(
-          new Figure(
-              new ChangeData(
-                  key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome),
-              reference.spread()));
+          new ChangeData(
+              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), limit, outcome));
     }
-  }
-
-  private boolean isLess(EventRate rate, EventRate than, double deviations) {
-    double min = settings.minChange() * than.value();
-    return than.value() - rate.value() >= min && than.isAbove(rate, deviations);
   }
 
   private void addLatencies(Selector key, List<Integer> percents, double deviations) {
-    if (before.measured(key).timesMicros().isEmpty()
-        || after.measured(key).timesMicros().isEmpty()) {
-      return; // reported as errors
-    }
     for (int percent : percents) {
-      Reference reference = reference(run -> Spread.ofTime(run.millis(key, percent)));
-      LatencySample was = reference.run().times(key, percent);
-      LatencySample is = after.times(key, percent);
-      Outcome outcome =
-          outcome(isLonger(is, was, percent, deviations), isLonger(was, is, percent, deviations));
-      double smallest =
-          smallest(
-              settings.minChange(),
-              more ->
-                  isLonger(was.times(1 + more), was, percent, deviations)
-                      && isLonger(is.times(1 + more), is, percent, deviations));
-      Change change =
-          new ChangeData(
-              key,
-              Kind.LATENCY,
-              "p" + percent,
-              was.percentile(percent) / 1e3,
-              is.percentile(percent) / 1e3,
-              smallest,
-              outcome);
-      found.add(new Figure(change, reference.spread()));
+      pair(run -> run.millis(key, percent))
+          .ifPresent(pair -> addLatency(key, percent, pair, deviations));
     }
+  }
+
+  private void addLatency(Selector key, int percent, Pair pair, double deviations) {
+    LatencySample earlier = pair.was().times(key, percent);
+    LatencySample later = pair.is().times(key, percent);
+    double was = earlier.percentile(percent) / 1e3;
+    double is = later.percentile(percent) / 1e3;
+    double minDifference = settings.minDifferenceMicros() / 1e3;
+    DoublePredicate isSlower =
+        value -> isLonger(later.times(value / is), earlier, percent, deviations);
+    boolean isFaster = isLonger(earlier, later, percent, deviations);
+    double limit = limit(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
+    Outcome outcome = outcome(is > limit, isFaster && was > pair.factor() * is);
+    ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, limit, outcome);
+    found.add(change);
+    possible.add(
+        change.rated(outcome(isSlower.test(is) || is > 2 * was + minDifference, isFaster)));
   }
 
   private boolean isLonger(
@@ -389,22 +350,40 @@ final class ChangeDetector {
   }
 
   /** Detects latency that grows during the run, as with a leaking or overloaded target. */
-  private void addGrowth(Selector key, double deviations) {
-    LatencySample first = after.atFirst(key);
-    LatencySample last = after.atLast(key);
-    Reference reference = reference(run -> Math.log(run.growth(key)));
-    double was = reference.run().growth(key);
-    double is = after.growth(key);
-    if (was > 0 && is > 0) {
-      LatencySample expected = first.times(Math.max(1, was));
-      double min =
-          Math.max((MIN_GROWTH - 1) * expected.percentile(50), settings.minDifferenceMicros());
-      Outcome outcome = outcome(last.areLonger(expected, 50, min, deviations), false);
-      found.add(
-          new Figure(
-              new ChangeData(key, Kind.GROWTH, "growth", was, is, Double.NaN, outcome),
-              reference.spread()));
+  private void addGrowth(Selector key, Pair pair, double deviations) {
+    double was = pair.was().growth(key);
+    double is = pair.is().growth(key);
+    double usual = Math.max(1, was);
+    LatencySample expected = pair.is().atFirst(key).times(usual);
+    LatencySample last = pair.is().atLast(key);
+    double limit =
+        limit(
+            pair.factor() * usual,
+            is,
+            MAX_FACTOR * usual,
+            value -> isLonger(last.times(value / is), expected, 50, deviations));
+    found.add(
+        new ChangeData(key, Kind.GROWTH, "growth", was, is, limit, outcome(is > limit, false)));
+  }
+
+  private void addSize(Selector step) {
+    double was = answerBytes(before.measured(step));
+    double is = answerBytes(after.measured(step));
+    if (was != is && Math.max(was, is) >= 2 * Math.min(was, is)) {
+      resized.add(
+          "the answers of \"%s\" %s from %s to %s"
+              .formatted(
+                  Subjects.name(step),
+                  is < was ? "shrank" : "grew",
+                  Formats.bytes(Math.round(was)),
+                  Formats.bytes(Math.round(is))));
     }
+  }
+
+  private static double answerBytes(Stats step) {
+    return step.succeeded() < Math.max(MIN_ANSWERS, 2 * step.failed())
+        ? Double.NaN
+        : (double) step.receivedBytes() / step.count();
   }
 
   /** Tells whether a change is of the p95 of a scenario's requests or iterations. */
@@ -419,13 +398,30 @@ final class ChangeDetector {
     return better ? Outcome.BETTER : Outcome.NOISE;
   }
 
-  /** Returns the smallest detectable change, or infinity if it is a hundredfold or more. */
-  private static double smallest(double from, DoublePredicate isSeen) {
-    for (double change = Math.max(0.001, from); change < MAX_SMALLEST; change *= 1.05) {
-      if (isSeen.test(change)) {
-        return change;
+  /**
+   * Returns the value above which a figure is both more than allowed and significant, or NaN if not
+   * even {@code max} is. The search starts at the measured value, so that value exceeds the limit
+   * exactly if it meets both conditions.
+   */
+  private static double limit(
+      double allowed, double measured, double max, DoublePredicate isSignificant) {
+    boolean isWorse = measured > allowed && isSignificant.test(measured);
+    double low = isWorse ? allowed : Math.max(allowed, measured);
+    double high = isWorse ? measured : max;
+    if (isSignificant.test(low)) {
+      return low;
+    }
+    if (high <= low || !isSignificant.test(high)) {
+      return Double.NaN;
+    }
+    for (int i = 0; i < BISECTIONS; i++) {
+      double middle = (low + high) / 2;
+      if (isSignificant.test(middle)) {
+        high = middle;
+      } else {
+        low = middle;
       }
     }
-    return Double.POSITIVE_INFINITY;
+    return low;
   }
 }

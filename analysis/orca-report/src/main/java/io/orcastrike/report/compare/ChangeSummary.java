@@ -8,6 +8,7 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.ThresholdResult;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,7 +71,7 @@ final class ChangeSummary {
   }
 
   /** Returns the largest changes that get a sentence. */
-  static List<Change> described(List<Change> changes) {
+  private static List<Change> described(List<Change> changes) {
     return largest(changes).stream()
         .limit(Comparison.DESCRIBED_CHANGES)
         .filter(repetitions(changes).negate())
@@ -81,42 +82,59 @@ final class ChangeSummary {
   static List<String> of(List<Change> changes, Outcome way) {
     return described(changes).stream()
         .filter(change -> change.outcome() == way)
-        .map(change -> subject(change) + ": " + amount(change))
+        .map(ChangeSummary::sentence)
         .toList();
   }
 
-  private static String subject(Change change) {
+  /** Describes times that changed within their limits, each rated by its direction. */
+  static List<String> ofPossible(List<Change> changes) {
+    List<String> lines = new ArrayList<>();
+    for (Change change : described(changes)) {
+      lines.add(
+          "\"%s\" may be %s: %s from %s to %s"
+                  .formatted(
+                      Subjects.name(change.key()),
+                      change.outcome() == Outcome.WORSE ? "slower" : "faster",
+                      change.figure(),
+                      time(change.before()),
+                      time(change.after()))
+              + (change.outcome() == Outcome.WORSE && change.limit() > 0
+                  ? ", limit " + time(change.limit())
+                  : ""));
+    }
+    if (!lines.isEmpty()) {
+      lines.add("add runs to tell such a change from chance");
+    }
+    return lines;
+  }
+
+  private static String sentence(Change change) {
     boolean worse = change.outcome() == Outcome.WORSE;
     String name = Subjects.name(change.key());
-    String fails = worse ? " fails more often" : " fails less often";
+    double was = change.before();
+    double is = change.after();
     return switch (change.kind()) {
-      case ERRORS -> name + fails;
-      case CHECK -> change.figure() + " of " + name + fails;
+      case ERRORS, CHECK ->
+          "%s fails %s often: from %s%% to %s%%"
+              .formatted(
+                  change.kind() == Change.Kind.CHECK ? change.figure() + " of " + name : name,
+                  worse ? "more" : "less",
+                  number(100 * was),
+                  number(100 * is));
       case THROUGHPUT ->
-          "%s %s of %s succeed"
+          "%s %s of %s succeed: from %s to %s per second"
               .formatted(
                   worse ? "fewer" : "more",
                   change.key().scope() == Scope.ITERATIONS ? "iterations" : "requests",
-                  change.key().scenario().orElseThrow());
-      case LATENCY -> name + (worse ? " is slower" : " is faster");
-      case GROWTH -> name + " keeps getting slower";
-    };
-  }
-
-  private static String amount(Change change) {
-    return switch (change.kind()) {
+                  change.key().scenario().orElseThrow(),
+                  threeDigits(was),
+                  threeDigits(is));
       case LATENCY ->
-          "%s from %s to %s"
-              .formatted(change.figure(), time(change.before()), time(change.after()));
-      case ERRORS, CHECK ->
-          "from %s%% to %s%%"
-              .formatted(number(100 * change.before()), number(100 * change.after()));
-      case THROUGHPUT ->
-          "from %s to %s per second"
-              .formatted(threeDigits(change.before()), threeDigits(change.after()));
+          "%s of \"%s\" %s from %s to %s"
+              .formatted(change.figure(), name, worse ? "rose" : "fell", time(was), time(is));
       case GROWTH ->
-          "p50 is %s times as long in the last third of the run as in the first"
-              .formatted(threeDigits(change.after()));
+          "%s keeps getting slower: p50 is %s times as long in the last third of the run as in the first"
+              .formatted(name, threeDigits(is));
     };
   }
 

@@ -11,8 +11,8 @@ import java.time.Duration;
  */
 @Experimental
 public final class CompareSettings {
-  /** 10% and 1 ms. */
-  public static final CompareSettings DEFAULT = new CompareSettings(0.1, Duration.ofMillis(1));
+  /** 20% and 1 ms. */
+  public static final CompareSettings DEFAULT = new CompareSettings(0.2, Duration.ofMillis(1));
 
   private final double minChange;
   private final Duration minDifference;
@@ -23,7 +23,8 @@ public final class CompareSettings {
   }
 
   /**
-   * Returns a copy with another smallest change that matters, as a share of the figure before.
+   * Returns a copy with another smallest allowance of times and throughput, as a share of the
+   * figure before.
    *
    * @throws IllegalArgumentException if the share is not 0 to 1
    */
@@ -35,7 +36,7 @@ public final class CompareSettings {
     return new CompareSettings(share, minDifference);
   }
 
-  /** Returns the smallest change that matters, as a share of the figure before. */
+  /** Returns the smallest allowance of times and throughput, as a share of the figure before. */
   public double minChange() {
     return minChange;
   }

@@ -37,12 +37,6 @@ public interface Comparison {
     return ChangeSummary.largest(changes());
   }
 
-  /** Returns those of the {@link #largestChanges} that the {@link #reasons} do not describe. */
-  default List<Change> otherChanges() {
-    List<Change> described = ChangeSummary.described(changes());
-    return largestChanges().stream().filter(change -> !described.contains(change)).toList();
-  }
-
   /** Returns the costs per iteration that both sides have, whether or not they changed. */
   List<CostChange> costs();
 
@@ -52,6 +46,12 @@ public interface Comparison {
    * affect the outcome.
    */
   List<String> unjudged();
+
+  /**
+   * Returns what does not affect the outcome, but belongs beside it: answers that halved or doubled
+   * in size, and times that may have changed.
+   */
+  List<String> warnings();
 
   /** Returns sentences on how the test changed, and what the comparison could not have seen. */
   List<String> notes();
@@ -95,14 +95,14 @@ public interface Comparison {
     /** Returns the cost's {@linkplain CostResult#name name}. */
     String name();
 
-    /** Returns the mean of the earlier runs or, against a baseline, the level. */
+    /** Returns the level of the earlier runs. */
     double before();
 
-    /** Returns the mean of the later runs. */
+    /** Returns the median of the later runs. */
     double after();
 
-    /** Returns the smallest increase that would have been noticed; infinite if none would. */
-    double smallest();
+    /** Returns the value above which the cost is worse. */
+    double limit();
 
     /** Returns how the change is rated. */
     Outcome outcome();
@@ -165,17 +165,17 @@ public interface Comparison {
     /** Returns the figure's name as people read it, such as {@code p95} or {@code errors}. */
     String figure();
 
-    /** Returns the earlier value or, against a baseline, the level. */
+    /** Returns the level of the earlier runs. */
     double before();
 
     /** Returns the later value. */
     double after();
 
     /**
-     * Returns the smallest detectable change: absolute for shares, otherwise relative to the
-     * earlier value; infinite or NaN if unknown.
+     * Returns the value above which the figure is worse or, for throughput, below which. It is NaN
+     * if the runs have too little data for a limit.
      */
-    double smallest();
+    double limit();
 
     /** Returns how the change is rated. */
     Outcome outcome();

@@ -11,6 +11,7 @@ record ComparisonData(
     List<Change> changes,
     List<CostChange> costs,
     List<String> unjudged,
+    List<String> warnings,
     List<String> notes,
     int runsBefore,
     int runsAfter,
@@ -21,6 +22,7 @@ record ComparisonData(
     changes = List.copyOf(changes);
     costs = List.copyOf(costs);
     unjudged = List.copyOf(unjudged);
+    warnings = List.copyOf(warnings);
     notes = List.copyOf(notes);
     setUp = List.copyOf(setUp);
   }

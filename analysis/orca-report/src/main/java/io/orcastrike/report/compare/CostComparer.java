@@ -17,12 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares what an iteration cost the target, among the runs that had the same probes. */
 final class CostComparer {
-  private static final double MIN_BYTES = 0.03;
-  static final double MIN_COUNTER = 0.05;
+  static final double MIN_COUNTER = Allowance.COUNTER.min();
 
   /**
    * The smallest increase of a counter per iteration that matters. Without it, rare background work
@@ -30,11 +28,8 @@ final class CostComparer {
    */
   private static final double MIN_EVENTS = 0.05;
 
-  /**
-   * The margin for allocated bytes while a history has too few runs to know their spread. Between
-   * starts of the same service, they were measured to differ by 1.4%.
-   */
-  private static final double ASSUMED_MARGIN_OF_BYTES = 0.1;
+  /** A rise by more than this share is not called "no change", even within its limit. */
+  private static final double SUSPICIOUS = 0.25;
 
   /** How the later runs' load relates to the earlier ones'. */
   enum Load {
@@ -55,9 +50,9 @@ final class CostComparer {
   /** The earlier runs, without those before the last accepted one. */
   private final List<RunReport> recent;
 
-  private final @Nullable History history;
+  private final History history;
   private final Load load;
-  private final CompareSettings settings;
+
   private final List<String> probes;
   private final Set<String> names = new LinkedHashSet<>();
   private final List<CostChange> changes = new ArrayList<>();
@@ -65,21 +60,15 @@ final class CostComparer {
   private final List<String> doubts = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private List<StatementChange> heavierCalls = List.of();
-  private boolean knowsSpread = true;
 
-  CostComparer(
-      List<RunReport> before,
-      List<RunReport> after,
-      @Nullable History history,
-      Load load,
-      CompareSettings settings) {
+  CostComparer(List<RunReport> before, List<RunReport> after, History history, Load load) {
     this.before = before;
     this.after = after;
     this.history = history;
     this.load = load;
-    this.settings = settings;
+
     this.probes = SetupDifferences.probes(after.getLast());
-    this.recent = history == null ? before : history.sinceAccepted();
+    this.recent = history.sinceAccepted();
     List<RunReport> all = Stream.concat(after.stream(), recent.stream()).toList();
     all.stream()
         .filter(this::hasProbes)
@@ -146,11 +135,6 @@ final class CostComparer {
     return List.copyOf(notes);
   }
 
-  /** Tells whether each cost had enough runs to know their spread. */
-  boolean knowsSpread() {
-    return knowsSpread;
-  }
-
   private void omit(String title, String note) {
     unjudged.add(title);
     notes.add(note);
@@ -214,63 +198,52 @@ final class CostComparer {
       if (was.stream().anyMatch(run -> run.perIteration().orElseThrow() > MIN_EVENTS)) {
         omit(title, "The counter of %s is gone; check the target's metrics.".formatted(title));
       }
-    } else if (history != null && !was.isEmpty()) {
-      compareWithLevel(history, is.getFirst());
     } else if (!was.isEmpty()) {
-      compare(was, Spread.mean(scaled(was)), is, Spread.of(scaled(was), scaled(is)));
+      compareWithLevel(name, is);
     } else if (isZeroBefore(name)) {
       List<CostResult> zero = List.of(new CostResultData(name, 0, 0, 1, List.of()));
-      compare(zero, 0, is, Optional.empty());
+      compare(zero, 0, is, new History.Level(0, List.of(), List.of()));
     } else {
       omit(title, "Only one side has a figure for %s.".formatted(title));
     }
   }
 
-  private void compareWithLevel(History history, CostResult later) {
-    List<Optional<CostResult>> runs =
-        before.stream().map(run -> figure(run, later.name())).toList();
+  private void compareWithLevel(String name, List<CostResult> later) {
+    List<Optional<CostResult>> runs = before.stream().map(run -> figure(run, name)).toList();
     double[] values =
         runs.stream()
-            .mapToDouble(run -> run.map(CostComparer::scaled).orElse(Double.NaN))
+            .mapToDouble(run -> run.map(CostComparer::amount).orElse(Double.NaN))
             .toArray();
-    String title = new CostFormat(later.name()).title();
+    String title = new CostFormat(name).title();
     history
-        .level(values, scaled(later))
+        .level(values)
         .ifPresentOrElse(
             level ->
                 compare(
                     level.peers().stream().flatMap(run -> runs.get(run).stream()).toList(),
                     values[level.run()],
-                    List.of(later),
-                    level.spread()),
+                    later,
+                    level),
             () -> omit(title, "Only one side has a figure for %s.".formatted(title)));
   }
 
   /**
    * Compares one cost, and adds its change or a note.
    *
-   * @param level the value of the earlier runs, {@linkplain #scaled(CostResult) scaled}
+   * @param was the value of the level
    */
   private void compare(
-      List<CostResult> earlier, double level, List<CostResult> later, Optional<Spread> spread) {
+      List<CostResult> earlier, double was, List<CostResult> later, History.Level level) {
     CostFormat cost = new CostFormat(later.getFirst().name());
     boolean isTime = cost.is(Cost.PROCESSOR_MILLIS);
-    DoubleUnaryOperator unscaled = isTime ? Math::exp : DoubleUnaryOperator.identity();
-    double was = unscaled.applyAsDouble(level);
-    double is = unscaled.applyAsDouble(Spread.mean(scaled(later)));
-    double assumed = history == null || cost.isCounter() ? 0 : ASSUMED_MARGIN_OF_BYTES * was;
-    double margin =
-        spread
-            .map(known -> known.margin(names.size()))
-            .orElse(
-                isTime
-                    ? Double.POSITIVE_INFINITY
-                    : Math.max(assumed, chanceWithinRuns(earlier, later)));
-    DoubleUnaryOperator smallest =
-        from -> Math.max(minIncrease(cost, from), isTime ? from * Math.expm1(margin) : margin);
+    double is = amount(History.judged(later, CostComparer::amount).orElseThrow());
+    double floor = cost.isCounter() ? MIN_EVENTS : 0;
+    double chance = chanceWithinRuns(earlier, later) / Math.max(was, MIN_EVENTS);
+    Allowance ofAmounts = cost.isCounter() ? Allowance.COUNTER : Allowance.BYTES;
+    double share = level.factor(isTime ? Allowance.PROCESSOR : ofAmounts.startingAt(chance)) - 1;
+    DoubleUnaryOperator limit = from -> from + Math.max(floor, share * Math.max(floor, from));
     Outcome outcome =
-        ChangeDetector.outcome(
-            is - was > smallest.applyAsDouble(was), was - is > smallest.applyAsDouble(is));
+        ChangeDetector.outcome(is > limit.applyAsDouble(was), was > limit.applyAsDouble(is));
     if (load == Load.HIGHER && !(cost.isCounter() && outcome == Outcome.WORSE)) {
       omit(cost.title(), "At a higher load, only the rise of a counter can be judged.");
       return;
@@ -289,7 +262,7 @@ final class CostComparer {
         return;
       }
       statements = is > was ? heavier : List.of();
-    } else if (cost.is(Cost.DATABASE_BLOCKS) && spread.isEmpty()) {
+    } else if (cost.is(Cost.DATABASE_BLOCKS)) {
       // A lost index makes a run erratic, which widens the margin and can hide the increase. Blocks
       // per call do not depend on that margin, so mention them.
       List<StatementChange> heavier = grown(earlier, later).readingPerCall();
@@ -308,15 +281,12 @@ final class CostComparer {
             cost.name(),
             was,
             is,
-            smallest.applyAsDouble(was),
+            limit.applyAsDouble(was),
             outcome,
             methods.labels(),
             Math.min(1, methods.explained()),
             statements));
-    knowsSpread &= spread.isPresent() || was == 0;
-    double suspicious =
-        Math.max(minIncrease(cost, was), spread.isPresent() ? RunComparer.SUSPICIOUS * was : 0);
-    if (outcome == Outcome.NOISE && (Double.isInfinite(margin) || is - was > suspicious)) {
+    if (outcome == Outcome.NOISE && is - was > Math.max(floor, SUSPICIOUS * was)) {
       unjudged.add(cost.title());
     }
   }
@@ -371,23 +341,8 @@ final class CostComparer {
     return run.probes().stream().allMatch(ProbeResult::hasData);
   }
 
-  private static double[] scaled(List<CostResult> runs) {
-    return runs.stream().mapToDouble(CostComparer::scaled).toArray();
-  }
-
-  /** Returns a cost on the scale on which it is compared: logarithmic for CPU time, else linear. */
-  private static double scaled(CostResult cost) {
-    boolean isTime = new CostFormat(cost.name()).is(Cost.PROCESSOR_MILLIS);
-    return isTime
-        ? Spread.ofTime(cost.perIteration().orElseThrow())
-        : cost.perIteration().orElseThrow();
-  }
-
-  private double minIncrease(CostFormat cost, double from) {
-    if (cost.isCounter()) {
-      return minIncreaseOfCounter(from);
-    }
-    return from * (cost.is(Cost.ALLOCATED_BYTES) ? MIN_BYTES : settings.minChange());
+  private static double amount(CostResult cost) {
+    return cost.perIteration().orElseThrow();
   }
 
   static double minIncreaseOfCounter(double from) {

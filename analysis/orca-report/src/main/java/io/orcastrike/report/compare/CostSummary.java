@@ -1,20 +1,16 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.api.Selector.Scope;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
-import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.DoubleFunction;
 
-/** Describes changes of costs, and those that would not have been noticed. */
+/** Describes changes of costs. */
 final class CostSummary {
   private static final int MAX_STATEMENT = 200;
 
@@ -46,8 +42,7 @@ final class CostSummary {
             ? ""
             : ", %s in %s"
                 .formatted(
-                    change.explained() > 0.5 ? "mostly" : "partly",
-                    listed(change.methods(), "and"));
+                    change.explained() > 0.5 ? "mostly" : "partly", listed(change.methods()));
     return "%s per iteration %s by %s (%s to %s)%s"
         .formatted(
             cost.title(),
@@ -76,56 +71,12 @@ final class CostSummary {
     return String.join("; ", clauses);
   }
 
-  /**
-   * Says how large a change of a cost or of p95 could have been, where none was seen. Steady
-   * counters are left out.
-   */
-  static List<String> unnoticed(List<CostChange> costs, List<Change> changes) {
-    Map<String, Double> smallest = new LinkedHashMap<>();
-    for (CostChange change : costs) {
-      CostFormat cost = new CostFormat(change.name());
-      boolean isUncertain =
-          !cost.isCounter()
-              || (change.before() > 0
-                  && change.smallest() > CostComparer.minIncreaseOfCounter(change.before()));
-      if (isUncertain && change.outcome() == Outcome.NOISE) {
-        smallest.put(cost.title(), change.smallest() / change.before());
-      }
-    }
-    for (Change change : changes) {
-      if (ChangeDetector.isHeadline(change) && change.outcome() == Outcome.NOISE) {
-        String of = change.key().scope() == Scope.ITERATIONS ? "iteration " : "request ";
-        smallest.merge(of + change.figure(), change.smallest(), Math::max);
-      }
-    }
-    List<String> limits = new ArrayList<>();
-    List<String> blind = new ArrayList<>();
-    smallest.forEach(
-        (figure, share) -> {
-          if (share <= 1) {
-            limits.add("in %s below %s".formatted(figure, percent(share)));
-          } else {
-            blind.add(figure);
-          }
-        });
-    List<String> sentences = new ArrayList<>();
-    if (!limits.isEmpty()) {
-      sentences.add("A change %s would not have been noticed.".formatted(listed(limits, "or")));
-    }
-    if (!blind.isEmpty()) {
-      sentences.add(
-          "There was too little data to notice even a doubling of %s."
-              .formatted(listed(blind, "or")));
-    }
-    return sentences;
-  }
-
   private static String percent(double share) {
     return Formats.number(100 * share, 2) + "%";
   }
 
-  private static String listed(List<String> items, String conjunction) {
+  private static String listed(List<String> items) {
     String first = String.join(", ", items.subList(0, items.size() - 1));
-    return first.isEmpty() ? items.getLast() : first + " " + conjunction + " " + items.getLast();
+    return first.isEmpty() ? items.getLast() : first + " and " + items.getLast();
   }
 }

@@ -1,11 +1,11 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.result.RunReport;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -16,32 +16,25 @@ import java.util.stream.IntStream;
  * it has lasted five runs. A service that gets slightly slower with each build does not raise it.
  *
  * <p>Runs before an increase of the load no longer count for the level. Nor do runs before an
- * accepted run that is worse than the level. The spread is estimated from all runs. {@code
+ * accepted run that is worse than the level. The {@link Allowance} comes from all runs. {@code
  * BaselineYearTest} measures how often this rule and its constants are wrong.
  */
 final class History {
   private static final int RUNS_PER_LEVEL = 9;
 
   /**
-   * A difference between consecutive runs that is this many times the usual ones is a real change.
-   * It is left out of the spread.
-   */
-  private static final double JUMP = 5;
-
-  /**
-   * At most this many differences, and at most a third of them, are left out as real changes. If
-   * there are more, the machine is simply noisy.
-   */
-  private static final int MAX_JUMPS = 4;
-
-  /**
    * The level of a figure.
    *
    * @param run the index of the run whose value it is
    * @param peers the indexes of the runs of which that is the median
-   * @param spread of a later value around it; empty if there are too few runs to know
+   * @param changes the sizes of the changes from run to run, as logarithms of ratios
    */
-  record Level(int run, List<Integer> peers, Optional<Spread> spread) {}
+  record Level(int run, List<Integer> peers, List<Double> changes) {
+    /** Returns the limit divided by the level. */
+    double factor(Allowance allowance) {
+      return allowance.factor(changes.stream().mapToDouble(each -> each));
+    }
+  }
 
   private final List<RunReport> runs;
   private final Set<String> accepted;
@@ -71,9 +64,8 @@ final class History {
    * Returns the level of a figure, unless no run at the current load has it.
    *
    * @param values one for each run, the higher the worse; NaN where a run lacks the figure
-   * @param later the value to be judged
    */
-  Optional<Level> level(double[] values, double later) {
+  Optional<Level> level(double[] values) {
     List<Integer> known =
         IntStream.range(0, values.length)
             .filter(run -> Double.isFinite(values[run]))
@@ -90,10 +82,7 @@ final class History {
       }
     }
     List<Integer> peers = best(known.subList(from, known.size()), values);
-    int run = median(peers);
-    return Optional.of(
-        new Level(
-            run, peers, Spread.ofNeighbours(differences(known, values), later - values[run])));
+    return Optional.of(new Level(median(peers), peers, changes(known, values)));
   }
 
   /** Returns the runs in a row that have the lowest median, sorted by value. */
@@ -114,16 +103,26 @@ final class History {
     return sorted.get(sorted.size() / 2);
   }
 
-  /** Returns the differences between neighbours that are due to chance. */
-  private double[] differences(List<Integer> known, double[] values) {
-    double[] sorted =
-        IntStream.range(1, known.size())
-            .filter(at -> !isAccepted(known.get(at)))
-            .mapToDouble(at -> Math.abs(values[known.get(at)] - values[known.get(at - 1)]))
-            .sorted()
-            .toArray();
-    int usual = sorted.length - 1 - Math.min(MAX_JUMPS, sorted.length / 3);
-    return Arrays.stream(sorted).filter(each -> each <= JUMP * sorted[usual]).toArray();
+  /** Leaves out the changes that were accepted, since they are not due to chance. */
+  private List<Double> changes(List<Integer> known, double[] values) {
+    return IntStream.range(1, known.size())
+        .filter(at -> !isAccepted(known.get(at)))
+        .mapToObj(at -> change(values[known.get(at - 1)], values[known.get(at)]))
+        .toList();
+  }
+
+  private static double change(double from, double to) {
+    return from == to ? 0 : Math.abs(Math.log(to / from));
+  }
+
+  /** Returns the median of the later runs that have a figure; of two middle ones, the better. */
+  static <T> Optional<T> judged(List<T> later, ToDoubleFunction<T> figure) {
+    List<T> known =
+        later.stream()
+            .filter(run -> !Double.isNaN(figure.applyAsDouble(run)))
+            .sorted(Comparator.comparingDouble(figure))
+            .toList();
+    return known.stream().skip((known.size() - 1) / 2).findFirst();
   }
 
   private boolean isAccepted(int run) {

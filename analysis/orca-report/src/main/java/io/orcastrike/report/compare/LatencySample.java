@@ -53,7 +53,7 @@ record LatencySample(
   boolean areLonger(LatencySample before, double percent, double min, double deviations) {
     double was = before.ranked(percent, 0);
     double is = ranked(percent, failed) - delay;
-    if (!(is - was >= min)) {
+    if (!(is - was >= min) || isTooSmall(percent) || before.isTooSmall(percent)) {
       return false;
     }
     double middle = Math.sqrt(Math.max(1, was) * is);
@@ -66,6 +66,11 @@ record LatencySample(
     boolean exceedsFluctuation = more > deviations * Math.sqrt(variance);
     boolean isHugeSpike = is > HUGE * was && more > PAUSES;
     return exceedsSamplingError && (exceedsFluctuation || isHugeSpike);
+  }
+
+  /** Tells whether no value lies beyond a percentile, as with the p95 of 19 values. */
+  private boolean isTooSmall(double percent) {
+    return all() * (100 - percent) < 100;
   }
 
   private double all() {

@@ -18,23 +18,18 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a run is worse than another.
  *
  * <p>A regression is reported even if a run has other problems. "No worse" is reported only if both
- * runs are valid and the later one asked no less of the target. If B is better than A, then A is
- * worse than B: each figure is tested the same way in both directions, and a regression always
- * wins.
+ * runs are valid and the later one asked no less of the target. A regression always wins over a
+ * gain.
  *
  * <p>Safe for use by many threads.
  */
 @Experimental
 public final class RunComparer {
-  /** A rise by more than this share is not called "no change", even if chance explains it. */
-  static final double SUSPICIOUS = 0.25;
-
   /** A run that dropped more than this share of its iterations was overloaded. */
   private static final double MAX_DROPPED = 0.01;
 
@@ -51,20 +46,15 @@ public final class RunComparer {
   }
 
   /**
-   * Returns what changed between two builds, each of which ran once or several times. With three
-   * runs on one side, or two on each, a change must also exceed the spread between the runs. Costs
-   * and the other figures then each have a false-alarm rate of at most 1%, if the runs are
-   * independent and their figures normally distributed (for times, their logarithms).
-   *
-   * <p>With one run on a side, the limit is the one-sided prediction interval of Meeker, Hahn and
-   * Escobar, Statistical Intervals, 2nd edition, 4.7. With three or more on each, it is that of
-   * Welch's test, and otherwise that of Student's.
+   * Returns what changed between two builds, each of which ran once or several times. The earlier
+   * runs set the limits as a {@linkplain #history history} does, and the median of the later runs
+   * is judged.
    *
    * @throws IllegalArgumentException if a side has no runs
    */
   public static Comparison runs(
       List<RunReport> before, List<RunReport> after, CompareSettings settings) {
-    return compare(before, after, null, settings);
+    return compare(median(before), before, after, Set.of(), settings);
   }
 
   /**
@@ -74,9 +64,9 @@ public final class RunComparer {
    * the figure's earlier value. Runs before an increase of the load do not count for the level. Nor
    * do runs before an accepted run that is worse than the level.
    *
-   * <p>Times are judged only once the history has three runs, which show how much they vary.
-   * Everything else, such as the load and the steps, is compared with the latest run of the
-   * history.
+   * <p>A time may exceed its level by four times its average change from run to run, but by at
+   * least {@link CompareSettings#minChange()} and at most 100%. Everything else, such as the load
+   * and the steps, is compared with the latest run of the history.
    *
    * @param history the oldest first
    * @param accepted the ids of those runs that were accepted
@@ -87,7 +77,7 @@ public final class RunComparer {
     if (history.isEmpty()) {
       throw new IllegalArgumentException("history must not be empty");
     }
-    return compare(history, List.of(after), new History(history, accepted), settings);
+    return compare(history.getLast(), history, List.of(after), accepted, settings);
   }
 
   /**
@@ -108,11 +98,12 @@ public final class RunComparer {
   }
 
   private static Comparison compare(
+      RunReport before,
       List<RunReport> earlier,
       List<RunReport> later,
-      @Nullable History history,
+      Set<String> accepted,
       CompareSettings settings) {
-    RunReport before = history == null ? median(earlier) : earlier.getLast();
+    History history = new History(earlier, accepted);
     RunReport after = median(later);
     List<RunReport> all = Stream.concat(earlier.stream(), later.stream()).toList();
     ComparisonDataBuilder comparison =
@@ -130,22 +121,24 @@ public final class RunComparer {
           .changes(List.of())
           .costs(List.of())
           .unjudged(List.of())
+          .warnings(List.of())
           .notes(List.of())
           .build();
     }
     Set<String> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
-    Shortfalls less = new Shortfalls(before, after, settings);
-    Shortfalls more = new Shortfalls(after, before, settings);
+    Shortfalls less = new Shortfalls(before, after);
+    Shortfalls more = new Shortfalls(after, before);
     Predicate<String> otherLoad =
         scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario);
     Predicate<String> otherSteps =
         scenario -> less.hasRarerSteps(scenario) || more.hasRarerSteps(scenario);
-    ChangeDetector detector = new ChangeDetector(earlier, later, history, settings);
+    ChangeDetector detector = new ChangeDetector(before, earlier, later, history, settings);
     List<Change> changes = detector.of(scenarios, otherLoad, otherSteps);
     Load load;
     if (detector.fellBehind()
-        || !(history == null ? all : later).stream().allMatch(RunComparer::isSound)) {
+        || earlier.stream().noneMatch(RunComparer::isSound)
+        || !later.stream().allMatch(RunComparer::isSound)) {
       load = Load.UNSOUND;
     } else if (scenarios.stream().anyMatch(less::hasLessLoad)
         || !before.workloads().keySet().equals(after.workloads().keySet())) {
@@ -153,7 +146,7 @@ public final class RunComparer {
     } else {
       load = scenarios.stream().anyMatch(more::hasLessLoad) ? Load.HIGHER : Load.SAME;
     }
-    CostComparer costs = new CostComparer(earlier, later, history, load, settings);
+    CostComparer costs = new CostComparer(earlier, later, history, load);
 
     List<String> broken = broken(before, after);
     List<String> reasons = new ArrayList<>(ChangeSummary.of(changes, Outcome.WORSE));
@@ -197,21 +190,12 @@ public final class RunComparer {
     }
     List<String> unjudged = new ArrayList<>(costs.unjudged());
     changes.stream()
-        .filter(change -> isUnjudgedTime(change, settings))
+        .filter(change -> ChangeDetector.isHeadline(change) && Double.isNaN(change.limit()))
         .map(change -> change.figure() + " of " + Subjects.name(change.key()))
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
     SetupDifferences.ofTest(before, after).ifPresent(notes::add);
-    notes.addAll(CostSummary.unnoticed(costs.changes(), changes));
-    if (all.size() < Spread.MIN_RUNS || !costs.knowsSpread()) {
-      notes.add(
-          history == null
-              ? "There are too few runs to know how much they differ by chance, so a busy machine"
-                  + " can cause a false alarm. That takes three runs on one side, or two on each."
-              : "There are too few runs to know how much they differ by chance. That takes three"
-                  + " earlier runs; until then, a time cannot fail a build.");
-    }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
     return comparison
@@ -220,22 +204,9 @@ public final class RunComparer {
         .changes(changes)
         .costs(costs.changes())
         .unjudged(unjudged)
+        .warnings(detector.warnings())
         .notes(notes)
         .build();
-  }
-
-  /**
-   * Tells whether a p95 that counts as noise should be listed as not judged. That is so if no
-   * change at all could have been detected, or if it rose by a suspicious amount.
-   */
-  private static boolean isUnjudgedTime(Change change, CompareSettings settings) {
-    double suspicious =
-        Math.max(
-            Math.max(SUSPICIOUS, settings.minChange()) * change.before(),
-            settings.minDifferenceMicros() / 1e3);
-    return ChangeDetector.isHeadline(change)
-        && change.outcome() == Outcome.NOISE
-        && (Double.isInfinite(change.smallest()) || change.after() - change.before() > suspicious);
   }
 
   /** Tells whether a run did the work that it planned, and has all its data. */

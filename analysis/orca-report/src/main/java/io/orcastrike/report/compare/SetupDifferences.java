@@ -94,7 +94,9 @@ final class SetupDifferences {
   private static Stream<String> onlyIn(RunReport one, RunReport other, int minCalls) {
     RunSamples its = new RunSamples(one);
     RunSamples others = new RunSamples(other);
+    // Iterations that fail never reach their later steps.
     return RunSamples.scenarios(one).stream()
+        .filter(scenario -> !(others.errors(Subjects.iterations(scenario)).value() > 0.5))
         .flatMap(
             scenario ->
                 Stream.concat(

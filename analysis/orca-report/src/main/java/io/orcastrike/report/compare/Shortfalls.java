@@ -29,6 +29,9 @@ final class Shortfalls {
   /** The false-positive rate for two equal runs, over all steps and checks together. */
   private static final double FALSE_ALARMS = 0.01;
 
+  /** Users that make at most this share of their earlier requests are less load. */
+  private static final double MAX_RATE = 0.9;
+
   private static final int MAX_REASONS = 10;
   private static final String ITERATIONS = "iterations";
   private static final String REQUESTS = "requests";
@@ -42,7 +45,7 @@ final class Shortfalls {
   private final Set<String> withRarerSteps = new HashSet<>();
   private final double significance;
 
-  Shortfalls(RunReport before, RunReport after, CompareSettings settings) {
+  Shortfalls(RunReport before, RunReport after) {
     this.before = before;
     this.after = after;
     was = new RunSamples(before);
@@ -55,7 +58,7 @@ final class Shortfalls {
           "less load: scale from %s to %s".formatted(before.info().scale(), after.info().scale()));
     }
     for (String workload : before.workloads().keySet()) {
-      if (addLoad(workload, settings)) {
+      if (addLoad(workload)) {
         lessLoaded.addAll(was.shares(workload).keySet());
       }
       addScenarios(workload);
@@ -79,7 +82,7 @@ final class Shortfalls {
     return withRarerSteps.contains(scenario);
   }
 
-  private boolean addLoad(String workload, CompareSettings settings) {
+  private boolean addLoad(String workload) {
     if (!after.workloads().containsKey(workload)) {
       return reasons.add("workload %s is missing".formatted(workload));
     }
@@ -98,7 +101,7 @@ final class Shortfalls {
     EventRate now = is.requestRate(workload);
     return was.hasWorkloads()
         && is.hasWorkloads()
-        && now.value() <= (1 - settings.minChange()) * earlier.value()
+        && now.value() <= MAX_RATE * earlier.value()
         && earlier.isAbove(now, RunSamples.SURE)
         && reasons.add(
             "workload %s made fewer requests, with different settings: from %s to %s per second"

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 @Experimental
 public final class ComparisonJson {
   /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.comparison/2";
+  public static final String SCHEMA = "orca.comparison/3";
 
   /** The file's name. */
   public static final String NAME = "comparison.json";

@@ -104,10 +104,12 @@ public final class SummaryMarkdown implements ResultSink {
         accepted && comparison.outcome() == Comparison.Outcome.WORSE
             ? "✅ Orca: accepted, though "
             : mark(answer.style()) + " Orca: ";
-    StringBuilder document = new StringBuilder("## " + heading + answer.headline("→") + "\n\n");
+    StringBuilder document =
+        new StringBuilder(
+            "## " + heading + answer.outcome() + " " + plain(answer.headline()) + "\n\n");
     addParts(document, answer.parts());
     document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
-    document.append(MarkdownTables.table(ComparisonTables.otherChanges(comparison)));
+    document.append(MarkdownTables.table(ComparisonTables.deciding(comparison)));
     addParagraph(document, answer.notes().stream().map(MarkdownFormatter::plain).toList());
     document.append(
         folded(

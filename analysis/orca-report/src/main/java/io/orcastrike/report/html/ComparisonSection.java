@@ -19,12 +19,12 @@ final class ComparisonSection {
     html.begin("div", "class", "answer " + answer.style().styled());
     html.element("h2", "What changed?", "class", "asked").begin("p", "class", "said");
     answer.style().write(html, 26);
-    html.element("strong", answer.headline("→")).end();
+    html.element("strong", answer.outcome() + " " + answer.headline()).end();
     html.begin("dl");
     answer.parts().forEach(part -> html.term(part.label(), part.texts()));
     html.end().end();
-    Table<Row> others = ComparisonTables.otherChanges(comparison);
-    HtmlTable.write(html, "changes-table", "Other changes", others, ComparisonSection::style);
+    Table<Row> deciding = ComparisonTables.deciding(comparison);
+    HtmlTable.write(html, "changes-table", "Main figures", deciding, ComparisonSection::style);
     answer.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
     Table<Row> all = ComparisonTables.all(comparison, MAX_ROWS);
     if (!all.rows().isEmpty()) {

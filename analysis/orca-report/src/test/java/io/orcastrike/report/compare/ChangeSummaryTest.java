@@ -40,9 +40,9 @@ class ChangeSummaryTest {
 
     assertThat(ChangeSummary.of(changes, Outcome.BETTER))
         .containsExactly(
-            "buy / pay is faster: p95 from 9.00 s to 2.00 s",
-            "buy / cart is faster: p50 from 900 ms to 100 ms",
-            "buy / search is faster: p95 from 500 ms to 100 ms");
+            "p95 of \"buy / pay\" fell from 9.00 s to 2.00 s",
+            "p50 of \"buy / cart\" fell from 900 ms to 100 ms",
+            "p95 of \"buy / search\" fell from 500 ms to 100 ms");
     assertThat(ChangeSummary.largest(changes)).hasSize(6);
   }
 

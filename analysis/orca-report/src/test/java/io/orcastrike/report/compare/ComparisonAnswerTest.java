@@ -23,28 +23,29 @@ class ComparisonAnswerTest {
     RunReport after = run(new SimulatedRun(2).steps(4), LOAD);
     List<String> reasons = compare(before, after).reasons();
 
-    assertThat(reasons).hasSize(3).allMatch(reason -> reason.startsWith("browse / step"));
+    assertThat(reasons).hasSize(3).allMatch(reason -> reason.startsWith("p95 of \"browse / step"));
     for (String output : outputs(before, after)) {
       assertThat(output)
           .containsSubsequence(
-              "BETTER than the earlier run: FAILED → PASSED",
-              LOAD,
+              "BETTER",
               reasons.getFirst(),
+              "FAILED before, PASSED now",
+              LOAD,
               reasons.getLast(),
-              "other changes",
+              "limit",
               "browse (iterations)")
           .doesNotContain("Next");
     }
   }
 
   @Test
-  void showsNoRowsThatDidNotChangeUntilTheyAreUnfolded() {
+  void showsOnlyEachP95IfNothingChanged() {
     RunReport run = run(new SimulatedRun(1).steps(1), LOAD);
 
     for (String output : outputs(run, run)) {
       assertThat(output.split("<details>", -1)[0])
-          .contains("NO CLEAR CHANGE from the earlier run")
-          .doesNotContain("other changes", "browse / step 0");
+          .contains("NO CLEAR CHANGE", "p95", "limit")
+          .doesNotContain("p50", "throughput");
     }
   }
 
@@ -54,7 +55,8 @@ class ComparisonAnswerTest {
     RunReport after = run(new SimulatedRun(2).verdict(Verdict.FAILED), LOAD);
 
     assertThat(SummaryMarkdown.text(before, after, compare(before, after)))
-        .startsWith("## ❌ Orca: BETTER than the earlier run: still FAILED\n")
+        .startsWith("## ❌ Orca: BETTER shop")
+        .contains("still FAILED")
         .contains("See the later run's own result");
   }
 
@@ -78,13 +80,13 @@ class ComparisonAnswerTest {
         Stream.of(1, 4, 16)
             .map(factor -> run(new SimulatedRun(factor).spread(0).slower(factor), LOAD))
             .toList();
-    RunReport after = run(new SimulatedRun(2).spread(0).slower(80), LOAD);
+    RunReport after = run(new SimulatedRun(2).spread(0).slower(6), LOAD);
     Comparison comparison = RunComparer.runs(noisy, List.of(after), CompareSettings.DEFAULT);
 
     for (String output : outputs(RunComparer.median(noisy), after, comparison)) {
       assertThat(output)
-          .contains("NO CLEAR CHANGE from 3 earlier runs")
-          .containsPattern("browse may be slower: p\\d+ rose from 80\\.\\d ms to 1,60\\d ms");
+          .contains("NO CLEAR CHANGE", "3 earlier runs", "add runs")
+          .containsPattern("may be slower: p95 from 80\\.\\d ms to 12\\d ms, limit 16\\d ms");
     }
   }
 
@@ -97,7 +99,7 @@ class ComparisonAnswerTest {
     return List.of(
         TextSummary.of(before, after, comparison).unicode(true).text(),
         SummaryMarkdown.text(before, after, comparison).split("<summary>The run", -1)[0],
-        page.substring(page.indexOf("<main>"), page.indexOf("<header")));
+        page.substring(page.indexOf("<main>"), page.indexOf("<header")).replace("&quot;", "\""));
   }
 
   private static Comparison compare(RunReport before, RunReport after) {

@@ -24,7 +24,7 @@ public final class Comparisons {
   public static Comparison faster(String scenario) {
     return new ComparisonData(
         Comparison.Outcome.BETTER,
-        List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
+        List.of("p95 of \"browse\" fell from 20.0 ms to 10.0 ms"),
         List.of(
             new ChangeData(
                 Subjects.requests(scenario),
@@ -32,8 +32,9 @@ public final class Comparisons {
                 "p95",
                 20,
                 10,
-                0.2,
+                24,
                 Comparison.Outcome.BETTER)),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

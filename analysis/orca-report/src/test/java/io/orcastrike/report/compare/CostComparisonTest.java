@@ -45,26 +45,13 @@ class CostComparisonTest {
     String statements = "SQL statements rose from 9 to 20 per iteration";
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons()).containsExactly(allocation, statements);
-    assertThat(comparison.notes())
-        .singleElement()
-        .asString()
-        .matches("A change in request p95 below \\d+% would not have been noticed.");
     assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
-        .startsWith("## ❌ Orca: WORSE than 3 earlier runs\n")
-        .containsSubsequence(allocation, statements, "A change in");
+        .startsWith("## ❌ Orca: WORSE shop: allocation")
+        .containsSubsequence(allocation, statements, "9.45");
     assertThat(TextSummary.of(PLAIN, change, comparison).text())
-        .contains(allocation, statements, "A change in request p95");
+        .containsIgnoringWhitespaces(allocation, statements, "9.45");
     assertThat(ReportPage.of(change).against(PLAIN, comparison).html())
-        .contains("WORSE than 3 earlier runs", allocation, statements, "A change in request p95");
-  }
-
-  @Test
-  void givesNoFigureForChangeThatOnlyFarMoreDataCouldShow() {
-    RunReport run = run(new CostResultData("sqlStatements", 6, 400, 1, List.of()));
-
-    assertThat(String.join(" ", judged(List.of(run), run).notes()))
-        .contains("too little data to notice even a doubling of SQL statements")
-        .doesNotContain("SQL statements below");
+        .contains("3 earlier runs", allocation, statements, "9.45");
   }
 
   @Test
@@ -81,7 +68,7 @@ class CostComparisonTest {
         "allocatedBytes, 1031, 1000, BETTER",
     "sqlStatements, 20, 20.9, NOISE", "sqlStatements, 20, 21.1, WORSE",
         "orders_total, 0, 0.04, NOISE",
-    "processorMillis, 10, 10.9, NOISE", "processorMillis, 10, 11.1, WORSE"
+    "processorMillis, 10, 12.1, NOISE", "processorMillis, 10, 12.3, WORSE"
   })
   void ignoresSmallChanges(String name, double before, double after, Outcome outcome) {
     assertThat(judged(history(name, before, before, before), run(cost(name, after))).outcome())
@@ -106,20 +93,20 @@ class CostComparisonTest {
             .toList();
     RunReport slower = new SimulatedRun(9).slower(1.4).report();
 
-    assertThat(judged(history.subList(2, 3), slower).unjudged()).containsExactly("p95 of browse");
+    assertThat(judged(history.subList(2, 3), slower).warnings())
+        .anyMatch(text -> text.contains("may be slower"));
     assertThat(judged(history, slower).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(judged(history, new SimulatedRun(9).slower(6).report()).outcome())
         .isEqualTo(Outcome.WORSE);
   }
 
   @Test
-  void saysThatProcessorTimeNeedsMoreRuns() {
-    Comparison comparison =
-        judged(history("processorMillis", 10, 10), run(cost("processorMillis", 50)));
-
-    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
-    assertThat(String.join(" ", comparison.notes()))
-        .contains("even a doubling of processor time", "too few runs");
+  void judgesProcessorTimeFromTheFirstRunAndDownToTenPercent() {
+    RunReport usual = run(cost("processorMillis", 10));
+    assertThat(judged(List.of(usual), run(cost("processorMillis", 19))).outcome())
+        .isEqualTo(Outcome.WORSE);
+    assertThat(judged(Collections.nCopies(7, usual), run(cost("processorMillis", 11.1))).outcome())
+        .isEqualTo(Outcome.WORSE);
   }
 
   @Test
@@ -130,7 +117,7 @@ class CostComparisonTest {
             run(new CostResultData("sqlStatements", 7, 0.4, 1, List.of())));
 
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
-    assertThat(comparison.notes().getFirst()).startsWith("A change in SQL statements below ");
+    assertThat(comparison.costs().getFirst().limit()).isCloseTo(7.7, within(0.01));
   }
 
   @ParameterizedTest
@@ -170,13 +157,13 @@ class CostComparisonTest {
 
   @Test
   void isNotGreenIfChanceHidesLargeRise() {
-    RunReport change = run(cost("allocatedBytes", 1420));
+    RunReport change = run(cost("processorMillis", 1420));
 
-    Comparison comparison = judged(history("allocatedBytes", 950, 1050, 1000), change);
+    Comparison comparison = judged(history("processorMillis", 950, 1050, 1000), change);
 
     assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
-        .startsWith("## ⚠️ Orca: NO CLEAR CHANGE from 3 earlier runs\n")
-        .contains("could not judge allocation\n");
+        .startsWith("## ⚠️ Orca: NO CLEAR CHANGE shop, with a warning\n")
+        .contains("could not judge processor time\n");
   }
 
   @Test
@@ -216,14 +203,14 @@ class CostComparisonTest {
     RunReport failed = RunReportData.toBuilder(run(sql(20))).verdict(Verdict.FAILED).build();
 
     assertThat(SummaryMarkdown.text(PLAIN, failed, judged(List.of(run(sql(9))), failed)))
-        .containsSubsequence("WORSE", "PASSED → FAILED", "SQL statements rose", "## ❌", "FAILED")
+        .containsSubsequence("WORSE", "SQL statements rose", "FAILED now", "## ❌", "FAILED")
         .doesNotContain("<summary>The run");
   }
 
   @Test
   void comparesSeveralRunsOnEachSide() {
     List<RunReport> before = history("processorMillis", 20, 22, 21, 23);
-    List<RunReport> after = history("processorMillis", 27, 29, 28, 30);
+    List<RunReport> after = history("processorMillis", 33, 35, 34, 36);
 
     assertThat(RunComparer.runs(before, after, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.WORSE);
@@ -266,14 +253,6 @@ class CostComparisonTest {
             RunComparer.runs(List.of(run()), List.of(run(), run(), failed), CompareSettings.DEFAULT)
                 .outcome())
         .isEqualTo(Outcome.NOT_COMPARABLE);
-  }
-
-  @Test
-  void saysThatTooFewRunsHadTheProbes() {
-    List<RunReport> history = List.of(PLAIN, PLAIN, PLAIN, run(sql(9)));
-
-    assertThat(judged(history, run(sql(9))).notes())
-        .anyMatch(note -> note.contains("too few runs"));
   }
 
   @Test

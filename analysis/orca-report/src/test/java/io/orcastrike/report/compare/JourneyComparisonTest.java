@@ -28,7 +28,7 @@ class JourneyComparisonTest {
     assertThat(slower.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(slower.reasons())
         .anyMatch(reason -> reason.startsWith("fewer requests of visit succeed"))
-        .anyMatch(reason -> reason.startsWith("visit / buy is slower"))
+        .anyMatch(reason -> reason.contains("\"visit / buy\" rose"))
         .noneMatch(reason -> reason.contains("reached"));
     assertThat(slower.largestChanges())
         .extracting(Change::key, Change::kind, Change::outcome)
@@ -131,7 +131,7 @@ class JourneyComparisonTest {
                 .with(run -> run.stepSeconds = 0.2)
                 .arrivals("a", 10, 20));
 
-    assertThat(comparison.reasons()).anyMatch(reason -> reason.startsWith("visit / buy is slower"));
+    assertThat(comparison.reasons()).anyMatch(reason -> reason.contains("\"visit / buy\" rose"));
     assertThat(comparison.changes())
         .filteredOn(change -> change.kind() == Change.Kind.THROUGHPUT)
         .singleElement()

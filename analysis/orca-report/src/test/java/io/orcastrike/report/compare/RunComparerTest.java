@@ -18,6 +18,7 @@ import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SteeringEventData;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -102,16 +103,16 @@ class RunComparerTest {
   @Test
   void ratesSlowerAsWorseAndFasterAsBetter() {
     RunReport usual = new SimulatedRun(1).report();
-    RunReport slow = new SimulatedRun(2).slower(1.2).report();
+    RunReport slow = new SimulatedRun(2).slower(2).report();
     Comparison worse = compare(usual, slow);
     assertThat(worse.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(worse.reasons())
         .singleElement()
         .asString()
-        .matches("browse is slower: p95 from [\\d.]+ ms to [\\d.]+ ms");
+        .matches("p95 of \"browse\" rose from [\\d.]+ ms to [\\d.]+ ms");
     Comparison better = compare(slow, usual);
     assertThat(better.outcome()).isEqualTo(Outcome.BETTER);
-    assertThat(better.reasons()).singleElement().asString().startsWith("browse is faster: p");
+    assertThat(better.reasons()).singleElement().asString().startsWith("p95 of \"browse\" fell");
   }
 
   @Test
@@ -122,7 +123,7 @@ class RunComparerTest {
     assertThat(comparison.reasons().get(2))
         .isEqualTo("fewer requests of browse succeed: from 50.0 to 25.0 per second");
     assertThat(comparison.reasons().get(1)).startsWith("browse keeps getting slower: p50 is ");
-    assertThat(comparison.reasons().get(0)).startsWith("browse is slower: ");
+    assertThat(comparison.reasons().get(0)).startsWith("p95 of \"browse\" rose");
   }
 
   @Test
@@ -211,10 +212,12 @@ class RunComparerTest {
     assertThat(compare(before, after).outcome()).isEqualTo(Outcome.NOISE);
     CompareSettings finer =
         CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofNanos(500_000));
-    assertThat(RunComparer.runs(before, after, finer).outcome()).isEqualTo(Outcome.WORSE);
+    assertThat(RunComparer.runs(Collections.nCopies(20, before), List.of(after), finer).outcome())
+        .isEqualTo(Outcome.WORSE);
     CompareSettings coarser =
         CompareSettings.DEFAULT.minChange(0.03).minDifference(Duration.ofMillis(1));
-    assertThat(RunComparer.runs(before, after, coarser).outcome()).isEqualTo(Outcome.NOISE);
+    assertThat(RunComparer.runs(Collections.nCopies(20, before), List.of(after), coarser).outcome())
+        .isEqualTo(Outcome.NOISE);
   }
 
   @Test
@@ -227,14 +230,37 @@ class RunComparerTest {
   }
 
   @Test
-  void reportsSmallestDetectableChange() {
-    RunReport run = new SimulatedRun(1).rate(5).report();
-    assertThat(change(compare(run, run), "errors").smallest()).isBetween(0.001, 0.01);
-    assertThat(change(compare(run, run), "throughput").smallest()).isBetween(0.1, 0.2);
-    Change p50 = change(compare(run, run), "p50");
-    double more = 1 + p50.smallest();
-    assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
-        .isEqualTo(Outcome.WORSE);
+  void reportsTheLimitThatDecides() {
+    RunReport run = new SimulatedRun(1).rate(2).report();
+    assertThat(change(compare(run, run), "errors").limit()).isBetween(0.001, 0.03);
+    for (int stored : List.of(1, 5)) {
+      List<RunReport> before = Collections.nCopies(stored, run);
+      Change p95 = change(RunComparer.runs(before, List.of(run), CompareSettings.DEFAULT), "p95");
+      for (double share : List.of(0.95, 1.05)) {
+        RunReport after =
+            new SimulatedRun(1).rate(2).slower(share * p95.limit() / p95.before()).report();
+        assertThat(
+                change(RunComparer.runs(before, List.of(after), CompareSettings.DEFAULT), "p95")
+                    .outcome())
+            .isEqualTo(share > 1 ? Outcome.WORSE : Outcome.NOISE);
+      }
+    }
+  }
+
+  @Test
+  void givesNoLimitToTheP95OfFewRequests() {
+    RunReport before = new SimulatedRun(1).rate(1).lasting(10, 10).report();
+    RunReport after = new SimulatedRun(1).rate(1).lasting(10, 10).slower(30).report();
+    Change p95 = change(compare(before, after), "p95");
+    assertThat(p95.limit()).isNaN();
+    assertThat(p95.outcome()).isEqualTo(Outcome.NOISE);
+  }
+
+  @Test
+  void doesNotCallStepsGoneThatFailuresKeptFromRunning() {
+    RunReport down = new SimulatedRun(2).steps(1).errors(1).report();
+    assertThat(compare(new SimulatedRun(1).steps(2).report(), down).notes())
+        .noneMatch(note -> note.contains("is gone"));
   }
 
   @Test
@@ -255,7 +281,7 @@ class RunComparerTest {
   @Test
   void excludesWarmUp() {
     RunReport before = new SimulatedRun(1).warmUp(20).report();
-    RunReport after = new SimulatedRun(2).warmUp(20).slower(1.5).report();
+    RunReport after = new SimulatedRun(2).warmUp(20).slower(2).report();
     Change p50 = change(compare(before, after), "p50");
     assertThat(p50.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(p50.before())

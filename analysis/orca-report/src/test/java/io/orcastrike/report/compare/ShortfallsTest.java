@@ -291,6 +291,6 @@ class ShortfallsTest {
   }
 
   private static List<String> shortfalls(RunReport before, RunReport after) {
-    return new Shortfalls(before, after, CompareSettings.DEFAULT).reasons();
+    return new Shortfalls(before, after).reasons();
   }
 }

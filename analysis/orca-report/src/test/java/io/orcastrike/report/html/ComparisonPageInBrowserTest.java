@@ -50,7 +50,7 @@ class ComparisonPageInBrowserTest {
         .containsOnlyOnce("What changed?");
     assertThat(browser.complaints()).isEmpty();
     assertThat(browser.text("main > :first-child"))
-        .contains("BETTER than the earlier run", "browse is faster: p95 from 20.0 ms to 10.0 ms");
+        .contains("BETTER", "p95 of \"browse\" fell from 20.0 ms to 10.0 ms");
     browser.run("document.querySelectorAll('#comparison details').forEach((d) => d.open = true)");
     assertThat(browser.text("#figures-table")).contains("20.0 ms", "10.0 ms", "better");
     assertThat(browser.text("#set-up-table")).contains("parameter rate");

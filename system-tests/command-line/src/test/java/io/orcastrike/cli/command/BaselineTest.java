@@ -60,17 +60,17 @@ class BaselineTest {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out())
-        .containsSubsequence("WORSE than 3 earlier runs", "After: run 004-")
+        .containsSubsequence("WORSE", "3 earlier runs", "After: run 004-")
         .contains("run not saved to kept; to accept the change, run again with --baseline-accept");
     assertThat(kept()).hasSize(3);
   }
 
   @Test
-  void doesNotFailOnTimesWhileSpreadIsUnknown() {
+  void onlyWarnsOfATimeWithinItsAllowance() {
     check(run(1));
 
     assertThat(check(run(2).slower(1.3))).isZero();
-    assertThat(console.out()).contains("could not judge p95 of browse");
+    assertThat(console.out()).contains("may be slower");
   }
 
   @Test
@@ -91,7 +91,7 @@ class BaselineTest {
     assertThat(check(run(4).slower(3))).isZero();
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: accepted, though WORSE than 3 earlier runs");
+        .startsWith("## ✅ Orca: accepted, though WORSE shop");
   }
 
   @Test
@@ -118,11 +118,9 @@ class BaselineTest {
     assertThat(kept()).hasSize(3);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("## ✅ Orca: BETTER than 3 earlier runs");
-    assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER than");
-    assertThat(folder.resolve("files/report.html"))
-        .content(UTF_8)
-        .contains("BETTER than 3 earlier runs");
+        .startsWith("## ✅ Orca: BETTER shop");
+    assertThat(folder.resolve("job.md")).content(UTF_8).containsOnlyOnce("BETTER shop");
+    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("BETTER shop");
   }
 
   @Test
@@ -263,7 +261,7 @@ class BaselineTest {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("WORSE than").contains("baseline: run not saved");
+    assertThat(console.err()).contains("WORSE  shop").contains("baseline: run not saved");
   }
 
   @Test
@@ -272,7 +270,7 @@ class BaselineTest {
     learn(run -> run);
     check(run(4).slower(3));
     assertThat(console.out())
-        .contains("WORSE than 3 earlier runs", "browse is slower")
+        .contains("WORSE", "3 earlier runs", " rose from ")
         .doesNotContain("notes", "baseline:");
   }
 

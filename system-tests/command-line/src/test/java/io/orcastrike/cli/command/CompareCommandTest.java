@@ -25,8 +25,8 @@ class CompareCommandTest {
     console = new TestConsole().in(folder);
     write("a", new SimulatedRun(1).steps(1));
     write("same", new SimulatedRun(2).steps(1));
-    write("slow", new SimulatedRun(3).steps(1).slower(1.3).file("bb"));
-    write("fast", new SimulatedRun(4).steps(2).slower(0.7));
+    write("slow", new SimulatedRun(3).steps(1).slower(1.9).file("bb"));
+    write("fast", new SimulatedRun(4).steps(2).slower(0.4));
     write("bad", new SimulatedRun(5).verdict(Verdict.INVALID));
   }
 
@@ -38,19 +38,19 @@ class CompareCommandTest {
   void exitsWith99AndShowsRegression() {
     assertThat(console.run("compare", "a", "slow/result.json")).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("WORSE than the earlier run")
+        .startsWith("WORSE  shop")
         .containsSubsequence(
-            "browse / step 0 is slower: p",
+            "p95 of \"browse / step 0\" rose",
             "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb",
-            "too few runs",
             "Before: run 000-")
         .isASCII();
     assertThat(console.out().lines())
         .anyMatch(
             line ->
                 line.matches(
-                    " +Why +browse / step 0 is slower: p95 from 4\\d\\.\\d ms to 5\\d\\.\\d ms"));
+                    "WORSE  shop: p95 of \"browse / step 0\" rose from 4\\d\\.\\d ms to 8\\d\\.\\d"
+                        + " ms"));
     assertThat(console.err()).isEmpty();
   }
 
@@ -61,7 +61,7 @@ class CompareCommandTest {
     console = console.again();
     assertThat(console.run("compare", "a", "fast")).isZero();
     assertThat(console.out())
-        .startsWith("BETTER than")
+        .startsWith("BETTER  shop")
         .contains("scenario or step  -       browse / step 1");
   }
 
@@ -69,14 +69,15 @@ class CompareCommandTest {
   void exitsWith98ForInvalidRun() {
     assertThat(console.run("compare", "a", "bad")).isEqualTo(98);
     assertThat(console.out())
-        .startsWith("NOT COMPARABLE with the earlier run: PASSED -> INVALID")
+        .startsWith("NOT COMPARABLE  shop")
+        .contains("PASSED before, INVALID now")
         .contains(" was INVALID: so it came");
   }
 
   @Test
   void appliesMinimumChangeOptions() {
-    assertThat(console.run("compare", "a", "slow", "--min-change", "50%")).isZero();
-    assertThat(console.run("compare", "a", "slow", "--min-difference", "20ms")).isZero();
+    assertThat(console.run("compare", "a", "slow", "--min-change", "100%")).isZero();
+    assertThat(console.run("compare", "a", "slow", "--min-difference", "100ms")).isZero();
     assertThat(console.run("compare", "a", "slow", "--min-change", "0.05")).isEqualTo(99);
   }
 
@@ -96,16 +97,16 @@ class CompareCommandTest {
   void printsExactlyOneJsonDocument() throws Exception {
     assertThat(console.run("compare", "a", "slow", "--json")).isEqualTo(99);
     JsonNode json = new ObjectMapper().readTree(console.out());
-    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/2");
+    assertThat(json.at("/schema").asText()).isEqualTo("orca.comparison/3");
     assertThat(json.at("/outcome").asText()).isEqualTo("WORSE");
     assertThat(json.at("/exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/before/runId").asText()).startsWith("000-");
-    assertThat(json.at("/reasons/0").asText()).startsWith("browse / step 0 is slower: p");
+    assertThat(json.at("/reasons/0").asText()).startsWith("p95 of \"browse / step 0\" rose");
     assertThat(json.at("/changes")).hasSize(15);
     assertThat(json.at("/changes/2/figure").asText()).isEqualTo("p50");
     assertThat(json.at("/changes/2/kind").asText()).isEqualTo("LATENCY");
     assertThat(json.at("/changes/2/outcome").asText()).isEqualTo("WORSE");
-    assertThat(json.at("/changes/2/smallest").asDouble()).isBetween(0.1, 0.2);
+    assertThat(json.at("/changes/2/limit").asDouble()).isBetween(35.0, 38.0);
     assertThat(json.at("/setUp/0/what").asText()).isEqualTo("file Shop.java");
   }
 
@@ -141,10 +142,10 @@ class CompareCommandTest {
     assertThat(console.run("compare", "main", "change", "--out", "new/summary.md")).isEqualTo(99);
 
     assertThat(console.out())
-        .contains("WORSE than 4 earlier runs", "After: 4 runs")
-        .doesNotContain("too few runs");
+        .contains("4 earlier runs", "After: 4 runs")
+        .doesNotContain("repeat the run");
     assertThat(Files.readString(folder.resolve("new/summary.md")))
-        .startsWith("## ❌ Orca: WORSE than 4 earlier runs");
+        .startsWith("## ❌ Orca: WORSE shop");
   }
 
   @Test

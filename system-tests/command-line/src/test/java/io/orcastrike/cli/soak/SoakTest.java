@@ -74,8 +74,7 @@ class SoakTest {
     assertThat(recovered.timeline()).isEqualTo(report.timeline());
     assertThat(recovered.findings()).isEqualTo(report.findings());
 
-    assertThat(java(Main.class, "compare", "run", "run"))
-        .contains("NO CLEAR CHANGE", "A change in request p95 below");
+    assertThat(java(Main.class, "compare", "run", "run")).contains("NO CLEAR CHANGE", "limit");
     return printed.lines().filter(line -> line.startsWith("hour ")).map(Hour::of).toList();
   }
 

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "A change counts when it is statistically significant and larger than --min-change and",
-      "--min-difference. docs/reference/comparison.md explains the rules.",
+      "A time counts as worse when it exceeds its limit, which tightens with more earlier runs.",
+      "docs/reference/comparison.md explains the rules.",
       "",
       "Exit codes: 0 better or no clear change, 99 worse, 98 not comparable, 2 usage error."
     })

@@ -29,8 +29,8 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
   /** Returns the chart of p50 and p95. It cuts off outliers, which would flatten all other runs. */
   public HtmlWriter latency(String title, String subject) {
     double peak = largest(each(Kind.P95, subject, Measure::value));
-    double level = largest(each(Kind.P95, subject, HistoryCharts::level));
-    Axis y = Axis.upTo(level > 0 ? Math.clamp(peak, level, 2 * level) : Math.max(peak, 1));
+    double limit = largest(each(Kind.P95, subject, HistoryCharts::limit));
+    Axis y = Axis.upTo(limit > 0 ? Math.clamp(peak, limit, 2 * limit) : Math.max(peak, 1));
     SvgChart chart = begin(title, y);
     draw(chart, "p95", ChartColor.PURPLE, Kind.P95, subject);
     draw(chart, "p50", ChartColor.BLUE, Kind.P50, subject);
@@ -45,7 +45,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double largest =
         Math.max(
             largest(each(kind, subject, Measure::value)),
-            largest(each(kind, subject, HistoryCharts::level)));
+            largest(each(kind, subject, HistoryCharts::limit)));
     double top = Axis.upTo(largest > 0 ? largest : kind == Kind.ERRORS ? 0.01 : 1).max();
     SvgChart chart = begin(title, new Axis(0, top, Axis.Scale.LINEAR, label));
     draw(chart, "", ChartColor.BLUE, kind, subject);
@@ -95,7 +95,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double[] numbers = IntStream.rangeClosed(1, runs.size()).asDoubleStream().toArray();
     double[] values = each(kind, subject, Measure::value);
     chart.line(name, ink, false, numbers, values);
-    chart.line("", ChartColor.GREY, true, numbers, each(kind, subject, HistoryCharts::level));
+    chart.line("", ChartColor.GREY, true, numbers, each(kind, subject, HistoryCharts::limit));
     if (Double.isFinite(values[values.length - 1])) {
       chart.dot(ink, runs.size(), values[values.length - 1]);
     }
@@ -113,7 +113,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
         .toArray();
   }
 
-  private static double level(Measure measure) {
-    return measure.level().orElse(Double.NaN);
+  private static double limit(Measure measure) {
+    return measure.limit().orElse(Double.NaN);
   }
 }

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * A figure of a run.
  *
  * @param subject the name of a scenario's iterations, of its requests, or of a cost
- * @param level what the figure was compared with; empty if it was not compared
+ * @param limit beyond which the figure would be worse; empty if it had none
  */
-public record Measure(Kind kind, String subject, double value, OptionalDouble level) {
+public record Measure(Kind kind, String subject, double value, OptionalDouble limit) {
   /** The limit for requests and iterations, and for costs, which keeps a record small. */
   private static final int MAX_SUBJECTS = 20;
 
@@ -60,26 +60,28 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble le
     double rate = figures.throughput().orElse(Double.NaN);
     List<Change> its = changes.stream().filter(change -> change.key().equals(key)).toList();
     return Stream.of(
-        new Measure(Kind.P50, subject, p50, level(its, Change.Kind.LATENCY, "p50")),
-        new Measure(Kind.P95, subject, p95, level(its, Change.Kind.LATENCY, "p95")),
-        new Measure(Kind.ERRORS, subject, errors, level(its, Change.Kind.ERRORS, "")),
-        new Measure(Kind.THROUGHPUT, subject, rate, level(its, Change.Kind.THROUGHPUT, "")));
+        new Measure(Kind.P50, subject, p50, limit(its, Change.Kind.LATENCY, "p50")),
+        new Measure(Kind.P95, subject, p95, limit(its, Change.Kind.LATENCY, "p95")),
+        new Measure(Kind.ERRORS, subject, errors, limit(its, Change.Kind.ERRORS, "")),
+        new Measure(Kind.THROUGHPUT, subject, rate, limit(its, Change.Kind.THROUGHPUT, "")));
   }
 
   private static Measure of(CostResult cost, List<CostChange> changes) {
-    OptionalDouble level =
+    OptionalDouble limit =
         changes.stream()
             .filter(change -> change.name().equals(cost.name()))
-            .mapToDouble(CostChange::before)
+            .mapToDouble(CostChange::limit)
+            .filter(Double::isFinite)
             .findFirst();
-    return new Measure(Kind.COST, cost.name(), cost.perIteration().orElseThrow(), level);
+    return new Measure(Kind.COST, cost.name(), cost.perIteration().orElseThrow(), limit);
   }
 
-  /** Returns the level of a figure, which may be left empty if the kind has only one. */
-  private static OptionalDouble level(List<Change> changes, Change.Kind kind, String figure) {
+  /** Returns the limit of a figure, which may be left empty if the kind has only one. */
+  private static OptionalDouble limit(List<Change> changes, Change.Kind kind, String figure) {
     return changes.stream()
         .filter(each -> each.kind() == kind && (figure.isEmpty() || each.figure().equals(figure)))
-        .mapToDouble(Change::before)
+        .mapToDouble(Change::limit)
+        .filter(Double::isFinite)
         .findFirst();
   }
 }

@@ -86,7 +86,7 @@ public record RunRecord(
     return !startedAt.isBefore(Instant.EPOCH)
         && startedAt.isBefore(LATEST)
         && measures.stream()
-            .flatMapToDouble(each -> DoubleStream.of(each.value(), each.level().orElse(0)))
+            .flatMapToDouble(each -> DoubleStream.of(each.value(), each.limit().orElse(0)))
             .noneMatch(figure -> Math.abs(figure) > MAX_FIGURE);
   }
 

@@ -4,12 +4,10 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.table.Answer.Part;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,34 +15,36 @@ import java.util.stream.Stream;
 /** The sentences of a comparison, which every output shows in the order of these methods. */
 public record ComparisonAnswer(RunReport before, RunReport after, Comparison comparison) {
   private static final int MAX_NAMED = 4;
+  private static final int MAX_HEADLINE = 90;
 
   /** Returns the style of the headline. It is good only if nothing is wrong or unknown. */
   public StatusStyle style() {
     if (comparison.outcome() == Outcome.WORSE) {
       return StatusStyle.BAD;
     }
-    boolean isJudged =
-        comparison.outcome() != Outcome.NOT_COMPARABLE && comparison.unjudged().isEmpty();
+    boolean isJudged = comparison.outcome() != Outcome.NOT_COMPARABLE && warnings().isEmpty();
     return isJudged || after.verdict() != Verdict.PASSED
         ? StatusStyle.of(after.verdict())
         : StatusStyle.DOUBTFUL;
   }
 
-  /** Returns the outcome, as in {@code BETTER than the earlier run: FAILED → PASSED}. */
-  public String headline(String arrow) {
-    String outcome =
-        switch (comparison.outcome()) {
-          case BETTER -> "BETTER than ";
-          case WORSE -> "WORSE than ";
-          case NOISE -> "NO CLEAR CHANGE from ";
-          case NOT_COMPARABLE -> "NOT COMPARABLE with ";
-        };
-    int runs = comparison.runsBefore();
-    String headline = outcome + (runs > 1 ? runs + " earlier runs" : "the earlier run");
-    if (before.verdict() != after.verdict()) {
-      return "%s: %s %s %s".formatted(headline, verdict(before), arrow, verdict(after));
-    }
-    return after.verdict() == Verdict.PASSED ? headline : headline + ": still " + verdict(after);
+  /** Returns the outcome as people read it, such as {@code WORSE}. */
+  public String outcome() {
+    return comparison.outcome() == Outcome.NOISE
+        ? "NO CLEAR CHANGE"
+        : Formats.words(comparison.outcome());
+  }
+
+  /** Returns what follows the outcome: the plan, and the main reason if it is short. */
+  public String headline() {
+    boolean warns = comparison.outcome().exitCode() == 0 && !warnings().isEmpty();
+    return after.info().plan()
+        + (warns ? ", with a warning" : "")
+        + mainReason().map(reason -> ": " + reason).orElse("");
+  }
+
+  private Optional<String> mainReason() {
+    return comparison.reasons().stream().findFirst().filter(text -> text.length() <= MAX_HEADLINE);
   }
 
   /** Returns the parts that have something to say: the load, what changed, and what to do next. */
@@ -53,35 +53,33 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     if (!before.info().load().equals(after.info().load())) {
       first(before.info().load()).forEach(earlier -> load.add("before: " + earlier));
     }
-    String unjudged = String.join(", ", first(comparison.unjudged()));
     return Stream.of(
-            new Part("Test", List.of(after.info().plan())),
+            new Part("Warning", warnings()),
+            new Part("Verdict", verdicts()),
             new Part("Target", after.info().targets()),
             new Part("Load", load),
-            new Part("Why", comparison.reasons()),
-            new Part("Warning", unjudged.isEmpty() ? List.of() : unsure(unjudged)),
+            new Part("Against", List.of(Formats.plural(comparison.runsBefore(), "earlier run"))),
+            new Part(
+                mainReason().isPresent() ? "Also" : "Why",
+                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0).toList()),
             new Part("Next", next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
   }
 
-  /** Says what could not be judged, with the time that rose most if it more than doubled. */
-  private List<String> unsure(String unjudged) {
-    Stream<String> rise =
-        comparison.changes().stream()
-            .filter(each -> each.kind() == Comparison.Change.Kind.LATENCY)
-            .filter(each -> each.outcome() == Outcome.NOISE && each.after() > 2 * each.before())
-            .max(Comparator.comparingDouble(each -> each.after() - each.before()))
-            .stream()
-            .map(
-                each ->
-                    "%s may be slower: %s rose from %s ms to %s ms"
-                        .formatted(
-                            Subjects.name(each.key()),
-                            each.figure(),
-                            Formats.threeDigits(each.before()),
-                            Formats.threeDigits(each.after())));
-    return Stream.concat(rise, Stream.of("could not judge " + unjudged)).toList();
+  private List<String> verdicts() {
+    if (before.verdict() != after.verdict()) {
+      return List.of("%s before, %s now".formatted(verdict(before), verdict(after)));
+    }
+    return after.verdict() == Verdict.PASSED ? List.of() : List.of("still " + verdict(after));
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>(comparison.warnings());
+    if (!comparison.unjudged().isEmpty()) {
+      warnings.add("could not judge " + String.join(", ", first(comparison.unjudged())));
+    }
+    return warnings;
   }
 
   private List<String> next() {
@@ -94,21 +92,20 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
                 change ->
                     change.outcome() == Outcome.WORSE
                         && change.kind() == Comparison.Change.Kind.LATENCY);
-    Optional<String> probes = new Advice(after).useProbes();
-    if (isSlower && probes.isPresent()) {
-      return List.of(probes.get());
+    List<String> next = new ArrayList<>();
+    if (comparison.outcome() == Outcome.WORSE && comparison.runsAfter() == 1) {
+      next.add("If you did not expect this, repeat the run once to rule out chance.");
     }
-    return after.verdict() == Verdict.PASSED
-        ? List.of()
-        : List.of("See the later run's own result for why it did not pass.");
+    new Advice(after).useProbes().filter(any -> isSlower).ifPresent(next::add);
+    if (after.verdict() != Verdict.PASSED) {
+      next.add("See the later run's own result for why it did not pass.");
+    }
+    return next;
   }
 
   /** Returns the small print: which runs were compared, and what may have been missed. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(comparison.notes());
-    if (!comparison.changes().isEmpty()) {
-      notes.add("p95 is the time within which 95% finished; p50 and p99 likewise.");
-    }
     notes.add(
         "Before: %s. After: %s."
             .formatted(side(before, comparison.runsBefore()), side(after, comparison.runsAfter())));

@@ -9,29 +9,45 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.table.Column.Kind;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The tables of a comparison of two runs. */
 public final class ComparisonTables {
-  private static final int MAX_CHANGES = 20;
+  private static final int MAX_CHANGES = 10;
 
   private ComparisonTables() {}
 
   /** A figure or a cost, before and after. */
-  public record Row(String subject, String figure, Cell before, Cell after, Outcome outcome) {}
+  public record Row(
+      String subject, String figure, Cell before, Cell after, Cell limit, Outcome outcome) {}
 
-  /** Returns the changes that count, without those that the reasons describe. */
-  public static Table<Row> otherChanges(Comparison comparison) {
-    Stream<Change> others = comparison.otherChanges().stream();
-    return table("other changes", others.map(ComparisonTables::row).toList(), MAX_CHANGES);
+  /** Returns the changes that count or, if there are none, the costs and each p95. */
+  public static Table<Row> deciding(Comparison comparison) {
+    List<Row> changed =
+        Stream.concat(
+                comparison.costs().stream().map(ComparisonTables::row),
+                comparison.largestChanges().stream().map(ComparisonTables::row))
+            .filter(row -> row.outcome() != Outcome.NOISE)
+            .sorted(Comparator.comparing(row -> row.outcome() != Outcome.WORSE))
+            .toList();
+    return table(
+        changed.isEmpty() ? rows(comparison, each -> each.figure().equals("p95")) : changed,
+        MAX_CHANGES);
   }
 
   /** Returns the costs and figures that were compared, whether or not they changed. */
   public static Table<Row> all(Comparison comparison, int max) {
-    Stream<Row> costs = comparison.costs().stream().map(ComparisonTables::row);
-    Stream<Row> changes = comparison.changes().stream().map(ComparisonTables::row);
-    return table("what", Stream.concat(costs, changes).toList(), max);
+    return table(rows(comparison, any -> true), max);
+  }
+
+  private static List<Row> rows(Comparison comparison, Predicate<Change> isShown) {
+    return Stream.concat(
+            comparison.costs().stream().map(ComparisonTables::row),
+            comparison.changes().stream().filter(isShown).map(ComparisonTables::row))
+        .toList();
   }
 
   /** Returns what differs in the setup of the runs. */
@@ -42,13 +58,14 @@ public final class ComparisonTables {
         .text("after", each -> each.after().isEmpty() ? Formats.NONE : each.after());
   }
 
-  private static Table<Row> table(String title, List<Row> rows, int max) {
+  private static Table<Row> table(List<Row> rows, int max) {
     String omitted = rows.size() > max ? Formats.count(rows.size() - max) + " more" : "";
     return new Table<>(rows.stream().limit(max).toList(), omitted)
-        .text(title, Row::subject)
+        .text("what", Row::subject)
         .text("figure", Row::figure)
         .column("before", Kind.NUMBER, Row::before)
         .column("after", Kind.NUMBER, Row::after)
+        .column("limit", Kind.NUMBER, Row::limit)
         .text("result", row -> words(row.outcome()));
   }
 
@@ -58,6 +75,9 @@ public final class ComparisonTables {
         change.figure(),
         figure(change.before(), change.kind()),
         figure(change.after(), change.kind()),
+        Double.isNaN(change.limit())
+            ? new Cell.Text("none")
+            : figure(change.limit(), change.kind()),
         change.outcome());
   }
 
@@ -68,6 +88,9 @@ public final class ComparisonTables {
         cost.title(),
         new Cell.Figure(cost.amount(change.before()), change.before()),
         new Cell.Figure(cost.amount(change.after()), change.after()),
+        new Cell.Figure(
+            cost.isCounter() ? Formats.number(change.limit()) : cost.amount(change.limit()),
+            change.limit()),
         change.outcome());
   }
 

@@ -15,14 +15,15 @@ public record ComparisonText(RunReport before, RunReport after, Comparison compa
   @Override
   public void addOutcome(TextPage page) {
     ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
-    String headline = answer.headline(page.capabilities().text("→", "->"));
-    page.add(List.of(TextStyle.of(answer.style()).on(headline, page.capabilities())));
+    SummaryHead.addHeadline(
+        answer.outcome(), TextStyle.of(answer.style()), answer.headline(), page);
     answer.parts().forEach(part -> SummaryHead.add(part, page));
+    page.add(List.of(""));
+    page.add(lines(ComparisonTables.deciding(comparison), page));
   }
 
   @Override
   public void addDetails(TextPage page, List<String> warnings) {
-    page.paragraph(lines(ComparisonTables.otherChanges(comparison), page));
     page.section("setup differences", lines(ComparisonTables.setUp(comparison.setUp()), page));
     page.title("notes");
     page.add(

@@ -1,0 +1,39 @@
+package io.orcastrike.report.compare;
+
+import java.util.stream.DoubleStream;
+
+/**
+ * How far a figure may exceed its level: by four times its average change from one stored run to
+ * the next.
+ *
+ * <p>A change is the logarithm of a ratio. The average includes one assumed change, so the first
+ * run already gives a limit. After one, two, three and four equal runs, a time may rise by 82%,
+ * 35%, 22% and 20%. {@code RealSeriesTest} and {@code BaselineYearTest} judge the constants.
+ *
+ * @param assumed the assumed change
+ * @param min the smallest allowance, as a share of the level
+ * @param max the largest allowance, likewise
+ */
+record Allowance(double assumed, double min, double max) {
+  static final Allowance PROCESSOR = ofTimes(0.1);
+  static final Allowance BYTES = new Allowance(0.02, 0.03, 0.25);
+  static final Allowance COUNTER = new Allowance(0.01, 0.05, 0.1);
+
+  private static final int CHANGES = 4;
+
+  /** Returns the allowance of whatever varies with the speed of the machine. */
+  static Allowance ofTimes(double min) {
+    return new Allowance(0.15, min, 1);
+  }
+
+  /** Returns an allowance that is at least the given share after the first run. */
+  Allowance startingAt(double share) {
+    return new Allowance(Math.max(assumed, Math.log1p(share) / CHANGES), min, Math.max(max, share));
+  }
+
+  /** Returns the limit divided by the level, given the sizes of the changes between stored runs. */
+  double factor(DoubleStream changes) {
+    double average = DoubleStream.concat(DoubleStream.of(assumed), changes).average().orElseThrow();
+    return Math.clamp(Math.exp(CHANGES * average), 1 + min, 1 + max);
+  }
+}
