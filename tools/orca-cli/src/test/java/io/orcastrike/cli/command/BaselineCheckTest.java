@@ -39,7 +39,7 @@ class BaselineCheckTest {
   void saysThatTheVerdictChangedIfTheRunFailed() {
     check(run(0, Verdict.PASSED));
 
-    assertThat(check(run(200, Verdict.FAILED)).text()).contains("PASSED -> FAILED");
+    assertThat(check(run(200, Verdict.FAILED)).text()).contains("PASSED before, FAILED now");
   }
 
   private static RunReport run(long failures, Verdict verdict) {
