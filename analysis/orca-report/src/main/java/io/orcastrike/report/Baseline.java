@@ -13,6 +13,7 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
+import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
@@ -70,14 +72,15 @@ public final class Baseline {
    * port. By default, each combination of parameter values has its own stored runs.
    */
   public Baseline ignoring(String... parameters) {
-    Set<String> all = new HashSet<>(ignored);
-    all.addAll(List.of(parameters));
-    return new Baseline(folder, settings, all, stores, accepts);
+    return with(false, false, List.of(parameters));
   }
 
-  /** Returns a baseline that compares runs without storing them, as a pull request needs. */
+  /**
+   * Returns a baseline that compares runs without storing them, as a pull request needs. A run is
+   * not comparable if its plan is stored only with another load.
+   */
   public Baseline readOnly() {
-    return new Baseline(folder, settings, ignored, false, accepts);
+    return with(true, false, List.of());
   }
 
   /**
@@ -86,7 +89,16 @@ public final class Baseline {
    * read-only baseline lets the run pass, and does not change.
    */
   public Baseline accepting() {
-    return new Baseline(folder, settings, ignored, stores, true);
+    return with(false, true, List.of());
+  }
+
+  /**
+   * Applies {@link #readOnly}, {@link #accepting} and {@link #ignoring} as a job's settings ask.
+   */
+  public Baseline with(boolean readOnly, boolean accept, List<String> ignoredParameters) {
+    Set<String> all = new HashSet<>(ignored);
+    ignoredParameters.forEach(name -> all.add(name.strip()));
+    return new Baseline(folder, settings, all, stores && !readOnly, accepts || accept);
   }
 
   /** Whether a run became part of the baseline. */
@@ -108,8 +120,9 @@ public final class Baseline {
    * The result of a check.
    *
    * @param verdict the run's own
-   * @param reference the latest stored run; empty if there was none
-   * @param comparison what changed; empty if there was no stored run
+   * @param reference the stored run that stands for the baseline; empty if nothing was compared
+   * @param comparison what changed; empty if nothing was compared
+   * @param notCompared the warning to show beside the verdict if nothing was compared
    * @param storage whether the run was stored
    * @param accepted whether the run was {@linkplain Baseline#accepting accepted}
    * @param warnings about files that could not be read or written
@@ -119,6 +132,7 @@ public final class Baseline {
       Verdict verdict,
       Optional<RunReport> reference,
       Optional<Comparison> comparison,
+      Optional<String> notCompared,
       Storage storage,
       boolean accepted,
       List<String> warnings) {
@@ -148,39 +162,37 @@ public final class Baseline {
      */
     public String summary(RunReport report) {
       String warningLines =
-          warnings.stream()
+          Stream.concat(notCompared.stream(), warnings.stream())
               .limit(MAX_WARNINGS)
               .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
               .collect(Collectors.joining());
-      if (comparison.isPresent()) {
-        return SummaryMarkdown.text(
-            reference.orElseThrow(),
-            report,
-            comparison.get(),
-            accepted,
-            (warningLines + advice(report)).strip());
-      }
-      return "⚠️ **Nothing was compared:** the baseline has no readable run of this plan with the"
-          + " same parameters, duration and workloads.\n\n"
-          + warningLines
-          + SummaryMarkdown.text(report);
+      String note = "**Baseline:** " + note("`ORCA_BASELINE_ACCEPT=true`") + ".";
+      return comparison.isPresent()
+          ? SummaryMarkdown.text(
+              reference.orElseThrow(), report, comparison.get(), warningLines + note)
+          : warningLines + note + "\n\n" + SummaryMarkdown.text(report);
     }
 
-    private String advice(RunReport report) {
-      if (storage == Storage.WRITE_FAILED) {
-        return "";
-      }
-      if (accepted) {
-        return storage == Storage.STORED
-            ? "**Accepted:** this run is the new level."
-            : "**Accepted,** but not stored. The first run after the merge must be accepted too.";
-      }
-      return passed() || !BaselineFolder.isGood(report)
-          ? ""
-          : "If this is intended, accept it: run once with `--baseline-accept` (Maven:"
-              + " `-Dorca.baselineAccept`, Java: `Baseline.accepting()`) where the baseline is"
-              + " stored. With the GitHub job of docs/guides/costs.md, add the label"
-              + " `accept-baseline`.";
+    /**
+     * Says what became of the run.
+     *
+     * @param accept the setting with which the reader accepts a run
+     */
+    public String note(String accept) {
+      String advice = "run not stored. If the change is intended, accept it with " + accept;
+      return switch (storage) {
+        case STORED -> accepted ? "run accepted, and stored as the new level" : "run stored";
+        case REJECTED -> advice;
+        case INELIGIBLE -> "run not stored: only passed, unsteered runs can be a baseline";
+        case WRITE_FAILED -> "run not stored: it could not be written";
+        case READ_ONLY -> {
+          if (accepted) {
+            yield "run accepted, but not stored. The first run after the merge must be accepted"
+                + " too";
+          }
+          yield passed() ? "run not stored: the baseline is read-only" : advice;
+        }
+      };
     }
   }
 
@@ -194,11 +206,20 @@ public final class Baseline {
     List<String> warnings = new ArrayList<>(runs.warnings());
     Optional<Comparison> comparison =
         reference.map(any -> RunComparer.history(history, runs.accepted(), report, settings));
+    Optional<RunReport> other =
+        stored.isEmpty() && report.verdict() == Verdict.PASSED
+            ? runs.closest(report)
+            : Optional.empty();
+    List<String> changes = other.map(run -> runs.changes(run, report)).orElse(List.of());
+    if (!stores && other.isPresent()) {
+      reference = other;
+      comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
+    }
     Storage storage;
-    if (!stores) {
-      storage = Storage.READ_ONLY;
-    } else if (!BaselineFolder.isGood(report)) {
+    if (!BaselineFolder.isGood(report)) {
       storage = Storage.INELIGIBLE;
+    } else if (!stores) {
+      storage = Storage.READ_ONLY;
     } else if (!accepts && comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
       storage = Storage.REJECTED;
     } else {
@@ -215,7 +236,23 @@ public final class Baseline {
       HistoryFolder.of(folder, report, ignored)
           .add(RunRecord.of(report, comparison, accepted), warnings::add);
     }
-    return new Result(report.verdict(), reference, comparison, storage, accepted, warnings);
+    return new Result(
+        report.verdict(),
+        reference,
+        accepted ? comparison.map(RunComparer::accepted) : comparison,
+        comparison.isPresent() ? Optional.empty() : Optional.of(notCompared(report, changes)),
+        storage,
+        accepted,
+        warnings);
+  }
+
+  private static String notCompared(RunReport report, List<String> changes) {
+    return "%s, but nothing was compared: %s"
+        .formatted(
+            new Answer(report).verdict(),
+            changes.isEmpty()
+                ? "the baseline has no run of this plan and load"
+                : String.join(", ", changes));
   }
 
   /**
@@ -258,6 +295,7 @@ public final class Baseline {
         result.verdict,
         result.reference,
         result.comparison,
+        result.notCompared,
         result.storage,
         result.accepted,
         warnings);

@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.history.HistoryFolder;
+import io.orcastrike.report.internal.history.RunLoad;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
@@ -87,12 +88,30 @@ final class BaselineFolder {
 
   /** Returns the runs of the same plan and load, the latest first. */
   private List<StoredRun> kept(RunReport like) {
-    HistoryFolder load = HistoryFolder.of(folder, like, ignored);
+    RunLoad load = RunLoad.of(like, ignored);
+    return ofPlan(like).stream()
+        .filter(run -> RunLoad.of(run.report, ignored).equals(load))
+        .toList();
+  }
+
+  /** Returns the stored run of the same plan whose load differs least, among those that differ. */
+  Optional<RunReport> closest(RunReport report) {
+    return ofPlan(report).stream()
+        .map(StoredRun::report)
+        .filter(run -> !changes(run, report).isEmpty())
+        .min(Comparator.comparingInt(run -> changes(run, report).size()));
+  }
+
+  /** Describes how the load changed between two runs. */
+  List<String> changes(RunReport before, RunReport after) {
+    return RunLoad.of(after, ignored).changesFrom(RunLoad.of(before, ignored));
+  }
+
+  private List<StoredRun> ofPlan(RunReport like) {
     List<StoredRun> kept = new ArrayList<>();
     for (Path file : files(like.info())) {
       read(file)
-          .filter(run -> isGood(run) && HistoryFolder.of(folder, run, ignored).equals(load))
-          .filter(run -> run.workloads().keySet().equals(like.workloads().keySet()))
+          .filter(run -> isGood(run) && run.info().plan().equals(like.info().plan()))
           .ifPresent(run -> kept.add(new StoredRun(file, run)));
     }
     kept.sort(Comparator.comparing((StoredRun each) -> each.report.info().startedAt()).reversed());

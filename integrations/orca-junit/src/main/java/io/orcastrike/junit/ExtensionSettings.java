@@ -2,14 +2,19 @@ package io.orcastrike.junit;
 
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.compare.CompareSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The settings configured outside the tests.
@@ -21,6 +26,8 @@ import java.util.function.Function;
  * @param lag the maximum lag of a valid run; overrides the test's value if present
  * @param reports the folder of all reports
  * @param parameters overrides for a test's own parameters
+ * @param baseline for tests that name none
+ * @param job makes any baseline read-only, accepting or ignoring, as the settings ask
  */
 record ExtensionSettings(
     boolean smoke,
@@ -29,7 +36,9 @@ record ExtensionSettings(
     double failures,
     Optional<Duration> lag,
     Path reports,
-    Map<String, String> parameters) {
+    Map<String, String> parameters,
+    Optional<Baseline> baseline,
+    UnaryOperator<Baseline> job) {
   private static final String PARAMETER = "orca.param.";
   private static final List<String> KEYS =
       List.of(
@@ -39,11 +48,22 @@ record ExtensionSettings(
           "orca.smoke.failures",
           "orca.max-lag");
 
+  /** Named as in the Maven plugin, or by the command line's variables. */
+  private static final List<String> BASELINE_KEYS =
+      List.of(
+          "orca.baseline",
+          "orca.baselineReadOnly",
+          "orca.baselineAccept",
+          "orca.baselineIgnore",
+          "orca.minChange",
+          "orca.minDifference");
+
   /**
    * Reads the settings.
    *
    * @param given the configuration parameters of JUnit
-   * @param environment also supplies parameters; system properties take precedence
+   * @param environment also supplies parameters and the baseline's settings; system properties take
+   *     precedence
    * @throws ParameterException naming the setting that is wrong
    */
   static ExtensionSettings of(
@@ -52,8 +72,22 @@ record ExtensionSettings(
     for (String key : KEYS) {
       given.apply(key).ifPresent(text -> texts.put(key, text));
     }
-    texts.computeIfPresent("orca.smoke", (key, text) -> text.isEmpty() ? "true" : text);
+    Map<String, String> variables = environment.named("");
+    for (String key : BASELINE_KEYS) {
+      String variable = key.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
+      given
+          .apply(key)
+          .or(() -> Optional.ofNullable(variables.get(variable)).filter(text -> !text.isEmpty()))
+          .ifPresent(text -> texts.put(key, text));
+    }
+    for (String flag : List.of("orca.smoke", "orca.baselineReadOnly", "orca.baselineAccept")) {
+      texts.replace(flag, "", "true");
+    }
     Parameters read = Parameters.of(texts);
+    CompareSettings limits = limits(read, texts);
+    boolean readOnly = read.flag("orca.baselineReadOnly", false);
+    boolean accept = read.flag("orca.baselineAccept", false);
+    List<String> ignored = List.of(texts.getOrDefault("orca.baselineIgnore", "").split(",", -1));
     return new ExtensionSettings(
         read.flag("orca.smoke", false),
         read.number("orca.smoke.scale", 0.1),
@@ -63,7 +97,22 @@ record ExtensionSettings(
             ? Optional.of(read.duration("orca.max-lag", Duration.ZERO))
             : Optional.empty(),
         Path.of(given.apply("orca.reports").orElse("target/orca")),
-        given(environment));
+        given(environment),
+        Optional.ofNullable(texts.get("orca.baseline"))
+            .filter(folder -> !folder.isEmpty())
+            .map(folder -> Baseline.in(Path.of(folder), limits)),
+        any -> any.with(readOnly, accept, ignored));
+  }
+
+  private static CompareSettings limits(Parameters read, Map<String, String> texts) {
+    CompareSettings limits = CompareSettings.DEFAULT;
+    limits = limits.minDifference(read.duration("orca.minDifference", limits.minDifference()));
+    String share = texts.get("orca.minChange");
+    try {
+      return share == null ? limits : limits.minChange(Formats.parseShare(share));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException("orca.minChange: " + e.getMessage());
+    }
   }
 
   /**
@@ -81,6 +130,7 @@ record ExtensionSettings(
 
   /** Returns the same settings for a smoke run. */
   ExtensionSettings withSmoke() {
-    return new ExtensionSettings(true, scale, duration, failures, lag, reports, parameters);
+    return new ExtensionSettings(
+        true, scale, duration, failures, lag, reports, parameters, baseline, job);
   }
 }

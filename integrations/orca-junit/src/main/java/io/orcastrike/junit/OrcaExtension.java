@@ -29,6 +29,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *   <li>{@code orca.smoke.failures}: the share of iterations that may fail; 0
  *   <li>{@code orca.max-lag}: the lag up to which times are taken as measured; 0ms
  *   <li>{@code orca.reports}: the folder of all reports; target/orca
+ *   <li>{@code orca.baseline}, {@code orca.baselineReadOnly}, {@code orca.baselineAccept}, {@code
+ *       orca.baselineIgnore}, {@code orca.minChange} and {@code orca.minDifference}: as in the
+ *       Maven plugin, or in variables such as {@code ORCA_BASELINE_READ_ONLY}; no baseline
  *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
  *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
  * </ul>

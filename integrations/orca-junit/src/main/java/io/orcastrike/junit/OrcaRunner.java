@@ -9,6 +9,7 @@ import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -73,7 +75,8 @@ public final class OrcaRunner {
   /**
    * Runs a load test to its end, and prints a summary. It must pass; a smoke run only has to work.
    * External parameters override those given here, and so do scale and duration of a smoke run.
-   * Secrets that the builder has no source for come from the environment.
+   * Secrets that the builder has no source for come from the environment. If {@code orca.baseline}
+   * is set, the run must also pass that baseline.
    *
    * @throws AssertionError if the run does not pass, or there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
@@ -87,12 +90,12 @@ public final class OrcaRunner {
    * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    return run(asked, expected, nextFolder(), report -> {});
+    return run(asked, expected, settings.baseline().filter(any -> expected == Verdict.PASSED));
   }
 
-  private RunReport run(
-      Orca.Builder asked, Verdict expected, Path folder, Consumer<RunReport> beforeAssertion)
+  private RunReport run(Orca.Builder asked, Verdict expected, Optional<Baseline> baseline)
       throws InterruptedException {
+    Path folder = nextFolder();
     configure(asked);
     if (settings.smoke()) {
       asked.scale(settings.scale()).maxDuration(settings.duration());
@@ -106,57 +109,56 @@ public final class OrcaRunner {
     } finally {
       link = publish(folder, before);
     }
-    beforeAssertion.accept(report);
+    Optional<Baseline.Result> checked =
+        baseline.filter(any -> !isSmoke()).map(settings.job()).map(it -> it.check(report, folder));
+    checked.ifPresent(result -> result.warnings().forEach(OrcaRunner::warn));
+    if (!isSmoke()) {
+      addToJob(
+          () ->
+              checked.map(it -> it.summary(report)).orElseGet(() -> SummaryMarkdown.text(report)));
+    } else if (baseline.isPresent()) {
+      String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
+      warn(warning);
+      addToJob(() -> "⚠️ " + warning + "\n");
+    }
     if (expected == Verdict.PASSED && report.verdict() != expected && !isSmoke()) {
       throw new AssertionError(summary(report)); // withPlaces adds the link
     }
     assertVerdict(report, expected);
     // The report of a smoke run is of use only when the test fails, and the error then links to it.
     print(summary(report) + (isSmoke() ? "" : link));
+    checked.ifPresent(result -> assertPassed(result, report));
     return report;
   }
 
   /**
    * Like {@link #run(Orca.Builder)}, and also fails if the run is worse than the baseline or not
    * comparable with it, and not accepted. Otherwise the run is stored there, unless the baseline is
-   * read-only. A smoke run is neither compared nor stored.
+   * read-only. A smoke run is neither compared nor stored. The settings can still make the baseline
+   * read-only, accept the run, or ignore parameters.
    */
   @Experimental
   public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
-    Path folder = nextFolder();
-    RunReport report =
-        run(
-            asked,
-            Verdict.PASSED,
-            folder,
-            ended -> {
-              if (!isSmoke() && ended.verdict() != Verdict.PASSED) {
-                check(baseline, ended, folder); // for the history
-              }
-            });
-    if (!isSmoke()) {
-      Baseline.Result result = check(baseline, report, folder);
-      String text =
-          result
-              .comparison()
-              .map(changes -> TextSummary.of(result.reference().orElseThrow(), report, changes))
-              .map(summary -> "compared with the baseline: " + summary.text().stripTrailing())
-              .orElse(
-                  "no baseline yet for this plan, load and parameters; if every run prints this,"
-                      + " leave out a changing parameter with Baseline.ignoring");
-      if (!result.passed()) {
-        throw new AssertionError(
-            text + "\n  to accept the change, run once with Baseline.accepting()");
-      }
-      print(text);
-    }
-    return report;
+    return run(asked, Verdict.PASSED, Optional.of(baseline));
   }
 
-  private static Baseline.Result check(Baseline baseline, RunReport report, Path folder) {
-    Baseline.Result result = baseline.check(report, folder);
-    result.warnings().forEach(OrcaRunner::warn);
-    return result;
+  private static void assertPassed(Baseline.Result result, RunReport report) {
+    result.notCompared().ifPresent(OrcaRunner::warn);
+    String comparison =
+        result
+            .comparison()
+            .map(
+                changes -> TextSummary.of(result.reference().orElseThrow(), report, changes).text())
+            .orElse("");
+    String text = comparison + "baseline: " + result.note("-Dorca.baselineAccept");
+    if (!result.passed()) {
+      throw new AssertionError(text);
+    }
+    print(text);
+  }
+
+  private static void addToJob(Supplier<String> markdown) {
+    SummaryMarkdown.appendToJob(System.getenv(), markdown, OrcaRunner::warn);
   }
 
   /** Like {@link #findCapacity(Supplier, Consumer)}, with the default settings of a search. */

@@ -59,10 +59,23 @@ class EnvironmentTest {
   }
 
   @Test
-  void readsSecretsAndParametersLikeCommandLine() throws Exception {
-    assertThat(build(Map.of("ORCA_SECRET_BACKEND", "s3cret", "ORCA_PARAM_visits", "7")))
-        .contains("SUCCESSFUL")
-        .doesNotContain("FAILED");
+  void readsVariablesLikeCommandLine() throws Exception {
+    Path job = folder.resolve("job.md");
+    Map<String, String> variables =
+        Map.of(
+            "ORCA_SECRET_BACKEND",
+            "s3cret",
+            "ORCA_PARAM_visits",
+            "7",
+            "ORCA_BASELINE",
+            folder.resolve("kept").toString(),
+            "ORCA_BASELINE_READ_ONLY",
+            "true",
+            "GITHUB_STEP_SUMMARY",
+            job.toString());
+
+    assertThat(build(variables)).contains("SUCCESSFUL").doesNotContain("FAILED");
+    assertThat(Files.readString(job)).contains("nothing was compared", "read-only");
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -264,6 +265,17 @@ final class Examples {
       assertThat(orca.run(Orca.test(Shop::new)))
           .succeededIterations()
           .isEqualTo(orca.isSmoke() ? 2 : 20);
+    }
+  }
+
+  /** Has another parameter in each run. */
+  @ExtendWith(OrcaExtension.class)
+  static class Moving {
+    private static final AtomicInteger RUNS = new AtomicInteger();
+
+    @Test
+    void runs(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Slow::new).parameter("millis", RUNS.incrementAndGet()));
     }
   }
 }

@@ -267,8 +267,8 @@ class OrcaTestTest {
   @Tag("machine")
   void failsRunThatBaselineRejects() {
     assertThat(failure(run(Examples.Compared.class), "losesStep"))
-        .hasMessageContainingAll("compared with the baseline", "wait is no longer reached")
-        .hasMessageContaining("Baseline.accepting()");
+        .hasMessageContainingAll("baseline: run not stored", "wait is no longer reached")
+        .hasMessageContaining("-Dorca.baselineAccept");
   }
 
   @Test
@@ -300,5 +300,29 @@ class OrcaTestTest {
     run(Examples.Own.class)
         .testEvents()
         .assertStatistics(stats -> stats.succeeded(2).failed(1)); // runsAgain: 2 of 20
+  }
+
+  @Test
+  void takesBaselineFromSettings() {
+    settings.put("orca.baseline", reports.resolve("kept").toString());
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    run(Examples.Moving.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(1));
+    assertThat(printed.toString(UTF_8)).contains("PASSED, but nothing was compared");
+
+    settings.put("orca.baselineReadOnly", "");
+    assertThat(failure(run(Examples.Moving.class), "runs"))
+        .hasMessageContainingAll("NOT COMPARABLE", "the parameter millis changed");
+
+    settings.put("orca.baselineAccept", "true");
+    run(Examples.Moving.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(1));
+    assertThat(printed.toString(UTF_8)).contains("accepted, though NOT COMPARABLE");
+
+    settings.put("orca.baselineIgnore", "port, millis");
+    printed.reset();
+    run(Examples.Moving.class, printed);
+    assertThat(printed.toString(UTF_8)).contains("run accepted").doesNotContain("millis changed");
+
+    settings.put("orca.minChange", "30");
+    assertThat(failure(run(Examples.Moving.class), "runs")).hasMessageContaining("orca.minChange");
   }
 }

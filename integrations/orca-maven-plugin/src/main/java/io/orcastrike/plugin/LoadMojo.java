@@ -35,6 +35,18 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.baselineAccept")
   private boolean baselineAccept;
 
+  /** The parameters that may differ between the baseline's runs, separated by commas. */
+  @Parameter(property = "orca.baselineIgnore")
+  private @Nullable String baselineIgnore;
+
+  /** The smallest relative change that counts, such as {@code 30%}. */
+  @Parameter(property = "orca.minChange")
+  private @Nullable String minChange;
+
+  /** The smallest change of a time that counts, such as {@code 5ms}. */
+  @Parameter(property = "orca.minDifference")
+  private @Nullable String minDifference;
+
   /** The address of a sink, such as {@code chat:https://…}. Default: {@code ORCA_SINK}. */
   @Parameter(property = "orca.sink")
   private @Nullable String sink;
@@ -54,6 +66,9 @@ abstract class LoadMojo extends OrcaMojo {
             .option("--baseline", baseline)
             .flag("--baseline-read-only", baselineReadOnly)
             .flag("--baseline-accept", baselineAccept)
+            .option("--baseline-ignore", baselineIgnore)
+            .option("--min-change", minChange)
+            .option("--min-difference", minDifference)
             .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
     addPlugins(process);
     int exitCode = process.run();

@@ -88,7 +88,7 @@ final class ResultFile {
   private static String explain(int exitCode) {
     return switch (exitCode) {
       case 99 -> "the run is worse than its baseline (-Dorca.baselineAccept accepts it)";
-      case 98 -> "the run cannot be compared with its baseline";
+      case 98 -> "the run cannot be compared with its baseline (-Dorca.baselineAccept accepts it)";
       default -> "see its output above";
     };
   }

@@ -28,6 +28,8 @@ public final class Formats {
   /** Precise enough to read, but hides floating-point error such as that of 0.07 * 100. */
   private static final MathContext EXACT = new MathContext(12);
 
+  private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?) ?%");
+  private static final Pattern SHARE = Pattern.compile("0?\\.\\d{1,8}|0");
   private static final Pattern DURATION =
       Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(ms|s|m|h)");
 
@@ -198,6 +200,19 @@ public final class Formats {
         };
     BigDecimal nanos = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
     return Duration.ofNanos(nanos.toBigInteger().longValueExact());
+  }
+
+  /** Parses {@code 5%} or {@code 0.05}, or throws {@link IllegalArgumentException}. */
+  public static double parseShare(String text) {
+    if (SHARE.matcher(text).matches()) {
+      return Double.parseDouble(text);
+    }
+    Matcher percent = PERCENT.matcher(text);
+    if (!percent.matches()) {
+      throw new IllegalArgumentException(
+          "must be a percentage or fraction such as 5%% or 0.05, was \"%s\"".formatted(text));
+    }
+    return Double.parseDouble(percent.group(1)) / 100;
   }
 
   private static String withDecimals(BigDecimal value) {

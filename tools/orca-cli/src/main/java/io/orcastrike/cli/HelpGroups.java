@@ -32,7 +32,8 @@ final class HelpGroups {
           new Group("Tune the search", "precision hold settle trials repeats"),
           new Group(
               "Compare runs",
-              "baseline baseline-read-only baseline-accept min-change min-difference"),
+              "baseline baseline-read-only baseline-accept baseline-ignore min-change"
+                  + " min-difference"),
           new Group(
               "Adjust or debug a run",
               "pause-scale seed max-lag http-log request-log check-from iteration"),

@@ -65,6 +65,9 @@ public interface Comparison {
   /** Returns the differences in setup. */
   List<Difference> setUp();
 
+  /** Returns whether a baseline accepted the run, although it is worse or not comparable. */
+  boolean accepted();
+
   /** The outcome of a comparison, with the command's exit code. */
   @Experimental
   enum Outcome {

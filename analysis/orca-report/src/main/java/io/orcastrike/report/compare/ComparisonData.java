@@ -14,7 +14,8 @@ record ComparisonData(
     List<String> notes,
     int runsBefore,
     int runsAfter,
-    List<Difference> setUp)
+    List<Difference> setUp,
+    boolean accepted)
     implements Comparison {
   ComparisonData {
     reasons = List.copyOf(reasons);

@@ -124,14 +124,7 @@ public final class RunComparer {
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
     if (!mismatches.isEmpty()) {
-      return comparison
-          .outcome(Outcome.NOT_COMPARABLE)
-          .reasons(mismatches)
-          .changes(List.of())
-          .costs(List.of())
-          .unjudged(List.of())
-          .notes(List.of())
-          .build();
+      return notComparable(comparison, mismatches);
     }
     Set<String> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
@@ -280,5 +273,33 @@ public final class RunComparer {
       return Stream.of("%s was %s%s".formatted(name, Formats.words(verdict), why));
     }
     return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: data is missing");
+  }
+
+  /** Returns a copy of a comparison that is marked as {@linkplain Comparison#accepted accepted}. */
+  public static Comparison accepted(Comparison comparison) {
+    return ComparisonDataBuilder.builder((ComparisonData) comparison)
+        .accepted(comparison.outcome().exitCode() != 0)
+        .build();
+  }
+
+  /** Returns the comparison of two runs whose figures cannot be compared, for the given reasons. */
+  public static Comparison notComparable(RunReport before, RunReport after, List<String> reasons) {
+    return notComparable(
+        ComparisonDataBuilder.builder()
+            .runsBefore(1)
+            .runsAfter(1)
+            .setUp(SetupDifferences.differences(before, after)),
+        reasons);
+  }
+
+  private static Comparison notComparable(ComparisonDataBuilder comparison, List<String> reasons) {
+    return comparison
+        .outcome(Outcome.NOT_COMPARABLE)
+        .reasons(reasons)
+        .changes(List.of())
+        .costs(List.of())
+        .unjudged(List.of())
+        .notes(List.of())
+        .build();
   }
 }

@@ -32,7 +32,7 @@ public final class ComparisonJson {
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
     ObjectNode document = ReportMapper.document(SCHEMA);
-    document.put("exitCode", comparison.outcome().exitCode());
+    document.put("exitCode", comparison.accepted() ? 0 : comparison.outcome().exitCode());
     document.setAll((ObjectNode) ReportMapper.tree(comparison));
     document.set("before", ReportMapper.tree(before.info()));
     document.set("after", ReportMapper.tree(after.info()));

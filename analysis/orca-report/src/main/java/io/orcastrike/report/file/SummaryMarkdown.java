@@ -26,9 +26,15 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -88,22 +94,18 @@ public final class SummaryMarkdown implements ResultSink {
    * follows, collapsed if the run passed.
    */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
-    return text(before, after, comparison, false, "");
+    return text(before, after, comparison, "");
   }
 
   /**
    * Like {@link #text(RunReport, RunReport, Comparison)}, with advice below the largest changes.
    *
-   * @param accepted whether the run passes even if it is worse
    * @param advice a paragraph in Markdown; may be empty
    */
   public static String text(
-      RunReport before, RunReport after, Comparison comparison, boolean accepted, String advice) {
+      RunReport before, RunReport after, Comparison comparison, String advice) {
     ComparisonAnswer answer = new ComparisonAnswer(before, after, comparison);
-    String heading =
-        accepted && comparison.outcome() == Comparison.Outcome.WORSE
-            ? "✅ Orca: accepted, though "
-            : mark(answer.style()) + " Orca: ";
+    String heading = mark(answer.style()) + " Orca: ";
     StringBuilder document = new StringBuilder("## " + heading + answer.headline("→") + "\n\n");
     addParts(document, answer.parts());
     document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
@@ -119,6 +121,25 @@ public final class SummaryMarkdown implements ResultSink {
     addTexts(
         document, "", new Answer(after).warnings().stream().map(Answer.Part::toString).toList());
     return document + folded("The run", "\n" + text(after));
+  }
+
+  /**
+   * Adds Markdown to the summary of a GitHub job, if the environment's variables name one.
+   *
+   * @param warn is told if the summary cannot be written
+   */
+  public static void appendToJob(
+      Map<String, String> environment, Supplier<String> markdown, Consumer<String> warn) {
+    String file = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
+    if (file.isEmpty()) {
+      return;
+    }
+    try {
+      byte[] text = (markdown.get() + "\n").getBytes(StandardCharsets.UTF_8);
+      Files.write(Path.of(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      warn.accept("cannot write $GITHUB_STEP_SUMMARY: " + e);
+    }
   }
 
   private static void addParts(StringBuilder to, List<Answer.Part> parts) {

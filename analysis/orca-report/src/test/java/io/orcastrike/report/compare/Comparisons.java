@@ -39,6 +39,7 @@ public final class Comparisons {
         List.of(),
         1,
         1,
-        List.of(new Comparison.Difference("parameter rate", "10", "20")));
+        List.of(new Comparison.Difference("parameter rate", "10", "20")),
+        false);
   }
 }

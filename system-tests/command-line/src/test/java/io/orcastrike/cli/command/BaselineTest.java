@@ -38,8 +38,7 @@ class BaselineTest {
   @Test
   void savesFirstRun() throws Exception {
     assertThat(check(run(1))).isZero();
-    assertThat(console.out())
-        .contains("baseline: no baseline for this plan, load and parameters in kept yet");
+    assertThat(console.out()).contains("baseline: run stored");
     assertThat(kept()).singleElement().asString().startsWith("shop--001-").endsWith(".json");
     assertThat(folder.resolve("files/comparison.json")).doesNotExist();
   }
@@ -50,7 +49,7 @@ class BaselineTest {
     assertThat(check(run(2))).isZero();
     assertThat(console.out())
         .containsSubsequence("NO CLEAR CHANGE", "After: run 002-")
-        .contains("baseline: saved to kept");
+        .contains("baseline: run stored");
     assertThat(kept()).hasSize(2);
     assertThat(folder.resolve("files/comparison.json")).content().contains("\"NOISE\"");
   }
@@ -61,7 +60,7 @@ class BaselineTest {
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out())
         .containsSubsequence("WORSE than 3 earlier runs", "After: run 004-")
-        .contains("run not saved to kept; to accept the change, run again with --baseline-accept");
+        .contains("run not stored. If the change is intended, accept it with --baseline-accept");
     assertThat(kept()).hasSize(3);
   }
 
@@ -80,7 +79,8 @@ class BaselineTest {
     assertThat(check(run(4).steps(2).slower(3))).isEqualTo(99);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .containsSubsequence("`--baseline-accept`", "The test has changed: step", "step 1 is new");
+        .containsSubsequence(
+            "`ORCA_BASELINE_ACCEPT=true`", "The test has changed: step", "step 1 is new");
   }
 
   @Test
@@ -103,7 +103,7 @@ class BaselineTest {
     assertThat(check(run(5))).isZero();
     options.accept = false;
 
-    assertThat(console.out()).containsOnlyOnce("saved to kept as the new level");
+    assertThat(console.out()).containsOnlyOnce("run accepted, and stored as the new level");
     assertThat(check(run(6))).isZero();
   }
 
@@ -134,8 +134,37 @@ class BaselineTest {
 
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
-        .startsWith("⚠️ **Nothing was compared")
+        .startsWith("⚠️ PASSED, but nothing was compared")
         .contains("skipping a baseline run");
+  }
+
+  @Test
+  void namesOtherLoadOfPullRequestUntilItIsAccepted() {
+    check(run(1));
+    options.readOnly = true;
+
+    assertThat(check(run(2).lasting(130, 10))).isEqualTo(98);
+    assertThat(console.out()).contains("NOT COMPARABLE", "the duration changed from");
+
+    options.accept = true;
+    assertThat(check(run(2).lasting(130, 10))).isZero();
+    assertThat(console.out()).contains("accepted, though NOT COMPARABLE");
+    assertThat(folder.resolve("files/report.html")).content(UTF_8).contains("accepted, though");
+    assertThat(folder.resolve("files/comparison.json"))
+        .content()
+        .contains("\"accepted\" : true", "\"exitCode\" : 0");
+  }
+
+  @Test
+  void namesChangingParameterUnlessItIsIgnored() {
+    check(run(1).parameter("port", "1"));
+    assertThat(check(run(2).parameter("port", "2"))).isZero();
+    assertThat(console.err()).contains("compared: the parameter port changed from 1 to 2");
+
+    options.readOnly = true;
+    assertThat(check(run(3).parameter("port", "3"))).isEqualTo(98);
+    options.ignored = List.of("port");
+    assertThat(check(run(3).parameter("port", "3"))).isZero();
   }
 
   @Test
@@ -144,19 +173,21 @@ class BaselineTest {
 
     assertThat(check(run(1))).isZero();
 
-    assertThat(console.err()).contains("nothing was compared: kept has no baseline");
+    assertThat(console.err()).contains("nothing was compared: the baseline has no run");
     assertThat(folder.resolve("kept")).doesNotExist();
-    assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("Nothing was compared");
+    assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("nothing was compared");
   }
 
   @Test
   void annotatesRegressionOnGitHub() throws Exception {
     console.with("GITHUB_ACTIONS", "true");
     learn(run -> run);
-    assertThat(console.err()).isEmpty();
+    assertThat(console.err())
+        .containsOnlyOnce("::warning title=Orca%3A shop::PASSED, but nothing")
+        .doesNotContain("::error");
     check(run(4).slower(3));
     assertThat(console.err())
-        .startsWith("::error title=Orca%3A shop%3A WORSE than its baseline::")
+        .contains("\n::error title=Orca%3A shop%3A WORSE than its baseline::")
         .contains("p95");
   }
 
@@ -263,7 +294,7 @@ class BaselineTest {
     learn(run -> run);
     assertThat(check(run(4).slower(3))).isEqualTo(99);
     assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("WORSE than").contains("baseline: run not saved");
+    assertThat(console.err()).contains("WORSE than").contains("baseline: run not stored");
   }
 
   @Test
@@ -283,10 +314,10 @@ class BaselineTest {
     assertThat(console.run(command)).isZero();
     assertThat(console.out())
         .contains("orca run Small.java --baseline kept --max-lag 10s --seed ")
-        .contains("this run is the first");
+        .contains("run stored");
     assertThat(kept()).singleElement().asString().startsWith("small--");
     assertThat(console.run(command)).isZero();
-    assertThat(console.out()).contains("NO CLEAR CHANGE").contains("saved to kept");
+    assertThat(console.out()).contains("NO CLEAR CHANGE").contains("run stored");
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
     assertThat(folder.resolve("out/history.html")).content().contains("2 runs");
   }

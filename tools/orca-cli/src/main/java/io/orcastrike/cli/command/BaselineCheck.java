@@ -9,6 +9,7 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 final class BaselineCheck {
   private final Console console;
   private final OutputOptions output;
-  private final Path shown;
   private final Baseline baseline;
 
   /**
@@ -32,10 +32,9 @@ final class BaselineCheck {
       CompareSettings settings) {
     this.console = console;
     this.output = output;
-    this.shown = shown;
-    Baseline stored = Baseline.in(console.directory().resolve(shown), settings);
-    stored = options.accept ? stored.accepting() : stored;
-    this.baseline = options.readOnly ? stored.readOnly() : stored;
+    this.baseline =
+        Baseline.in(console.directory().resolve(shown), settings)
+            .with(options.readOnly, options.accept, options.ignored);
   }
 
   /**
@@ -48,16 +47,20 @@ final class BaselineCheck {
     Baseline.Result result = baseline.check(report, files);
     result.warnings().forEach(this::warn);
     if (result.reference().isPresent() && result.comparison().isPresent()) {
-      printComparison(
-          result.reference().get(), report, result.comparison().get(), result.accepted());
+      printComparison(result.reference().get(), report, result.comparison().get());
     }
-    RunFiles.appendToJobSummary(console, () -> result.summary(report), this::warn);
-    printStorage(result);
+    SummaryMarkdown.appendToJob(console.environment(), () -> result.summary(report), this::warn);
+    result.notCompared().ifPresent(this::warn);
+    if (GitHubAnnotations.runs(console.environment())) {
+      result
+          .notCompared()
+          .ifPresent(text -> console.screen().verbatim(GitHubAnnotations.warning(report, text)));
+    }
+    note(result.note("--baseline-accept"));
     return result.exitCode();
   }
 
-  private void printComparison(
-      RunReport before, RunReport report, Comparison comparison, boolean isAccepted) {
+  private void printComparison(RunReport before, RunReport report, Comparison comparison) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
     TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
@@ -67,41 +70,8 @@ final class BaselineCheck {
     if (!output.quiet && capabilities.terminal()) {
       comparison.notes().forEach(each -> note(TerminalText.harmless(each)));
     }
-    if (!isAccepted && GitHubAnnotations.runs(console.environment())) {
+    if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::verbatim);
-    }
-  }
-
-  private void printStorage(Baseline.Result result) {
-    boolean isFirst = result.comparison().isEmpty();
-    switch (result.storage()) {
-      case READ_ONLY -> {
-        if (isFirst) {
-          warn(
-              "nothing was compared: %s has no baseline for this plan, load and parameters"
-                  .formatted(shown));
-        } else if (result.accepted()) {
-          note("accepted, but not saved to %s, which is read-only".formatted(shown));
-        }
-      }
-      case INELIGIBLE ->
-          note(
-              "run not saved to %s: only passed, unsteered runs can be a baseline"
-                  .formatted(shown));
-      case REJECTED ->
-          note(
-              "run not saved to %s; to accept the change, run again with --baseline-accept"
-                  .formatted(shown));
-      case STORED -> {
-        if (isFirst) {
-          note(
-              "no baseline for this plan, load and parameters in %s yet; this run is the first"
-                  .formatted(shown));
-        } else {
-          note("saved to %s%s".formatted(shown, result.accepted() ? " as the new level" : ""));
-        }
-      }
-      case WRITE_FAILED -> {} // the warnings have said why
     }
   }
 

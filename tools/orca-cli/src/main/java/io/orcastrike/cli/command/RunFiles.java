@@ -6,15 +6,10 @@ import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
@@ -77,7 +72,8 @@ final class RunFiles implements ResultSink {
 
       @Override
       public void ended(RunReport report) {
-        appendToJobSummary(console, () -> SummaryMarkdown.text(report), warnings::add);
+        SummaryMarkdown.appendToJob(
+            console.environment(), () -> SummaryMarkdown.text(report), warnings::add);
       }
     };
   }
@@ -106,19 +102,5 @@ final class RunFiles implements ResultSink {
 
   List<String> warnings() {
     return List.copyOf(warnings);
-  }
-
-  static void appendToJobSummary(
-      Console console, Supplier<String> markdown, Consumer<String> warn) {
-    String file = console.environment().getOrDefault("GITHUB_STEP_SUMMARY", "");
-    if (file.isEmpty()) {
-      return;
-    }
-    try {
-      byte[] text = (markdown.get() + "\n").getBytes(StandardCharsets.UTF_8);
-      Files.write(Path.of(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      warn.accept("cannot write $GITHUB_STEP_SUMMARY: " + e);
-    }
   }
 }

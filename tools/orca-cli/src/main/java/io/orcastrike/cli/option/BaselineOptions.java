@@ -1,6 +1,8 @@
 package io.orcastrike.cli.option;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +27,13 @@ public final class BaselineOptions {
       names = "--baseline-accept",
       description = "Accept this run as the new level of --baseline, even if it is worse.")
   public boolean accept;
+
+  @Option(
+      names = "--baseline-ignore",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Parameters that may differ between the runs of --baseline, such as a port.")
+  public List<String> ignored = new ArrayList<>();
 
   @Mixin public CompareOptions compare = new CompareOptions();
 

@@ -36,21 +36,16 @@ public final class GitHubAnnotations {
       all.add(command("error", title, String.join("\n", answer.lines())));
     }
     for (Notice warning : hasPassed ? report.warnings() : report.otherWarnings()) {
-      all.add(command("warning", "Orca: %s".formatted(plan), warning.toString()));
+      all.add(warning(report, warning.toString()));
     }
     report.deliveries().stream()
         .filter(delivery -> !delivery.complete())
-        .forEach(
-            delivery -> all.add(command("warning", "Orca: %s".formatted(plan), text(delivery))));
+        .forEach(delivery -> all.add(warning(report, text(delivery))));
     if (all.size() <= MAX_ANNOTATIONS) {
       return all;
     }
     List<String> max = new ArrayList<>(all.subList(0, MAX_ANNOTATIONS - 1));
-    max.add(
-        command(
-            "warning",
-            "Orca: %s".formatted(plan),
-            "%s more in the run summary".formatted(all.size() - max.size())));
+    max.add(warning(report, "%s more in the run summary".formatted(all.size() - max.size())));
     return max;
   }
 
@@ -58,12 +53,20 @@ public final class GitHubAnnotations {
   public static Optional<String> annotation(RunReport report, Comparison comparison) {
     String what = "Orca: %s: ".formatted(report.info().plan());
     String why = String.join("\n", comparison.reasons());
+    if (comparison.accepted()) {
+      return Optional.of(command("notice", what + "accepted", why));
+    }
     return switch (comparison.outcome()) {
       case WORSE -> Optional.of(command("error", what + "WORSE than its baseline", why));
       case NOT_COMPARABLE ->
           Optional.of(command("warning", what + "not comparable with its baseline", why));
       case BETTER, NOISE -> Optional.empty();
     };
+  }
+
+  /** Returns a warning about a run. */
+  public static String warning(RunReport report, String text) {
+    return command("warning", "Orca: " + report.info().plan(), text);
   }
 
   private static String text(Delivery delivery) {

@@ -29,7 +29,7 @@ class BaselineCheckTest {
     Ending worse = check(run(200, Verdict.PASSED));
 
     assertThat(first.exitCode()).isZero();
-    assertThat(first.lastParagraph()).contains("this run is the first");
+    assertThat(first.lastParagraph()).contains("run stored");
     assertThat(worse.exitCode()).isNotZero();
     assertThat(worse.text()).startsWith("WORSE").doesNotContain("PASSED").hasSizeLessThan(800);
     assertThat(worse.lastParagraph()).contains("--baseline-accept");

@@ -21,7 +21,9 @@ class FlagsTest {
         SinkOptions::flags,
         "--sink es://a --sink es://b --sink-required --es-certificates ca.pem");
     assertRepeats(
-        new BaselineOptions(), BaselineOptions::flags, "--baseline runs --min-change 30%");
+        new BaselineOptions(),
+        BaselineOptions::flags,
+        "--baseline runs --baseline-ignore port --min-change 30%");
     assertRepeats(new SearchOptions(), SearchOptions::flags, "--precision 10% --hold 7s");
     assertRepeats(new SwarmOptions(), SwarmOptions::flags, "--on redis://a:7 --namespace shop");
     assertRepeats(new ProbeOptions(), ProbeOptions::flags, "--jvm shop:9010 --jvm-no-sampling");

@@ -20,6 +20,9 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
 
   /** Returns the style of the headline. It is good only if nothing is wrong or unknown. */
   public StatusStyle style() {
+    if (comparison.accepted()) {
+      return StatusStyle.GOOD;
+    }
     if (comparison.outcome() == Outcome.WORSE) {
       return StatusStyle.BAD;
     }
@@ -32,6 +35,10 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
 
   /** Returns the outcome, as in {@code BETTER than the earlier run: FAILED → PASSED}. */
   public String headline(String arrow) {
+    return (comparison.accepted() ? "accepted, though " : "") + finding(arrow);
+  }
+
+  private String finding(String arrow) {
     String outcome =
         switch (comparison.outcome()) {
           case BETTER -> "BETTER than ";
@@ -60,7 +67,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
             new Part("Load", load),
             new Part("Why", comparison.reasons()),
             new Part("Warning", unjudged.isEmpty() ? List.of() : unsure(unjudged)),
-            new Part("Next", next()))
+            new Part("Next", comparison.accepted() ? List.of() : next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
   }
