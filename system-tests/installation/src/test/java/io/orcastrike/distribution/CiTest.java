@@ -71,9 +71,6 @@ class CiTest {
   void recordsJUnitRunInBaseline() throws Exception {
     makeProject();
     workspace = workspace.resolve("shop-load");
-    Files.writeString(
-        workspace.resolve("src/test/java/shopload/ShopLoadTest.java"),
-        block("java ShopLoadTest.java", page()));
 
     Result result = run(jobs().getFirst(), home("server"));
     assertThat(workspace.resolve("baseline/history")).as(result.output()).isNotEmptyDirectory();
@@ -100,16 +97,22 @@ class CiTest {
     String page = page();
     List<String> gitHub = new ArrayList<>();
     for (JsonNode step : new YAMLMapper().readTree(block("yaml", page)).at("/jobs/shop/steps")) {
-      if (step.has("run")) {
+      if (step.has("run") && !step.has("if")) {
         gitHub.add(step.path("run").asText());
       }
     }
+    JsonNode gitLab =
+        new YAMLMapper().readTree(block("yaml", page.substring(page.indexOf("### GitLab"))));
     List<String> jenkins =
         JENKINS_STEP.matcher(block("groovy", page)).results().map(CiTest::first).toList();
     assertThat(List.of(gitHub, jenkins))
         .allSatisfy(steps -> assertThat(steps.getLast()).startsWith("mvn "));
     return List.of(
         new Job("GitHub", List.of("bash", "-ec"), gitHub),
+        new Job(
+            "GitLab",
+            List.of("bash", "-ec"),
+            gitLab.at("/shop/script").valueStream().map(JsonNode::asText).toList()),
         new Job("Jenkins", List.of("sh", "-xec"), jenkins),
         new Job("command line", List.of("sh", "-ec"), List.of(block("sh", page))));
   }
