@@ -13,7 +13,6 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
-import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -247,9 +246,9 @@ public final class Baseline {
   }
 
   private static String notCompared(RunReport report, List<String> changes) {
-    return "%s, but nothing was compared: %s"
+    return "%snothing was compared: %s"
         .formatted(
-            new Answer(report).verdict(),
+            report.verdict() == Verdict.PASSED ? "PASSED, but " : "",
             changes.isEmpty()
                 ? "the baseline has no run of this plan and load"
                 : String.join(", ", changes));
