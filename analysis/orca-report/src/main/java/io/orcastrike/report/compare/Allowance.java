@@ -15,7 +15,7 @@ import java.util.stream.DoubleStream;
  * @param max the largest allowance, likewise
  */
 record Allowance(double assumed, double min, double max) {
-  static final Allowance PROCESSOR = ofTimes(0.1);
+  static final Allowance PROCESSOR = new Allowance(0.07, 0.1, 1);
   static final Allowance BYTES = new Allowance(0.02, 0.03, 0.25);
   static final Allowance COUNTER = new Allowance(0.01, 0.05, 0.1);
 

@@ -68,7 +68,7 @@ class CostComparisonTest {
         "allocatedBytes, 1031, 1000, BETTER",
     "sqlStatements, 20, 20.9, NOISE", "sqlStatements, 20, 21.1, WORSE",
         "orders_total, 0, 0.04, NOISE",
-    "processorMillis, 10, 12.1, NOISE", "processorMillis, 10, 12.3, WORSE"
+    "processorMillis, 10, 10.9, NOISE", "processorMillis, 10, 11.1, WORSE"
   })
   void ignoresSmallChanges(String name, double before, double after, Outcome outcome) {
     assertThat(judged(history(name, before, before, before), run(cost(name, after))).outcome())

@@ -19,6 +19,9 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
 
   /** Returns the style of the headline. It is good only if nothing is wrong or unknown. */
   public StatusStyle style() {
+    if (comparison.accepted()) {
+      return StatusStyle.GOOD;
+    }
     if (comparison.outcome() == Outcome.WORSE) {
       return StatusStyle.BAD;
     }
@@ -32,7 +35,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
   public String outcome() {
     return comparison.outcome() == Outcome.NOISE
         ? "NO CLEAR CHANGE"
-        : Formats.words(comparison.outcome());
+        : Formats.words(comparison.outcome()) + (comparison.accepted() ? ", but accepted:" : "");
   }
 
   /** Returns what follows the outcome: the plan, and the main reason if it is short. */
@@ -62,7 +65,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
             new Part(
                 mainReason().isPresent() ? "Also" : "Why",
                 comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0).toList()),
-            new Part("Next", next()))
+            new Part("Next", comparison.accepted() ? List.of() : next()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
   }
