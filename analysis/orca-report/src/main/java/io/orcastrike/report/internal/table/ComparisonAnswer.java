@@ -35,7 +35,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
   public String outcome() {
     return comparison.outcome() == Outcome.NOISE
         ? "NO CLEAR CHANGE"
-        : Formats.words(comparison.outcome()) + (comparison.accepted() ? ", but accepted:" : "");
+        : (comparison.accepted() ? "accepted, though " : "") + Formats.words(comparison.outcome());
   }
 
   /** Returns what follows the outcome: the plan, and the main reason if it is short. */
