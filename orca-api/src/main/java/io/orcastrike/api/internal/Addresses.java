@@ -37,11 +37,14 @@ public final class Addresses {
           "(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)"
               + "|(?i)(?<=jdbc:oracle:\\w{3,4}:)[^@].*(?=@)");
 
-  /** A password in a query, or among options that semicolons separate and braces may quote. */
+  /** A bare {@code key} or {@code token} is left out, since it often selects a record or a page. */
+  private static final String SECRET_NAME =
+      "([\\w.-]*(?:password|pwd|secret|(?:api|access|auth|secret)[_-]?(?:key|token))=)";
+
+  /** A credential in a query, or among options that semicolons separate and braces may quote. */
   private static final Pattern PASSWORD_OPTION =
       Pattern.compile(
-          "(?i)(?<=[?&])([\\w.]*(?:password|pwd)=)[^&]+"
-              + "|(?<=;)([\\w.]*(?:password|pwd)=)(?:\\{.*}|[^;]+)");
+          "(?i)(?<=[?&])" + SECRET_NAME + "[^&]+" + "|(?<=;)" + SECRET_NAME + "(?:\\{.*}|[^;]+)");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -88,7 +91,7 @@ public final class Addresses {
   }
 
   /**
-   * Masks the logins and password options of the URLs in a parameter's value, and keeps the rest.
+   * Masks the logins, passwords and keys of the URLs in a parameter's value, and keeps the rest.
    */
   public static String maskPasswords(String value) {
     return LOGIN.matcher(maskOptions(value)).replaceAll(MASK);

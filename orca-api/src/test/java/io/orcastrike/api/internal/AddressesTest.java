@@ -84,4 +84,10 @@ class AddressesTest {
   void keepsAParameterWithoutPassword(String value) {
     assertThat(Addresses.maskPasswords(value)).isEqualTo(value);
   }
+
+  @Test
+  void masksKeysButNotTokensOfPages() {
+    assertThat(Addresses.maskPasswords("http://a/?apiKey=x&access_token=y&pageToken=3"))
+        .isEqualTo("http://a/?apiKey=***&access_token=***&pageToken=3");
+  }
 }

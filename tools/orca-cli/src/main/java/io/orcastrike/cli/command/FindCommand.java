@@ -41,8 +41,9 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -182,6 +183,7 @@ public final class FindCommand implements Callable<Integer> {
       Trials trials = new Trials(finder, inline, guard);
       try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
         result = finder.find(trials);
+        trials.warn();
       }
     } catch (OptionException e) {
       throw e.error;
@@ -194,7 +196,7 @@ public final class FindCommand implements Callable<Integer> {
     } catch (Error e) {
       throw TestErrorExplainer.of(e);
     }
-    printResult(result, finder.warnings());
+    printResult(result);
     return result.verdict().exitCode();
   }
 
@@ -215,6 +217,7 @@ public final class FindCommand implements Callable<Integer> {
     private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
     private final Optional<OtlpSink.Builder> otlp;
+    private final Set<String> warned = new HashSet<>();
 
     Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard)
         throws CliException {
@@ -227,7 +230,16 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public void planned(String trialTime) {
       console.screen().line(trialTime);
-      finder.warnings().forEach(text -> console.screen().line("warning: " + text));
+      warn();
+    }
+
+    /** Prints the warnings about the settings that are new. */
+    void warn() {
+      for (String text : finder.warnings()) {
+        if (warned.add(text)) {
+          console.screen().line("warning: " + text);
+        }
+      }
     }
 
     @Override
@@ -273,7 +285,7 @@ public final class FindCommand implements Callable<Integer> {
     }
   }
 
-  private void printResult(CapacityFinder.Result found, List<String> warnings) {
+  private void printResult(CapacityFinder.Result found) {
     TextSummary summary =
         console
             .styled(TextSummary.of(found))
@@ -286,7 +298,7 @@ public final class FindCommand implements Callable<Integer> {
       console.printSummary(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(summary.warnings(warnings).next(next()).text());
+      console.printSummary(summary.next(next()).text());
     }
   }
 

@@ -45,8 +45,7 @@ record Advice(RunReport report) {
       case INVALID ->
           unlessAdvised("Do not rely on these figures. Fix the cause above, and run again.");
       case INCONCLUSIVE -> List.of("Check the machines that generate the load, and run again.");
-      case UNKNOWN ->
-          List.of("Open the result with Orca %s or later.".formatted(report.info().orcaVersion()));
+      case UNKNOWN -> List.of("Open the result with the version of Orca that wrote it.");
       default -> List.of();
     };
   }

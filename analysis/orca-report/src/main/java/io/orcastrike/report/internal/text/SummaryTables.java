@@ -117,11 +117,11 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     TextTable table = new TextTable(capabilities, "", "").left(0, 1);
     List<RunTables.CustomMetric> metrics =
         RunTables.customMetrics(report, Integer.MAX_VALUE).rows();
+    List<String> names = metrics.stream().map(RunTables.CustomMetric::name).toList();
     int figures = metrics.stream().mapToInt(each -> each.summary().length()).max().orElse(0);
     int room = Math.max(TextTable.MIN_TEXT, capabilities.textColumns() - figures - 4);
     for (RunTables.CustomMetric metric : metrics) {
-      table.row(
-          TextStyle.PLAIN, TerminalText.brief(metric.name(), List.of(), room), metric.summary());
+      table.row(TextStyle.PLAIN, TerminalText.brief(metric.name(), names, room), metric.summary());
     }
     return table.lines();
   }
