@@ -6,6 +6,7 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
+import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HistoryPage;
 import io.orcastrike.report.html.ReportPage;
@@ -13,6 +14,7 @@ import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -71,7 +73,9 @@ public final class Baseline {
    * port. By default, each combination of parameter values has its own stored runs.
    */
   public Baseline ignoring(String... parameters) {
-    return with(false, false, List.of(parameters));
+    Set<String> all = new HashSet<>(ignored);
+    Stream.of(parameters).map(String::strip).forEach(all::add);
+    return new Baseline(folder, settings, all, stores, accepts);
   }
 
   /**
@@ -79,7 +83,7 @@ public final class Baseline {
    * not comparable if its plan is stored only with another load.
    */
   public Baseline readOnly() {
-    return with(true, false, List.of());
+    return new Baseline(folder, settings, ignored, false, accepts);
   }
 
   /**
@@ -88,16 +92,7 @@ public final class Baseline {
    * read-only baseline lets the run pass, and does not change.
    */
   public Baseline accepting() {
-    return with(false, true, List.of());
-  }
-
-  /**
-   * Applies {@link #readOnly}, {@link #accepting} and {@link #ignoring} as a job's settings ask.
-   */
-  public Baseline with(boolean readOnly, boolean accept, List<String> ignoredParameters) {
-    Set<String> all = new HashSet<>(ignored);
-    ignoredParameters.forEach(name -> all.add(name.strip()));
-    return new Baseline(folder, settings, all, stores && !readOnly, accepts || accept);
+    return new Baseline(folder, settings, ignored, stores, true);
   }
 
   /** Whether a run became part of the baseline. */
@@ -123,7 +118,6 @@ public final class Baseline {
    * @param comparison what changed; empty if nothing was compared
    * @param notCompared the warning to show beside the verdict if nothing was compared
    * @param storage whether the run was stored
-   * @param accepted whether the run was {@linkplain Baseline#accepting accepted}
    * @param warnings about files that could not be read or written
    */
   @Experimental
@@ -133,9 +127,11 @@ public final class Baseline {
       Optional<Comparison> comparison,
       Optional<String> notCompared,
       Storage storage,
-      boolean accepted,
       List<String> warnings) {
     private static final int MAX_WARNINGS = 3;
+    private static final String ACCEPT_IN_CI =
+        "the label `accept-baseline` from Orca's CI guide, or with `ORCA_BASELINE_ACCEPT=true`"
+            + " for one build";
 
     /** Copies the warnings. */
     public Result {
@@ -149,9 +145,13 @@ public final class Baseline {
 
     /** Returns the run's exit code, unless it passed and the comparison rejects it. */
     public int exitCode() {
-      return verdict == Verdict.PASSED && comparison.isPresent() && !accepted
+      return verdict == Verdict.PASSED && comparison.isPresent() && !isAccepted()
           ? comparison.get().outcome().exitCode()
           : verdict.exitCode();
+    }
+
+    private boolean isAccepted() {
+      return comparison.filter(Comparison::accepted).isPresent();
     }
 
     /**
@@ -165,7 +165,7 @@ public final class Baseline {
               .limit(MAX_WARNINGS)
               .map(each -> "⚠️ " + MarkdownFormatter.plain(each) + "\n\n")
               .collect(Collectors.joining());
-      String note = "**Baseline:** " + note("`ORCA_BASELINE_ACCEPT=true`") + ".";
+      String note = "**Baseline:** " + note(ACCEPT_IN_CI) + ".";
       return comparison.isPresent()
           ? SummaryMarkdown.text(
               reference.orElseThrow(), report, comparison.get(), warningLines + note)
@@ -180,14 +180,14 @@ public final class Baseline {
     public String note(String accept) {
       String advice = "run not stored. If the change is intended, accept it with " + accept;
       return switch (storage) {
-        case STORED -> accepted ? "run accepted, and stored as the new level" : "run stored";
+        case STORED -> isAccepted() ? "run accepted, and stored as the new level" : "run stored";
         case REJECTED -> advice;
         case INELIGIBLE -> "run not stored: only passed, unsteered runs can be a baseline";
         case WRITE_FAILED -> "run not stored: it could not be written";
         case READ_ONLY -> {
-          if (accepted) {
-            yield "run accepted, but not stored. The first run after the merge must be accepted"
-                + " too";
+          if (isAccepted()) {
+            yield "run accepted, but not stored. The first run after the merge may need accepting"
+                      + " too";
           }
           yield passed() ? "run not stored: the baseline is read-only" : advice;
         }
@@ -241,7 +241,6 @@ public final class Baseline {
         accepted ? comparison.map(RunComparer::accepted) : comparison,
         comparison.isPresent() ? Optional.empty() : Optional.of(notCompared(report, changes)),
         storage,
-        accepted,
         warnings);
   }
 
@@ -256,9 +255,10 @@ public final class Baseline {
 
   /**
    * Like {@link #check(RunReport)}, and adds the result to the run's files. That replaces {@code
-   * summary.md}; with a comparison, it also writes {@code comparison.json} and replaces {@code
-   * report.html}. {@code history.html} charts the runs that were checked, whatever their result,
-   * except by a read-only baseline. A file that cannot be written becomes a warning.
+   * summary.md} and {@code report.html}. With a comparison, it also writes {@code comparison.json}
+   * and replaces {@code junit.xml}. {@code history.html} charts the runs that were checked,
+   * whatever their result, except by a read-only baseline. A file that cannot be written becomes a
+   * warning.
    *
    * @param files the folder to write to, which is created if needed
    */
@@ -271,6 +271,10 @@ public final class Baseline {
         ComparisonJson.write(files, result.reference.get(), report, result.comparison.get());
         ReportPage.of(report)
             .against(result.reference.get(), result.comparison.get())
+            .writeTo(files.resolve(ReportPage.NAME));
+        JUnitXml.write(files, report, result.comparison.get());
+      } else {
+        ReportPage.of(withWarning(report, result.notCompared.orElseThrow()))
             .writeTo(files.resolve(ReportPage.NAME));
       }
     } catch (IOException e) {
@@ -296,8 +300,16 @@ public final class Baseline {
         result.comparison,
         result.notCompared,
         result.storage,
-        result.accepted,
         warnings);
+  }
+
+  /** Adds a warning to the reasons too, so that it is shown beside the verdict. */
+  private static RunReport withWarning(RunReport report, String text) {
+    Notice warning = Notice.of(Notice.Kind.RUN, text);
+    return RunReportData.toBuilder(report)
+        .reasons(Stream.concat(Stream.of(warning), report.reasons().stream()).toList())
+        .warnings(Stream.concat(Stream.of(warning), report.warnings().stream()).toList())
+        .build();
   }
 
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */

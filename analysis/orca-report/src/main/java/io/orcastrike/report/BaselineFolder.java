@@ -33,6 +33,9 @@ final class BaselineFolder {
 
   private static final String ACCEPTED = ".accepted.json";
 
+  private static final Comparator<RunReport> LATEST_FIRST =
+      Comparator.comparing((RunReport run) -> run.info().startedAt()).reversed();
+
   private record StoredRun(Path file, RunReport report) {}
 
   private final Path folder;
@@ -89,17 +92,20 @@ final class BaselineFolder {
   /** Returns the runs of the same plan and load, the latest first. */
   private List<StoredRun> kept(RunReport like) {
     RunLoad load = RunLoad.of(like, ignored);
-    return ofPlan(like).stream()
+    return ofPlan(like)
         .filter(run -> RunLoad.of(run.report, ignored).equals(load))
+        .sorted(Comparator.comparing(StoredRun::report, LATEST_FIRST))
         .toList();
   }
 
   /** Returns the stored run of the same plan whose load differs least, among those that differ. */
   Optional<RunReport> closest(RunReport report) {
-    return ofPlan(report).stream()
+    return ofPlan(report)
         .map(StoredRun::report)
         .filter(run -> !changes(run, report).isEmpty())
-        .min(Comparator.comparingInt(run -> changes(run, report).size()));
+        .min(
+            Comparator.comparingInt((RunReport run) -> changes(run, report).size())
+                .thenComparing(LATEST_FIRST));
   }
 
   /** Describes how the load changed between two runs. */
@@ -107,15 +113,11 @@ final class BaselineFolder {
     return RunLoad.of(after, ignored).changesFrom(RunLoad.of(before, ignored));
   }
 
-  private List<StoredRun> ofPlan(RunReport like) {
-    List<StoredRun> kept = new ArrayList<>();
-    for (Path file : files(like.info())) {
-      read(file)
-          .filter(run -> isGood(run) && run.info().plan().equals(like.info().plan()))
-          .ifPresent(run -> kept.add(new StoredRun(file, run)));
-    }
-    kept.sort(Comparator.comparing((StoredRun each) -> each.report.info().startedAt()).reversed());
-    return kept;
+  /** Reads the runs one at a time, since all of them may not fit in memory. */
+  private Stream<StoredRun> ofPlan(RunReport like) {
+    return files(like.info()).stream()
+        .flatMap(file -> read(file).map(run -> new StoredRun(file, run)).stream())
+        .filter(run -> isGood(run.report) && run.report.info().plan().equals(like.info().plan()));
   }
 
   private List<Path> files(RunInfo info) {

@@ -157,7 +157,7 @@ class EmbeddingTest {
     assertThat(baseline.check(slower).storage()).isEqualTo(Baseline.Storage.REJECTED);
     assertThat(baseline.readOnly().accepting().check(slower).passed()).isTrue();
     assertThat(baseline.check(slower).passed()).isFalse();
-    assertThat(baseline.accepting().check(slower).accepted()).isTrue();
+    assertThat(baseline.accepting().check(slower).comparison().orElseThrow().accepted()).isTrue();
 
     assertThat(baseline.check(new SimulatedRun(5).day(5).slower(9).report()).passed()).isFalse();
     assertThat(baseline.check(new SimulatedRun(6).day(6).slower(3).report()).passed()).isTrue();

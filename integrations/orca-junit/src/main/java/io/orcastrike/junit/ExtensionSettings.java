@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * The settings configured outside the tests.
@@ -26,8 +25,7 @@ import java.util.function.UnaryOperator;
  * @param lag the maximum lag of a valid run; overrides the test's value if present
  * @param reports the folder of all reports
  * @param parameters overrides for a test's own parameters
- * @param baseline for tests that name none
- * @param job makes any baseline read-only, accepting or ignoring, as the settings ask
+ * @param baseline what full runs are compared with
  */
 record ExtensionSettings(
     boolean smoke,
@@ -37,8 +35,7 @@ record ExtensionSettings(
     Optional<Duration> lag,
     Path reports,
     Map<String, String> parameters,
-    Optional<Baseline> baseline,
-    UnaryOperator<Baseline> job) {
+    Optional<Baseline> baseline) {
   private static final String PARAMETER = "orca.param.";
   private static final List<String> KEYS =
       List.of(
@@ -77,17 +74,12 @@ record ExtensionSettings(
       String variable = key.replaceAll("\\.|(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
       given
           .apply(key)
+          .filter(text -> !text.isEmpty())
           .or(() -> Optional.ofNullable(variables.get(variable)).filter(text -> !text.isEmpty()))
           .ifPresent(text -> texts.put(key, text));
     }
-    for (String flag : List.of("orca.smoke", "orca.baselineReadOnly", "orca.baselineAccept")) {
-      texts.replace(flag, "", "true");
-    }
+    texts.replace("orca.smoke", "", "true");
     Parameters read = Parameters.of(texts);
-    CompareSettings limits = limits(read, texts);
-    boolean readOnly = read.flag("orca.baselineReadOnly", false);
-    boolean accept = read.flag("orca.baselineAccept", false);
-    List<String> ignored = List.of(texts.getOrDefault("orca.baselineIgnore", "").split(",", -1));
     return new ExtensionSettings(
         read.flag("orca.smoke", false),
         read.number("orca.smoke.scale", 0.1),
@@ -98,10 +90,25 @@ record ExtensionSettings(
             : Optional.empty(),
         Path.of(given.apply("orca.reports").orElse("target/orca")),
         given(environment),
-        Optional.ofNullable(texts.get("orca.baseline"))
-            .filter(folder -> !folder.isEmpty())
-            .map(folder -> Baseline.in(Path.of(folder), limits)),
-        any -> any.with(readOnly, accept, ignored));
+        baseline(read, texts));
+  }
+
+  private static Optional<Baseline> baseline(Parameters read, Map<String, String> texts) {
+    boolean readOnly = read.flag("orca.baselineReadOnly", false);
+    boolean accept = read.flag("orca.baselineAccept", false);
+    String folder = texts.get("orca.baseline");
+    if (folder == null) {
+      if (readOnly || accept) {
+        String flag = accept ? "orca.baselineAccept" : "orca.baselineReadOnly";
+        throw new ParameterException(flag + " requires orca.baseline");
+      }
+      return Optional.empty();
+    }
+    Baseline named =
+        Baseline.in(Path.of(folder), limits(read, texts))
+            .ignoring(texts.getOrDefault("orca.baselineIgnore", "").split(",", -1));
+    named = readOnly ? named.readOnly() : named;
+    return Optional.of(accept ? named.accepting() : named);
   }
 
   private static CompareSettings limits(Parameters read, Map<String, String> texts) {
@@ -128,9 +135,9 @@ record ExtensionSettings(
     return parameters;
   }
 
-  /** Returns the same settings for a smoke run. */
+  /** Returns the settings for a test that is always a smoke run, and so has no baseline. */
   ExtensionSettings withSmoke() {
     return new ExtensionSettings(
-        true, scale, duration, failures, lag, reports, parameters, baseline, job);
+        true, scale, duration, failures, lag, reports, parameters, Optional.empty());
   }
 }

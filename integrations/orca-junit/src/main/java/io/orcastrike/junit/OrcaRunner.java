@@ -90,11 +90,7 @@ public final class OrcaRunner {
    * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    return run(asked, expected, settings.baseline().filter(any -> expected == Verdict.PASSED));
-  }
-
-  private RunReport run(Orca.Builder asked, Verdict expected, Optional<Baseline> baseline)
-      throws InterruptedException {
+    Optional<Baseline> baseline = settings.baseline().filter(any -> expected == Verdict.PASSED);
     Path folder = nextFolder();
     configure(asked);
     if (settings.smoke()) {
@@ -110,9 +106,9 @@ public final class OrcaRunner {
       link = publish(folder, before);
     }
     Optional<Baseline.Result> checked =
-        baseline.filter(any -> !isSmoke()).map(settings.job()).map(it -> it.check(report, folder));
+        baseline.filter(any -> !isSmoke()).map(it -> it.check(report, folder));
     checked.ifPresent(result -> result.warnings().forEach(OrcaRunner::warn));
-    if (!isSmoke()) {
+    if (!isSmoke() && expected == Verdict.PASSED) {
       addToJob(
           () ->
               checked.map(it -> it.summary(report)).orElseGet(() -> SummaryMarkdown.text(report)));
@@ -131,17 +127,6 @@ public final class OrcaRunner {
     return report;
   }
 
-  /**
-   * Like {@link #run(Orca.Builder)}, and also fails if the run is worse than the baseline or not
-   * comparable with it, and not accepted. Otherwise the run is stored there, unless the baseline is
-   * read-only. A smoke run is neither compared nor stored. The settings can still make the baseline
-   * read-only, accept the run, or ignore parameters.
-   */
-  @Experimental
-  public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
-    return run(asked, Verdict.PASSED, Optional.of(baseline));
-  }
-
   private static void assertPassed(Baseline.Result result, RunReport report) {
     result.notCompared().ifPresent(OrcaRunner::warn);
     String comparison =
@@ -150,7 +135,7 @@ public final class OrcaRunner {
             .map(
                 changes -> TextSummary.of(result.reference().orElseThrow(), report, changes).text())
             .orElse("");
-    String text = comparison + "baseline: " + result.note("-Dorca.baselineAccept");
+    String text = comparison + "baseline: " + result.note("-Dorca.baselineAccept=true");
     if (!result.passed()) {
       throw new AssertionError(text);
     }

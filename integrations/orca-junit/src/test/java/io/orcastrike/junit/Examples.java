@@ -16,13 +16,11 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.Baseline;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +30,6 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests as people write them: run by other tests, never by the build itself. */
 final class Examples {
@@ -226,10 +223,9 @@ final class Examples {
   @ExtendWith(OrcaExtension.class)
   static class Compared {
     @Test
-    void losesStep(OrcaRunner orca, @TempDir Path folder) throws Exception {
-      Baseline baseline = Baseline.in(folder).ignoring("renamed");
-      orca.run(Orca.test(Slow::new).parameter("renamed", "false"), baseline);
-      orca.run(Orca.test(Slow::new).parameter("renamed", "true"), baseline);
+    void losesStep(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Slow::new).parameter("renamed", "false"));
+      orca.run(Orca.test(Slow::new).parameter("renamed", "true"));
     }
   }
 

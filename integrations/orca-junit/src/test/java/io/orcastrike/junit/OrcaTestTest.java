@@ -266,6 +266,8 @@ class OrcaTestTest {
   @Test
   @Tag("machine")
   void failsRunThatBaselineRejects() {
+    settings.put("orca.baseline", reports.resolve("kept").toString());
+    settings.put("orca.baselineIgnore", "renamed");
     assertThat(failure(run(Examples.Compared.class), "losesStep"))
         .hasMessageContainingAll("baseline: run not stored", "wait is no longer reached")
         .hasMessageContaining("-Dorca.baselineAccept");
@@ -274,6 +276,8 @@ class OrcaTestTest {
   @Test
   @Tag("machine")
   void smokeModeSkipsBaselineAndSearch() {
+    settings.put("orca.baseline", reports.resolve("kept").toString());
+    settings.put("orca.baselineIgnore", "renamed");
     settings.put("orca.smoke", "true");
 
     run(Examples.Compared.class).testEvents().assertStatistics(stats -> stats.succeeded(1));
@@ -303,13 +307,22 @@ class OrcaTestTest {
   }
 
   @Test
+  void refusesReadOnlyWithoutBaseline() {
+    settings.put("orca.baselineReadOnly", "true");
+
+    assertThat(failure(run(Examples.Moving.class), "runs"))
+        .hasMessageContaining("orca.baselineReadOnly requires orca.baseline");
+  }
+
+  @Test
   void takesBaselineFromSettings() {
     settings.put("orca.baseline", reports.resolve("kept").toString());
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     run(Examples.Moving.class, printed).testEvents().assertStatistics(stats -> stats.succeeded(1));
     assertThat(printed.toString(UTF_8)).contains("PASSED, but nothing was compared");
 
-    settings.put("orca.baselineReadOnly", "");
+    settings.put("orca.baselineReadOnly", "true");
+    settings.put("orca.baselineAccept", "");
     assertThat(failure(run(Examples.Moving.class), "runs"))
         .hasMessageContainingAll("NOT COMPARABLE", "the parameter millis changed");
 
@@ -320,7 +333,7 @@ class OrcaTestTest {
     settings.put("orca.baselineIgnore", "port, millis");
     printed.reset();
     run(Examples.Moving.class, printed);
-    assertThat(printed.toString(UTF_8)).contains("run accepted").doesNotContain("millis changed");
+    assertThat(printed.toString(UTF_8)).contains("not stored").doesNotContain("millis changed");
 
     settings.put("orca.minChange", "30");
     assertThat(failure(run(Examples.Moving.class), "runs")).hasMessageContaining("orca.minChange");

@@ -51,6 +51,18 @@ class CiTest {
     }
   }
 
+  @Test
+  void acceptsRunIfTitleOfMergeRequestAsks() throws Exception {
+    writeProgram("mvn", "echo \"accept=$ORCA_BASELINE_ACCEPT.\"");
+    Job plain = jobs().get(1);
+    List<String> shell =
+        List.of("env", "CI_MERGE_REQUEST_TITLE=Audit [accept-baseline]", "bash", "-ec");
+
+    assertThat(run(plain, folder).output()).contains("accept=.");
+    assertThat(run(new Job("GitLab", shell, plain.steps()), folder).output())
+        .contains("accept=true.");
+  }
+
   /** One user makes the project, another runs it; both have a new home. */
   @Test
   @Tag("machine")
@@ -112,7 +124,9 @@ class CiTest {
         new Job(
             "GitLab",
             List.of("bash", "-ec"),
-            gitLab.at("/shop/script").valueStream().map(JsonNode::asText).toList()),
+            List.of(
+                String.join(
+                    "\n", gitLab.at("/shop/script").valueStream().map(JsonNode::asText).toList()))),
         new Job("Jenkins", List.of("sh", "-xec"), jenkins),
         new Job("command line", List.of("sh", "-ec"), List.of(block("sh", page))));
   }

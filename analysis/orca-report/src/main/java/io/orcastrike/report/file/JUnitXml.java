@@ -1,6 +1,8 @@
 package io.orcastrike.report.file;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.table.Answer;
 import io.orcastrike.report.internal.table.ThresholdRow;
@@ -12,6 +14,7 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Writes {@code junit.xml} for build servers: a test case for each threshold, and the verdict. */
 @Experimental
@@ -33,8 +36,18 @@ public final class JUnitXml implements ResultSink {
     AtomicFile.write(folder.resolve("junit.xml"), text(report));
   }
 
+  /** Writes the file with one more test case, which fails if a baseline rejects the run. */
+  public static void write(Path folder, RunReport report, Comparison comparison)
+      throws IOException {
+    AtomicFile.write(folder.resolve("junit.xml"), text(report, Optional.of(comparison)));
+  }
+
   /** Returns the document. */
   static String text(RunReport report) {
+    return text(report, Optional.empty());
+  }
+
+  private static String text(RunReport report, Optional<Comparison> comparison) {
     StringBuilder cases = new StringBuilder();
     int failures = 0;
     int errors = 0;
@@ -52,6 +65,11 @@ public final class JUnitXml implements ResultSink {
       errors++;
     }
     addCase(cases, report, "verdict", seconds(report), problem(report));
+    if (comparison.isPresent()) {
+      String problem = problem(comparison.get());
+      failures += problem.isEmpty() ? 0 : 1;
+      addCase(cases, report, "baseline", "0.000", problem);
+    }
     return """
     <?xml version="1.0" encoding="UTF-8"?>
     <testsuite name="%s" tests="%s" failures="%s" errors="%s" skipped="0" time="%s">
@@ -59,7 +77,7 @@ public final class JUnitXml implements ResultSink {
     """
         .formatted(
             suite(report),
-            report.thresholds().size() + 1,
+            report.thresholds().size() + (comparison.isPresent() ? 2 : 1),
             failures,
             errors,
             seconds(report),
@@ -94,6 +112,14 @@ public final class JUnitXml implements ResultSink {
       case UNDECIDED -> element("error", "undecided", observed + why);
       case INCONCLUSIVE -> element("error", "inconclusive", observed + why);
     };
+  }
+
+  private static String problem(Comparison comparison) {
+    String message =
+        Formats.words(comparison.outcome()) + ": " + String.join("\n", comparison.reasons());
+    return comparison.accepted() || comparison.outcome().exitCode() == 0
+        ? ""
+        : element("failure", "baseline", message);
   }
 
   private static String problem(RunReport report) {

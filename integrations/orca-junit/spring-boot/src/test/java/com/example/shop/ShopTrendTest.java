@@ -7,9 +7,7 @@ import static org.springframework.boot.test.context.SpringBootTest.WebEnvironmen
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.OrcaExtension;
 import io.orcastrike.junit.OrcaRunner;
-import io.orcastrike.report.Baseline;
 import io.orcastrike.report.capacity.Capacity;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -26,7 +24,7 @@ class ShopTrendTest {
 
   @Test
   void isNoSlowerThanBefore(OrcaRunner orca) throws Exception {
-    orca.run(browsing(), Baseline.in(Path.of("baseline")).ignoring("port"));
+    orca.run(browsing());
   }
 
   @Test

@@ -61,6 +61,9 @@ class BaselineTest {
     assertThat(console.out())
         .containsSubsequence("WORSE", "3 earlier runs", "After: run 004-")
         .contains("run not stored. If the change is intended, accept it with --baseline-accept");
+    assertThat(folder.resolve("files/junit.xml"))
+        .content(UTF_8)
+        .contains("failures=\"1\"", "<failure type=\"baseline\" message=\"WORSE: ");
     assertThat(kept()).hasSize(3);
   }
 
@@ -80,7 +83,7 @@ class BaselineTest {
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
         .containsSubsequence(
-            "`ORCA_BASELINE_ACCEPT=true`", "The test has changed: step", "step 1 is new");
+            "the label `accept-baseline`", "The test has changed: step", "step 1 is new");
   }
 
   @Test
@@ -89,6 +92,7 @@ class BaselineTest {
     options.accept = true;
 
     assertThat(check(run(4).slower(3))).isZero();
+    assertThat(folder.resolve("files/junit.xml")).content(UTF_8).contains("failures=\"0\"");
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
         .startsWith("## ✅ Orca: accepted, though WORSE shop");
@@ -166,12 +170,23 @@ class BaselineTest {
   }
 
   @Test
+  void clipsLongValueOfChangedParameter() {
+    check(run(1).parameter("text", "a"));
+    check(run(2).parameter("text", "b".repeat(200)));
+
+    assertThat(console.err()).contains("from a to bbb").doesNotContain("b".repeat(61));
+  }
+
+  @Test
   void warnsIfReadOnlyBaselineIsEmpty() {
     options.readOnly = true;
 
     assertThat(check(run(1))).isZero();
 
     assertThat(console.err()).contains("nothing was compared: the baseline has no run");
+    assertThat(folder.resolve("files/report.html"))
+        .content(UTF_8)
+        .containsSubsequence("Warning", "nothing was compared", "<nav");
     assertThat(folder.resolve("kept")).doesNotExist();
     assertThat(folder.resolve("files/summary.md")).content(UTF_8).contains("nothing was compared");
   }

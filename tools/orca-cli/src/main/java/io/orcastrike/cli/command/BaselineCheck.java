@@ -32,9 +32,11 @@ final class BaselineCheck {
       CompareSettings settings) {
     this.console = console;
     this.output = output;
-    this.baseline =
+    Baseline named =
         Baseline.in(console.directory().resolve(shown), settings)
-            .with(options.readOnly, options.accept, options.ignored);
+            .ignoring(options.ignored.toArray(String[]::new));
+    named = options.readOnly ? named.readOnly() : named;
+    this.baseline = options.accept ? named.accepting() : named;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.util.List;
@@ -17,22 +18,19 @@ import java.util.stream.Stream;
  * @param settings sorted by the names that people read
  */
 public record RunLoad(Map<String, String> settings) {
+  private static final int MAX_SHOWN = 60;
+
   /** Returns the load of a run, without the ignored parameters. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
-    Map<String, String> settings = requested(report.info(), ignored);
-    settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
-    return new RunLoad(settings);
-  }
-
-  /** Returns the settings that are known even of a run that never started. */
-  static Map<String, String> requested(RunInfo info, Set<String> ignored) {
+    RunInfo info = report.info();
     Map<String, String> settings = new TreeMap<>();
     info.parameters().forEach((name, value) -> settings.put("parameter " + name, value));
     ignored.forEach(name -> settings.remove("parameter " + name));
     settings.put("duration", Formats.duration(info.planned()));
     settings.put("scale", Formats.exact(info.scale()));
     settings.put("pause scale", Formats.exact(info.pauseScale()));
-    return settings;
+    settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
+    return new RunLoad(settings);
   }
 
   /** Describes each setting that differs from an earlier load. */
@@ -46,6 +44,6 @@ public record RunLoad(Map<String, String> settings) {
   }
 
   private String shown(String name) {
-    return settings.getOrDefault(name, "unset");
+    return TextClipper.name(settings.getOrDefault(name, "unset"), MAX_SHOWN);
   }
 }
