@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-import java.util.stream.DoubleStream;
+import java.util.List;
 
 /**
  * How far a figure may exceed its level: by four times its average change from one stored run to
@@ -13,27 +13,33 @@ import java.util.stream.DoubleStream;
  * @param assumed the assumed change
  * @param min the smallest allowance, as a share of the level
  * @param max the largest allowance, likewise
+ * @param maxChange the most that one change counts for, so that a real gain does not pass for noise
  */
-record Allowance(double assumed, double min, double max) {
-  static final Allowance PROCESSOR = new Allowance(0.07, 0.1, 1);
-  static final Allowance BYTES = new Allowance(0.02, 0.03, 0.25);
-  static final Allowance COUNTER = new Allowance(0.01, 0.05, 0.1);
+record Allowance(double assumed, double min, double max, double maxChange) {
+  static final Allowance PROCESSOR = new Allowance(0.07, 0.1, 1, 0.25);
+  static final Allowance BYTES = new Allowance(0.02, 0.03, 0.25, 0.06);
+  static final Allowance COUNTER = new Allowance(0.01, 0.05, 0.1, 0.05);
 
   private static final int CHANGES = 4;
 
   /** Returns the allowance of whatever varies with the speed of the machine. */
   static Allowance ofTimes(double min) {
-    return new Allowance(0.15, min, 1);
+    return new Allowance(0.15, min, 1, Double.POSITIVE_INFINITY);
   }
 
   /** Returns an allowance that is at least the given share after the first run. */
   Allowance startingAt(double share) {
-    return new Allowance(Math.max(assumed, Math.log1p(share) / CHANGES), min, Math.max(max, share));
+    return new Allowance(
+        Math.max(assumed, Math.log1p(share) / CHANGES),
+        min,
+        Math.max(max, share),
+        Math.max(maxChange, share));
   }
 
   /** Returns the limit divided by the level, given the sizes of the changes between stored runs. */
-  double factor(DoubleStream changes) {
-    double average = DoubleStream.concat(DoubleStream.of(assumed), changes).average().orElseThrow();
+  double factor(List<Double> changes) {
+    double sum = changes.stream().mapToDouble(each -> Math.min(each, maxChange)).sum();
+    double average = (assumed + sum) / (1 + changes.size());
     return Math.clamp(Math.exp(CHANGES * average), 1 + min, 1 + max);
   }
 }

@@ -10,6 +10,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class ChangeDetector {
   private final History history;
   private final List<ChangeData> found = new ArrayList<>();
   private final List<Change> possible = new ArrayList<>();
-  private final List<String> resized = new ArrayList<>();
+  private final List<Resized> resized = new ArrayList<>();
   private boolean fellBehind;
 
   /** The names of scenarios, by the note that says what was not compared for them. */
@@ -79,6 +80,18 @@ final class ChangeDetector {
    * them.
    */
   private record Pair(RunSamples was, RunSamples is, double factor) {}
+
+  /** The mean size of a step's answers, in bytes. */
+  private record Resized(Selector step, double was, double is) {
+    String sentence() {
+      return "the answers of \"%s\" %s from %s to %s"
+          .formatted(
+              Subjects.name(step),
+              is < was ? "shrank" : "grew",
+              Formats.bytes(Math.round(was)),
+              Formats.bytes(Math.round(is)));
+    }
+  }
 
   ChangeDetector(
       RunReport reference,
@@ -131,7 +144,14 @@ final class ChangeDetector {
               .ifPresent(pair -> addThroughput(overall, pair, deviations));
         }
         addLatencies(overall, OF_SCENARIO, deviations);
-        pair(run -> run.growth(overall)).ifPresent(pair -> addGrowth(overall, pair, deviations));
+      }
+      // Prefer the iterations: the median of unlike requests jumps from one step to another.
+      for (Selector key : keys.reversed()) {
+        Optional<Pair> pair = pair(run -> run.growth(key));
+        if (pair.isPresent()) {
+          addGrowth(key, pair.get(), deviations);
+          break;
+        }
       }
       for (Selector step : steps(scenario)) {
         addErrors(step);
@@ -140,6 +160,11 @@ final class ChangeDetector {
       }
       // Failures may be fast, and the remaining successes are not comparable.
       boolean fails = fails(found);
+      possible.removeIf(
+          each ->
+              fails
+                  && each.outcome() == Outcome.BETTER
+                  && each.key().scenario().equals(Optional.of(scenario)));
       found.forEach(
           each ->
               all.add(
@@ -149,20 +174,32 @@ final class ChangeDetector {
       if (each.outcome() != Outcome.NOISE) {
         possible.removeIf(
             other ->
-                other.key().equals(each.key())
-                    || (other.key().step().isEmpty()
-                        && other.key().scenario().equals(each.key().scenario())));
+                other.outcome() == each.outcome()
+                    && other.key().scenario().equals(each.key().scenario())
+                    && (other.key().step().isEmpty() || other.key().equals(each.key())));
       }
     }
     return all;
   }
 
-  /** Describes the answers that changed in size, and the times that changed within their limits. */
+  /** Describes the answers that changed in size, and the figures that may be worse. */
   List<String> warnings() {
     return Stream.concat(
-            resized.stream().limit(Comparison.DESCRIBED_CHANGES),
-            ChangeSummary.ofPossible(possible).stream())
+            resized.stream()
+                .sorted(Comparator.comparingDouble(each -> each.is() / each.was()))
+                .limit(Comparison.DESCRIBED_CHANGES)
+                .map(Resized::sentence),
+            possibly(Outcome.WORSE).stream())
         .toList();
+  }
+
+  /** Describes the figures that went one way, but not far enough to count. */
+  List<String> possibly(Outcome way) {
+    List<String> lines = new ArrayList<>(ChangeSummary.ofPossible(possible, way));
+    if (!lines.isEmpty() && allBefore.size() < History.RUNS_PER_LEVEL) {
+      lines.add("add runs to tell such a change from chance");
+    }
+    return lines;
   }
 
   /** Tells whether {@link #of} found that the target completed less than was due. */
@@ -228,7 +265,10 @@ final class ChangeDetector {
                 History.judged(allAfter, figure)
                     .map(
                         later ->
-                            new Pair(allBefore.get(level.run()), later, level.factor(allowance))));
+                            new Pair(
+                                allBefore.get(level.run()),
+                                later,
+                                allowance.factor(level.changes()))));
   }
 
   /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
@@ -312,9 +352,12 @@ final class ChangeDetector {
           outcome(
               is.value() < limit, is.value() > factor * was.value() && is.isAbove(was, deviations));
       fellBehind |= outcome == Outcome.WORSE && isPlanned;
-      found.add(
+      boolean isLower =
+          was.value() > (1 + settings.minChange()) * is.value() && was.isAbove(is, deviations);
+      add(
           new ChangeData(
-              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), limit, outcome));
+              key, Kind.THROUGHPUT, "throughput", was.value(), is.value(), limit, outcome),
+          outcome(isLower, false));
     }
   }
 
@@ -331,15 +374,25 @@ final class ChangeDetector {
     double was = earlier.percentile(percent) / 1e3;
     double is = later.percentile(percent) / 1e3;
     double minDifference = settings.minDifferenceMicros() / 1e3;
-    DoublePredicate isSlower =
-        value -> isLonger(later.times(value / is), earlier, percent, deviations);
     boolean isFaster = isLonger(earlier, later, percent, deviations);
+    // Scaling up a much faster run would magnify its jitter, and with it the limit.
+    DoublePredicate isSlower =
+        value ->
+            isLonger(
+                isFaster ? earlier.times(value / was) : later.times(value / is),
+                earlier,
+                percent,
+                deviations);
     double limit = limit(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
     Outcome outcome = outcome(is > limit, isFaster && was > pair.factor() * is);
     ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, limit, outcome);
+    add(change, outcome(isSlower.test(is), isFaster));
+  }
+
+  /** Adds a change, and the outcome that it would have with the smallest allowance. */
+  private void add(ChangeData change, Outcome atSmallest) {
     found.add(change);
-    possible.add(
-        change.rated(outcome(isSlower.test(is) || is > 2 * was + minDifference, isFaster)));
+    possible.add(change.rated(atSmallest));
   }
 
   private boolean isLonger(
@@ -362,21 +415,16 @@ final class ChangeDetector {
             is,
             MAX_FACTOR * usual,
             value -> isLonger(last.times(value / is), expected, 50, deviations));
-    found.add(
-        new ChangeData(key, Kind.GROWTH, "growth", was, is, limit, outcome(is > limit, false)));
+    add(
+        new ChangeData(key, Kind.GROWTH, "growth", was, is, limit, outcome(is > limit, false)),
+        outcome(isLonger(last, expected, 50, deviations), false));
   }
 
   private void addSize(Selector step) {
     double was = answerBytes(before.measured(step));
     double is = answerBytes(after.measured(step));
     if (was != is && Math.max(was, is) >= 2 * Math.min(was, is)) {
-      resized.add(
-          "the answers of \"%s\" %s from %s to %s"
-              .formatted(
-                  Subjects.name(step),
-                  is < was ? "shrank" : "grew",
-                  Formats.bytes(Math.round(was)),
-                  Formats.bytes(Math.round(is))));
+      resized.add(new Resized(step, was, is));
     }
   }
 

@@ -8,7 +8,6 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.ThresholdResult;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -86,26 +85,27 @@ final class ChangeSummary {
         .toList();
   }
 
-  /** Describes times that changed within their limits, each rated by its direction. */
-  static List<String> ofPossible(List<Change> changes) {
-    List<String> lines = new ArrayList<>();
-    for (Change change : described(changes)) {
-      lines.add(
-          "\"%s\" may be %s: %s from %s to %s"
-                  .formatted(
-                      Subjects.name(change.key()),
-                      change.outcome() == Outcome.WORSE ? "slower" : "faster",
-                      change.figure(),
-                      time(change.before()),
-                      time(change.after()))
-              + (change.outcome() == Outcome.WORSE && change.limit() > 0
-                  ? ", limit " + time(change.limit())
-                  : ""));
+  /** Describes figures that went one way within their limits, each rated by its direction. */
+  static List<String> ofPossible(List<Change> changes, Outcome way) {
+    return described(changes).stream()
+        .filter(change -> change.outcome() == way)
+        .map(ChangeSummary::possibility)
+        .toList();
+  }
+
+  private static String possibility(Change change) {
+    if (change.kind() != Change.Kind.LATENCY) {
+      return "it may be that " + sentence(change);
     }
-    if (!lines.isEmpty()) {
-      lines.add("add runs to tell such a change from chance");
-    }
-    return lines;
+    boolean worse = change.outcome() == Outcome.WORSE;
+    return "\"%s\" may be %s: %s from %s to %s%s"
+        .formatted(
+            Subjects.name(change.key()),
+            worse ? "slower" : "faster",
+            change.figure(),
+            time(change.before()),
+            time(change.after()),
+            worse && change.limit() > 0 ? ", limit " + time(change.limit()) : "");
   }
 
   private static String sentence(Change change) {
@@ -140,8 +140,8 @@ final class ChangeSummary {
 
   /** Describes a threshold that passed in the earlier run and now fails. */
   static String ofBroken(ThresholdResult was, ThresholdResult is) {
-    return "threshold %s now fails: from %s to %s"
-        .formatted(is.expression(), was.observedText(), is.observedText());
+    return "a threshold now fails: %s, from %s to %s"
+        .formatted(is.description(), was.observedText(), is.observedText());
   }
 
   private static String time(double millis) {

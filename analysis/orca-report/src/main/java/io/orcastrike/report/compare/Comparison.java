@@ -42,14 +42,13 @@ public interface Comparison {
 
   /**
    * Returns what could not be judged, such as {@code p95 of browse} or {@code SQL statements}:
-   * figures that were left out, or that rose far but no further than chance explains. They do not
-   * affect the outcome.
+   * figures that were left out, or that have too little data. They do not affect the outcome.
    */
   List<String> unjudged();
 
   /**
    * Returns what does not affect the outcome, but belongs beside it: answers that halved or doubled
-   * in size, and times that may have changed.
+   * in size, and figures that may be worse.
    */
   List<String> warnings();
 

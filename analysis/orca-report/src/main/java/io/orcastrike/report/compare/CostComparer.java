@@ -20,16 +20,12 @@ import java.util.stream.Stream;
 
 /** Compares what an iteration cost the target, among the runs that had the same probes. */
 final class CostComparer {
-  static final double MIN_COUNTER = Allowance.COUNTER.min();
 
   /**
    * The smallest increase of a counter per iteration that matters. Without it, rare background work
    * would count as a change of a counter that is nearly 0.
    */
   private static final double MIN_EVENTS = 0.05;
-
-  /** A rise by more than this share is not called "no change", even within its limit. */
-  private static final double SUSPICIOUS = 0.25;
 
   /** How the later runs' load relates to the earlier ones'. */
   enum Load {
@@ -52,16 +48,20 @@ final class CostComparer {
 
   private final History history;
   private final Load load;
+  private final double minChange;
 
   private final List<String> probes;
   private final Set<String> names = new LinkedHashSet<>();
   private final List<CostChange> changes = new ArrayList<>();
   private final List<String> unjudged = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private List<StatementChange> heavierCalls = List.of();
 
-  CostComparer(List<RunReport> before, List<RunReport> after, History history, Load load) {
+  CostComparer(
+      List<RunReport> before, List<RunReport> after, History history, Load load, double minChange) {
+    this.minChange = minChange;
     this.before = before;
     this.after = after;
     this.history = history;
@@ -124,6 +124,11 @@ final class CostComparer {
   /** Returns the titles of the costs that could not be judged. */
   List<String> unjudged() {
     return unjudged;
+  }
+
+  /** Describes the costs that rose far, but not beyond their limits. */
+  List<String> warnings() {
+    return warnings;
   }
 
   /** Returns the reasons why a regression may have been missed. */
@@ -240,7 +245,8 @@ final class CostComparer {
     double floor = cost.isCounter() ? MIN_EVENTS : 0;
     double chance = chanceWithinRuns(earlier, later) / Math.max(was, MIN_EVENTS);
     Allowance ofAmounts = cost.isCounter() ? Allowance.COUNTER : Allowance.BYTES;
-    double share = level.factor(isTime ? Allowance.PROCESSOR : ofAmounts.startingAt(chance)) - 1;
+    Allowance allowance = isTime ? Allowance.PROCESSOR : ofAmounts.startingAt(chance);
+    double share = allowance.factor(level.changes()) - 1;
     DoubleUnaryOperator limit = from -> from + Math.max(floor, share * Math.max(floor, from));
     Outcome outcome =
         ChangeDetector.outcome(is > limit.applyAsDouble(was), was > limit.applyAsDouble(is));
@@ -254,7 +260,7 @@ final class CostComparer {
     } else if (cost.is(Cost.DATABASE_BLOCKS) && outcome != Outcome.NOISE) {
       List<StatementChange> heavier =
           (is > was ? grown(earlier, later) : grown(later, earlier))
-              .reading(minIncreaseOfCounter(Math.min(was, is)));
+              .reading(Math.max(floor, allowance.min() * Math.min(was, is)));
       if (heavier.isEmpty() && was > 0) {
         notes.add(
             "Database blocks went from %s to %s per iteration, but no statement changed by more than the size of its tables may explain."
@@ -286,8 +292,10 @@ final class CostComparer {
             methods.labels(),
             Math.min(1, methods.explained()),
             statements));
-    if (outcome == Outcome.NOISE && is - was > Math.max(floor, SUSPICIOUS * was)) {
-      unjudged.add(cost.title());
+    if (outcome == Outcome.NOISE && is - was > Math.max(floor, minChange * was)) {
+      warnings.add(
+          "%s per iteration may be higher: from %s to %s"
+              .formatted(cost.title(), cost.amount(was), cost.amount(is)));
     }
   }
 
@@ -343,10 +351,6 @@ final class CostComparer {
 
   private static double amount(CostResult cost) {
     return cost.perIteration().orElseThrow();
-  }
-
-  static double minIncreaseOfCounter(double from) {
-    return Math.max(MIN_EVENTS, MIN_COUNTER * from);
   }
 
   private static double chanceWithinRuns(List<CostResult> earlier, List<CostResult> later) {

@@ -122,7 +122,7 @@ final class GrownStatements {
    * depends neither on the load nor on a count of iterations.
    */
   List<StatementChange> readingPerCall() {
-    double least = CostComparer.MIN_COUNTER * allBlocks;
+    double least = Allowance.COUNTER.min() * allBlocks;
     Predicate<Pair> isWorse = pair -> pair.readsMore() && pair.moreBlocksInTotal() >= least;
     return largest(isWorse, Pair::moreBlocksInTotal).map(Pair::ofBlocks).toList();
   }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * BaselineYearTest} measures how often this rule and its constants are wrong.
  */
 final class History {
-  private static final int RUNS_PER_LEVEL = 9;
+  static final int RUNS_PER_LEVEL = 9;
 
   /**
    * The level of a figure.
@@ -29,12 +29,7 @@ final class History {
    * @param peers the indexes of the runs of which that is the median
    * @param changes the sizes of the changes from run to run, as logarithms of ratios
    */
-  record Level(int run, List<Integer> peers, List<Double> changes) {
-    /** Returns the limit divided by the level. */
-    double factor(Allowance allowance) {
-      return allowance.factor(changes.stream().mapToDouble(each -> each));
-    }
-  }
+  record Level(int run, List<Integer> peers, List<Double> changes) {}
 
   private final List<RunReport> runs;
   private final Set<String> accepted;

@@ -54,7 +54,9 @@ public final class RunComparer {
    */
   public static Comparison runs(
       List<RunReport> before, List<RunReport> after, CompareSettings settings) {
-    return compare(median(before), before, after, Set.of(), settings);
+    List<RunReport> inOrder =
+        before.stream().sorted(Comparator.comparing(run -> run.info().startedAt())).toList();
+    return compare(median(inOrder), inOrder, after, Set.of(), settings);
   }
 
   /**
@@ -87,14 +89,9 @@ public final class RunComparer {
    * @throws IllegalArgumentException if there are no runs
    */
   public static RunReport median(List<RunReport> runs) {
-    if (runs.isEmpty()) {
-      throw new IllegalArgumentException("runs must not be empty");
-    }
-    return runs.stream()
-        .sorted(
-            Comparator.comparingLong(run -> run.measured().timesMicros().percentile(95).orElse(0)))
-        .toList()
-        .get((runs.size() - 1) / 2);
+    return History.judged(
+            runs, run -> (double) run.measured().timesMicros().percentile(95).orElse(0))
+        .orElseThrow(() -> new IllegalArgumentException("runs must not be empty"));
   }
 
   private static Comparison compare(
@@ -138,7 +135,7 @@ public final class RunComparer {
     } else {
       load = scenarios.stream().anyMatch(more::hasLessLoad) ? Load.HIGHER : Load.SAME;
     }
-    CostComparer costs = new CostComparer(earlier, later, history, load);
+    CostComparer costs = new CostComparer(earlier, later, history, load, settings.minChange());
 
     List<String> broken = broken(before, after);
     List<String> reasons = new ArrayList<>(ChangeSummary.of(changes, Outcome.WORSE));
@@ -188,6 +185,10 @@ public final class RunComparer {
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
     SetupDifferences.ofTest(before, after).ifPresent(notes::add);
+    notes.addAll(detector.possibly(Outcome.BETTER));
+    if (unjudged.size() > costs.unjudged().size()) {
+      notes.add("A time has no limit if too few requests succeeded. Run longer or with more load.");
+    }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());
     return comparison
@@ -196,7 +197,7 @@ public final class RunComparer {
         .changes(changes)
         .costs(costs.changes())
         .unjudged(unjudged)
-        .warnings(detector.warnings())
+        .warnings(Stream.concat(detector.warnings().stream(), costs.warnings().stream()).toList())
         .notes(notes)
         .build();
   }

@@ -7,16 +7,12 @@ import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.SteeringEvent;
-import io.orcastrike.result.internal.StatsData;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +59,7 @@ final class SetupDifferences {
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));
-    addSteps(found, before, after);
+
     add(found, "probes", String.join(", ", probes(before)), String.join(", ", probes(after)));
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
     add(found, "Orca", first.orcaVersion(), second.orcaVersion());
@@ -142,31 +138,6 @@ final class SetupDifferences {
       digests.merge(file.name(), digest, (one, other) -> one + " " + other);
     }
     return digests;
-  }
-
-  private static void addSteps(List<Difference> to, RunReport before, RunReport after) {
-    Set<String> first = succeeded(before);
-    Set<String> second = succeeded(after);
-    first.stream()
-        .filter(name -> !second.contains(name))
-        .forEach(name -> add(to, "scenario or step", name, ""));
-    second.stream()
-        .filter(name -> !first.contains(name))
-        .forEach(name -> add(to, "scenario or step", "", name));
-  }
-
-  /** Returns the names of the scenarios and steps that had a success. */
-  private static Set<String> succeeded(RunReport report) {
-    Set<String> names = new LinkedHashSet<>();
-    for (Stats scenario : report.measured().children()) {
-      StatsData.nodes(scenario)
-          .filter(each -> each.succeeded() > 0 && !each.name().isEmpty())
-          .map(
-              each ->
-                  (each.kind() == Stats.Kind.SCENARIO ? "" : scenario.name() + " / ") + each.name())
-          .forEach(names::add);
-    }
-    return names;
   }
 
   private static String seconds(RunInfo info) {

@@ -112,6 +112,7 @@ public final class SummaryMarkdown implements ResultSink {
     addParts(document, answer.parts());
     document.append(advice.isEmpty() ? "" : "\n" + advice + "\n");
     document.append(MarkdownTables.table(ComparisonTables.deciding(comparison)));
+    addParts(document.append(answer.conclusions().isEmpty() ? "" : "\n"), answer.conclusions());
     addParagraph(document, answer.notes().stream().map(MarkdownFormatter::plain).toList());
     document.append(
         folded(

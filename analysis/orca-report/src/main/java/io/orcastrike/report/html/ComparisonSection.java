@@ -25,6 +25,9 @@ final class ComparisonSection {
     html.end().end();
     Table<Row> deciding = ComparisonTables.deciding(comparison);
     HtmlTable.write(html, "changes-table", "Main figures", deciding, ComparisonSection::style);
+    answer
+        .conclusions()
+        .forEach(part -> html.element("p", part.label() + ": " + String.join(" ", part.texts())));
     answer.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
     Table<Row> all = ComparisonTables.all(comparison, MAX_ROWS);
     if (!all.rows().isEmpty()) {

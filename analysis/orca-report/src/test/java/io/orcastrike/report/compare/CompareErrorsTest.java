@@ -47,7 +47,13 @@ class CompareErrorsTest {
   void detectsDoublingInTwoHundredSamples() {
     LongFunction<SimulatedRun> usual =
         seed -> new SimulatedRun(seed).waves(0.03, 0.7).rate(5).lasting(40, 1);
-    assertThat(outcomes(usual, seed -> usual.apply(seed).slower(2))).containsOnly(Outcome.WORSE);
+    for (long seed = 0; seed < 400; seed += 4) {
+      List<RunReport> earlier =
+          LongStream.range(seed, seed + 3).mapToObj(usual).map(SimulatedRun::report).toList();
+      RunReport slower = usual.apply(seed + 3).slower(2).report();
+      assertThat(RunComparer.runs(earlier, List.of(slower), CompareSettings.DEFAULT).outcome())
+          .isEqualTo(Outcome.WORSE);
+    }
     assertThat(outcomes(usual, seed -> usual.apply(seed).capacity(0.5)))
         .containsOnly(Outcome.WORSE);
   }

@@ -33,7 +33,7 @@ class ComparisonAnswerTest {
               LOAD,
               reasons.getLast(),
               "limit",
-              "browse (iterations)")
+              "browse / step")
           .doesNotContain("Next");
     }
   }

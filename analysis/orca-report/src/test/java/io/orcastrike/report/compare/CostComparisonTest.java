@@ -133,6 +133,15 @@ class CostComparisonTest {
     assertThat(comparison.costs().getFirst().before()).isCloseTo(level, within(10.0));
   }
 
+  @ParameterizedTest
+  @CsvSource({"sqlStatements, 20, 12, 13", "allocatedBytes, 2000, 1000, 1040"})
+  void catchesSmallRegressionAfterGain(String name, double old, double gained, double now) {
+    List<RunReport> history = new ArrayList<>(Collections.nCopies(5, run(cost(name, old))));
+    history.addAll(Collections.nCopies(5, run(cost(name, gained))));
+
+    assertThat(judged(history, run(cost(name, now))).outcome()).isEqualTo(Outcome.WORSE);
+  }
+
   @Test
   void noticesThatGainInTimeIsLost() {
     List<RunReport> history =
@@ -157,13 +166,14 @@ class CostComparisonTest {
 
   @Test
   void isNotGreenIfChanceHidesLargeRise() {
-    RunReport change = run(cost("processorMillis", 1420));
+    RunReport change = run(cost("processorMillis", 1300));
 
     Comparison comparison = judged(history("processorMillis", 950, 1050, 1000), change);
 
     assertThat(SummaryMarkdown.text(PLAIN, change, comparison))
-        .startsWith("## ⚠️ Orca: NO CLEAR CHANGE shop, with a warning\n")
-        .contains("could not judge processor time\n");
+        .startsWith(
+            "## ⚠️ Orca: NO CLEAR CHANGE shop: nothing is clearly worse, but see the warning\n")
+        .contains("processor time per iteration may be higher");
   }
 
   @Test

@@ -42,7 +42,18 @@ class RealSeriesTest {
   private static final int CASES = Integer.getInteger("series.cases", 30);
 
   @ParameterizedTest
-  @CsvSource({"1, 1, 0, 2", "3, 1, 0, 2", "10, 1, 0, 2", "3, 1.5, 50, 100", "1, 3, 90, 100"})
+  @CsvSource({
+    "1, 1, 0, 2",
+    "2, 1, 0, 2",
+    "3, 1, 0, 2",
+    "10, 1, 0, 2",
+    "3, 1.5, 50, 100",
+    "10, 1.5, 50, 100",
+    "1, 3, 90, 100",
+    "2, 3, 90, 100",
+    "3, 3, 90, 100",
+    "10, 3, 90, 100"
+  })
   void failsSlowerBuildsAndFewOthers(
       int stored, double factor, double minPercent, double maxPercent) throws IOException {
     int red = 0;
@@ -77,11 +88,21 @@ class RealSeriesTest {
   }
 
   @Test
+  void warnsOfASlowerTailBesideAFasterMedian() {
+    String columns = "search:p50,search:p95";
+    assertThat(
+            compare(List.of(run(columns, "100,110", 0, 1)), run(columns, "40,190", 0, 1))
+                .warnings())
+        .anyMatch(text -> text.contains("may be slower: p95"));
+  }
+
+  @Test
   void warnsIfAFasterBuildGivesSmallerAnswers() {
     RunReport full = run(List.of(part(Stats.Kind.REQUEST, "search", new double[] {50, 60}, 724)));
     RunReport hollow = run(List.of(part(Stats.Kind.REQUEST, "search", new double[] {5, 6}, 12)));
     assertThat(TextSummary.of(full, hollow, compare(List.of(full), hollow)).brief())
-        .startsWith("BETTER  shop, with a warning")
+        .startsWith("BETTER  shop: p95")
+        .containsIgnoringWhitespaces("but see the warning")
         .contains("the answers of \"visit / search\" shrank from 724 bytes to 12 bytes");
     assertThat(compare(List.of(full), full).warnings()).isEmpty();
   }

@@ -27,6 +27,38 @@ import org.junit.jupiter.api.Test;
 class RunComparerTest {
 
   @Test
+  void ordersEarlierRunsByTheirStart() {
+    List<RunReport> runs =
+        Stream.of(1, 3, 2)
+            .map(day -> new SimulatedRun(1).day(day).slower(1 + day / 10.0).report())
+            .toList();
+    List<RunReport> sorted = List.of(runs.get(0), runs.get(2), runs.get(1));
+    assertThat(RunComparer.runs(runs, runs, CompareSettings.DEFAULT).changes())
+        .isEqualTo(RunComparer.runs(sorted, runs, CompareSettings.DEFAULT).changes());
+  }
+
+  @Test
+  void notesPossibleGainUnlessTheScenarioFails() {
+    RunReport before = new SimulatedRun(1).steps(1).report();
+    SimulatedRun faster = new SimulatedRun(2).steps(1).slower(0.7);
+    Comparison gain = compare(before, faster.report());
+    assertThat(gain.warnings()).isEmpty();
+    assertThat(gain.notes()).anyMatch(note -> note.contains("may be faster"));
+    assertThat(compare(before, faster.errors(0.05).report()).notes())
+        .noneMatch(note -> note.contains("may be faster"));
+  }
+
+  @Test
+  void warnsOfGrowthWithinItsLimit() {
+    assertThat(
+            compare(
+                    new SimulatedRun(1).slower(1.7).report(),
+                    new SimulatedRun(2).leak(0.004).report())
+                .warnings())
+        .anyMatch(text -> text.startsWith("it may be that browse keeps getting slower"));
+  }
+
+  @Test
   void findsNoChangeInIdenticalRuns() {
     RunReport run = new SimulatedRun(1).steps(2).report();
     Comparison comparison = compare(run, run);
@@ -41,7 +73,6 @@ class RunComparerTest {
             "p50",
             "p95",
             "p99",
-            "growth",
             "errors",
             "throughput",
             "p50",
@@ -180,7 +211,7 @@ class RunComparerTest {
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(change(comparison, "errors").after()).isEqualTo(1);
     assertThat(change(comparison, "throughput").outcome()).isEqualTo(Outcome.WORSE);
-    assertThat(comparison.setUp()).contains(new Difference("scenario or step", "browse", ""));
+    assertThat(comparison.setUp()).isEmpty();
   }
 
   @Test
@@ -200,7 +231,9 @@ class RunComparerTest {
     Comparison comparison = compare(kept, broken);
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons())
-        .containsExactly("threshold p95(scenario browse) < 80 ms now fails: from 45 ms to 81 ms");
+        .containsExactly(
+            "a threshold now fails: %s, from 45 ms to 81 ms"
+                .formatted(broken.thresholds().getFirst().description()));
     assertThat(compare(broken, broken).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(compare(broken, kept).outcome()).isEqualTo(Outcome.NOISE);
   }

@@ -95,7 +95,7 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double[] numbers = IntStream.rangeClosed(1, runs.size()).asDoubleStream().toArray();
     double[] values = each(kind, subject, Measure::value);
     chart.line(name, ink, false, numbers, values);
-    chart.line("", ChartColor.GREY, true, numbers, each(kind, subject, HistoryCharts::limit));
+    chart.line("", ink, true, numbers, each(kind, subject, HistoryCharts::limit));
     if (Double.isFinite(values[values.length - 1])) {
       chart.dot(ink, runs.size(), values[values.length - 1]);
     }

@@ -38,19 +38,29 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
         : (comparison.accepted() ? "accepted, though " : "") + Formats.words(comparison.outcome());
   }
 
-  /** Returns what follows the outcome: the plan, and the main reason if it is short. */
+  /** Returns what follows the outcome: the plan, and the main reason or a summary. */
   public String headline() {
     boolean warns = comparison.outcome().exitCode() == 0 && !warnings().isEmpty();
     return after.info().plan()
-        + (warns ? ", with a warning" : "")
-        + mainReason().map(reason -> ": " + reason).orElse("");
+        + ": "
+        + mainReason().orElseGet(this::summary)
+        + (warns ? ", but see the warning" : "");
+  }
+
+  private String summary() {
+    return switch (comparison.outcome()) {
+      case NOISE -> "nothing is clearly worse";
+      case BETTER -> "at least one figure clearly improved";
+      case WORSE -> "at least one figure is beyond its limit";
+      case NOT_COMPARABLE -> "these runs cannot rule out a regression";
+    };
   }
 
   private Optional<String> mainReason() {
     return comparison.reasons().stream().findFirst().filter(text -> text.length() <= MAX_HEADLINE);
   }
 
-  /** Returns the parts that have something to say: the load, what changed, and what to do next. */
+  /** Returns the parts that have something to say: the warnings, the load and what changed. */
   public List<Part> parts() {
     List<String> load = new ArrayList<>(first(after.info().load()));
     if (!before.info().load().equals(after.info().load())) {
@@ -64,10 +74,17 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
             new Part("Against", List.of(Formats.plural(comparison.runsBefore(), "earlier run"))),
             new Part(
                 mainReason().isPresent() ? "Also" : "Why",
-                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0).toList()),
-            new Part("Next", comparison.accepted() ? List.of() : next()))
+                comparison.reasons().stream().skip(mainReason().isPresent() ? 1 : 0).toList()))
         .filter(part -> !part.texts().isEmpty())
         .toList();
+  }
+
+  /** Returns what to do next, which follows the table. */
+  public List<Part> conclusions() {
+    List<String> next = next();
+    return comparison.accepted() || next.isEmpty()
+        ? List.of()
+        : List.of(new Part(Answer.NEXT, next));
   }
 
   private List<String> verdicts() {

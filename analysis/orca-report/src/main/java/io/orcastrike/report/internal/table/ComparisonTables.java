@@ -11,7 +11,8 @@ import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.table.Column.Kind;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables of a comparison of two runs. */
@@ -27,26 +28,40 @@ public final class ComparisonTables {
   /** Returns the changes that count or, if there are none, the costs and each p95. */
   public static Table<Row> deciding(Comparison comparison) {
     List<Row> changed =
-        Stream.concat(
-                comparison.costs().stream().map(ComparisonTables::row),
-                comparison.largestChanges().stream().map(ComparisonTables::row))
+        rows(comparison, narrowest(comparison.largestChanges())).stream()
             .filter(row -> row.outcome() != Outcome.NOISE)
             .sorted(Comparator.comparing(row -> row.outcome() != Outcome.WORSE))
             .toList();
-    return table(
-        changed.isEmpty() ? rows(comparison, each -> each.figure().equals("p95")) : changed,
-        MAX_CHANGES);
+    List<Change> p95 =
+        comparison.changes().stream().filter(each -> each.figure().equals("p95")).toList();
+    return table(changed.isEmpty() ? rows(comparison, narrowest(p95)) : changed, MAX_CHANGES);
+  }
+
+  /** Leaves out the figures of a whole scenario that its steps already show. */
+  private static List<Change> narrowest(List<Change> changes) {
+    Set<List<?>> ofSteps =
+        changes.stream()
+            .filter(each -> each.key().step().isPresent())
+            .<List<?>>map(ComparisonTables::topic)
+            .collect(Collectors.toSet());
+    return changes.stream()
+        .filter(each -> each.key().step().isPresent() || !ofSteps.contains(topic(each)))
+        .toList();
+  }
+
+  private static List<?> topic(Change change) {
+    return List.of(change.key().scenario(), change.kind(), change.outcome());
   }
 
   /** Returns the costs and figures that were compared, whether or not they changed. */
   public static Table<Row> all(Comparison comparison, int max) {
-    return table(rows(comparison, any -> true), max);
+    return table(rows(comparison, comparison.changes()), max);
   }
 
-  private static List<Row> rows(Comparison comparison, Predicate<Change> isShown) {
+  private static List<Row> rows(Comparison comparison, List<Change> changes) {
     return Stream.concat(
             comparison.costs().stream().map(ComparisonTables::row),
-            comparison.changes().stream().filter(isShown).map(ComparisonTables::row))
+            changes.stream().map(ComparisonTables::row))
         .toList();
   }
 
@@ -78,7 +93,9 @@ public final class ComparisonTables {
         Double.isNaN(change.limit())
             ? new Cell.Text("none")
             : figure(change.limit(), change.kind()),
-        change.outcome());
+        Double.isNaN(change.limit()) && change.outcome() == Outcome.NOISE
+            ? Outcome.NOT_COMPARABLE
+            : change.outcome());
   }
 
   private static Row row(CostChange change) {
@@ -99,7 +116,7 @@ public final class ComparisonTables {
       case BETTER -> "better";
       case WORSE -> "worse";
       case NOISE -> "no clear change";
-      case NOT_COMPARABLE -> "not comparable";
+      case NOT_COMPARABLE -> "not judged";
     };
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.table.Answer.Part;
 import io.orcastrike.report.internal.table.ComparisonAnswer;
 import io.orcastrike.report.internal.table.ComparisonTables;
 import io.orcastrike.report.internal.table.Table;
@@ -20,6 +21,10 @@ public record ComparisonText(RunReport before, RunReport after, Comparison compa
     answer.parts().forEach(part -> SummaryHead.add(part, page));
     page.add(List.of(""));
     page.add(lines(ComparisonTables.deciding(comparison), page));
+    for (Part part : answer.conclusions()) {
+      page.add(List.of(""));
+      SummaryHead.add(part, page);
+    }
   }
 
   @Override
