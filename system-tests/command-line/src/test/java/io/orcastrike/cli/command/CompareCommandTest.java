@@ -62,7 +62,7 @@ class CompareCommandTest {
     assertThat(console.run("compare", "a", "fast")).isZero();
     assertThat(console.out())
         .startsWith("BETTER  shop")
-        .contains("scenario or step  -       browse / step 1");
+        .contains("step browse / step 1 is new");
   }
 
   @Test
