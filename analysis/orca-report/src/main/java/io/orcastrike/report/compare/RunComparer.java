@@ -186,8 +186,11 @@ public final class RunComparer {
     List<String> notes = new ArrayList<>();
     SetupDifferences.ofTest(before, after).ifPresent(notes::add);
     notes.addAll(detector.possibly(Outcome.BETTER));
-    if (unjudged.size() > costs.unjudged().size()) {
-      notes.add("A time has no limit if too few requests succeeded. Run longer or with more load.");
+    double minMillis = settings.minDifferenceMicros() / 1e3;
+    if (changes.stream()
+        .filter(ChangeDetector::isHeadline)
+        .anyMatch(change -> !(change.limit() <= 2 * change.before() + minMillis))) {
+      notes.add("Too few or erratic times leave p95 with a wide limit, or none. Run longer.");
     }
     notes.addAll(detector.notes());
     notes.addAll(costs.notes());

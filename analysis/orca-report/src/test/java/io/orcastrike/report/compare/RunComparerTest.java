@@ -286,6 +286,7 @@ class RunComparerTest {
     RunReport after = new SimulatedRun(1).rate(1).lasting(10, 10).slower(30).report();
     Change p95 = change(compare(before, after), "p95");
     assertThat(p95.limit()).isNaN();
+    assertThat(compare(before, after).notes()).anyMatch(note -> note.contains("Run longer"));
     assertThat(p95.outcome()).isEqualTo(Outcome.NOISE);
   }
 
