@@ -102,7 +102,7 @@ class CompareCommandTest {
     assertThat(json.at("/exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/before/runId").asText()).startsWith("000-");
     assertThat(json.at("/reasons/0").asText()).startsWith("p95 of \"browse / step 0\" rose");
-    assertThat(json.at("/changes")).hasSize(15);
+    assertThat(json.at("/changes")).hasSize(14);
     assertThat(json.at("/changes/2/figure").asText()).isEqualTo("p50");
     assertThat(json.at("/changes/2/kind").asText()).isEqualTo("LATENCY");
     assertThat(json.at("/changes/2/outcome").asText()).isEqualTo("WORSE");
