@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.http.HttpSettings.Owner;
@@ -121,6 +122,16 @@ public final class HttpBuilder {
     }
     tried(() -> headers.add(DefaultHeaders.field(name, value)));
     return this;
+  }
+
+  /** Adds a Basic authentication header to every request to the target. */
+  public HttpBuilder basicAuth(String name, String password) {
+    return header("Authorization", HttpCall.basic(name, password));
+  }
+
+  /** Like {@link #basicAuth(String, String)}, with a secret password. */
+  public HttpBuilder basicAuth(String name, Secret password) {
+    return basicAuth(name, password.reveal());
   }
 
   /** Adds each of a set of headers, as {@link #header}. */

@@ -135,13 +135,16 @@ public final class HttpCall {
 
   /** Adds a Basic authentication header, which is not forwarded to other origins. */
   public HttpCall basicAuth(String name, String password) {
-    byte[] both = (name + ":" + password).getBytes(UTF_8);
-    return header("Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
+    return header("Authorization", basic(name, password));
   }
 
   /** Like {@link #basicAuth(String, String)}, with a secret password. */
   public HttpCall basicAuth(String name, Secret password) {
     return basicAuth(name, password.reveal());
+  }
+
+  static String basic(String name, String password) {
+    return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
   }
 
   /** Adds a bearer token header, which is not forwarded to other origins. */

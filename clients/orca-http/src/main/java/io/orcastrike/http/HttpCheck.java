@@ -62,6 +62,15 @@ public interface HttpCheck {
         "not redirected", "", response -> response.redirect().isEmpty(), BuiltInCheck::redirect);
   }
 
+  /** Checks that an element of the page matches a CSS selector, such as {@code #cart}. */
+  static HttpCheck pageHas(String selector) {
+    return new BuiltInCheck(
+        "page has",
+        "element " + selector,
+        response -> response.page().find(selector).isPresent(),
+        BuiltInCheck::notFound);
+  }
+
   /** Checks that no element of the page matches a CSS selector, such as {@code .error}. */
   static HttpCheck pageLacks(String selector) {
     return new BuiltInCheck(

@@ -6,12 +6,15 @@ import io.orcastrike.http.internal.html.HtmlForm;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
 
 /**
- * An HTML page that you query with CSS selectors such as {@code #login} or {@code a.next}.
+ * An HTML page that you query with CSS selectors such as {@code #login} or {@code a.next}. The text
+ * in {@code h1:contains('Your cart')} may be quoted or not.
  *
  * <pre>{@code
  * Page login = user.get("/login").page();
@@ -22,6 +25,8 @@ import org.jsoup.nodes.FormElement;
  */
 public final class Page {
   private static final int MAX_SHOWN = 10;
+  private static final Pattern QUOTED_TEXT =
+      Pattern.compile("(:contains\\w*)\\(\\s*(['\"])((?:\\\\.|(?!\\2).)*+)\\2\\s*\\)");
 
   private final HtmlDocument html;
   private final Document document;
@@ -56,7 +61,7 @@ public final class Page {
 
   /** Returns the text of every matching element, without its tags. The list may be empty. */
   public List<String> texts(String selector) {
-    return document.select(selector).stream().map(Element::text).toList();
+    return document.select(unquoted(selector)).stream().map(Element::text).toList();
   }
 
   /**
@@ -77,7 +82,7 @@ public final class Page {
 
   /** Returns an attribute of every element that has it, such as the links to choose from. */
   public List<String> attributes(String selector, String name) {
-    return document.select(selector).stream()
+    return document.select(unquoted(selector)).stream()
         .filter(each -> each.hasAttr(name))
         .map(each -> value(each, name))
         .toList();
@@ -85,11 +90,24 @@ public final class Page {
 
   /** Returns the text of the first matching element; empty if there is none. */
   Optional<String> find(String selector) {
-    return Optional.ofNullable(document.selectFirst(selector)).map(Element::text);
+    return Optional.ofNullable(document.selectFirst(unquoted(selector))).map(Element::text);
   }
 
   HtmlDocument html() {
     return html;
+  }
+
+  /**
+   * Replaces the quotes in {@code :contains('text')} with escapes, as jsoup would search for them.
+   */
+  private static String unquoted(String selector) {
+    return QUOTED_TEXT
+        .matcher(selector)
+        .replaceAll(
+            found -> {
+              String text = found.group(3).replaceAll("\\\\(.)|([()'\"])", "\\\\$1$2");
+              return Matcher.quoteReplacement(found.group(1) + "(" + text + ")");
+            });
   }
 
   private static String value(Element element, String name) {
@@ -98,7 +116,7 @@ public final class Page {
   }
 
   private Element first(String selector) {
-    Element found = document.selectFirst(selector);
+    Element found = document.selectFirst(unquoted(selector));
     if (found != null) {
       return found;
     }

@@ -67,6 +67,25 @@ class HttpCheckTest {
     assertThat(pageLacks("*|Fault").passes(response(body))).isEqualTo(passes);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "h1:contains(Server error)",
+        "h1:contains('Server error')",
+        "h1:containsOwn( \"Server error\" )",
+        "h1:contains(\"it's $5 :)\")",
+        "h1:contains('it\\'s')",
+        "body:has(h1:contains(':)')):contains('error, it')"
+      })
+  void findsTextWithOrWithoutQuotes(String selector) throws Exception {
+    Response error = response("<h1>Server error, it's $5 :)</h1>");
+
+    assertThat(pageLacks(selector).passes(error)).isFalse();
+    assertThat(HttpCheck.pageHas(selector).passes(error)).isTrue();
+    assertThat(error.page().texts(selector)).containsExactly(error.page().text(selector));
+    assertThat(HttpCheck.pageHas(selector).passes(response("<h1>Welcome</h1>"))).isFalse();
+  }
+
   @Test
   void listsAllMatchesOfAnExpressionOrASelector() throws Exception {
     Response response = response("<li id=a7>tea</li><li id=a8><b>green</b> tea</li>");

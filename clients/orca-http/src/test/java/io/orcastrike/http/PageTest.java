@@ -289,6 +289,18 @@ class PageTest {
   }
 
   @Test
+  void sendsTheClientsCredentialsUnlessTheCallHasItsOwn() throws Exception {
+    Secret secret = Parameters.of(Map.of(), name -> Optional.of("secret")).secret("key");
+    try (Http api =
+        Protocol.to(target.url()).sharedConnections(1).basicAuth("ann", secret).open()) {
+      api.unmeasured().get("/x");
+      assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
+      api.unmeasured().request().bearer("abc").get("/x");
+      assertThat(target.last().header("Authorization")).isEqualTo("Bearer abc");
+    }
+  }
+
+  @Test
   void sendsCredentialsAsHeader() throws Exception {
     user.request().basicAuth("ann", "secret").get("/x");
     assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
