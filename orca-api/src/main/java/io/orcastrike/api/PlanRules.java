@@ -171,6 +171,15 @@ final class PlanRules {
   private static void checkUsers(Users users, Mistakes mistakes) {
     new Curve(users.start(), users.stages()).check("number of users", MAX_USERS, "", mistakes);
     checkTime("pacing", users.pacing(), mistakes);
+    if (users.pause().isPresent()) {
+      Users.Pause pause = users.pause().get();
+      checkTime("the longest pause", pause.max(), mistakes);
+      mistakes.rule(
+          !pause.min().isNegative() && pause.min().compareTo(pause.max()) <= 0,
+          "pause bounds must be 0 <= min <= max, were %s and %s"
+              .formatted(Formats.duration(pause.min()), Formats.duration(pause.max())));
+      mistakes.rule(users.pacing().isZero(), "use either pacing or pauseBetween, not both");
+    }
   }
 
   private static void checkIterations(Iterations iterations, Mistakes mistakes) {

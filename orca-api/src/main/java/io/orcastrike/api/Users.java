@@ -3,15 +3,15 @@ package io.orcastrike.api;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The closed model: users, each running one iteration after another.
  *
- * <p>After a failed iteration, a user without {@link #pacing} waits as long as one of the
- * scenario's pauses takes on average, so that failures do not raise the load. If the scenario
- * succeeds without pauses, the user does not wait. Until it has paused or succeeded, the wait is 1
- * s. The user also waits if a step failed and the iteration ended without a pause. Such an
- * iteration does not count as a success here.
+ * <p>If an exception ends an iteration and no pause followed the failure, the user waits as long as
+ * one of the scenario's pauses takes on average, so that failures do not raise the load. If the
+ * scenario succeeds without pauses, the user does not wait. Until it has paused or succeeded, the
+ * wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this wait.
  *
  * <p>A user whom a ramp down removes finishes its iteration, within the {@linkplain #grace grace
  * period}.
@@ -21,6 +21,7 @@ import java.util.List;
  * @param start users at the start
  * @param stages the stages of the curve, in order
  * @param pacing the shortest time from one start of a user to its next; zero means no pacing
+ * @param pause the pause after each iteration, if any
  * @param hasSessionPerIteration whether each iteration starts without the state of earlier ones
  * @param bounds the workload's time limits
  */
@@ -28,9 +29,19 @@ public record Users(
     int start,
     @Experimental List<Stage> stages,
     Duration pacing,
+    @Experimental Optional<Pause> pause,
     boolean hasSessionPerIteration,
     @Experimental Bounds bounds)
     implements LoadProfile {
+
+  /**
+   * The range of the pause after each iteration.
+   *
+   * @param min the shortest pause
+   * @param max the longest pause
+   */
+  @Experimental
+  public record Pause(Duration min, Duration max) {}
 
   /** Copies the stages. */
   @Experimental
@@ -39,7 +50,7 @@ public record Users(
   }
 
   static Users startingWith(int start) {
-    return new Users(start, List.of(), Duration.ZERO, false, Bounds.DEFAULT);
+    return new Users(start, List.of(), Duration.ZERO, Optional.empty(), false, Bounds.DEFAULT);
   }
 
   /** Ramps linearly to the target number of users. */
@@ -62,7 +73,19 @@ public record Users(
    */
   @CheckReturnValue
   public Users pacing(Duration pacing) {
-    return new Users(start, stages, pacing, hasSessionPerIteration, bounds);
+    return new Users(start, stages, pacing, pause, hasSessionPerIteration, bounds);
+  }
+
+  /**
+   * Makes each user pause after every iteration, whether it failed or not. The length is chosen and
+   * scaled as by {@link Iteration#pause(Duration, Duration)}. The pause is not part of the
+   * iteration, and ends as soon as the load ends for its user. It cannot be combined with {@link
+   * #pacing}.
+   */
+  @CheckReturnValue
+  public Users pauseBetween(Duration min, Duration max) {
+    return new Users(
+        start, stages, pacing, Optional.of(new Pause(min, max)), hasSessionPerIteration, bounds);
   }
 
   /**
@@ -71,7 +94,7 @@ public record Users(
    */
   @CheckReturnValue
   public Users newSessionPerIteration() {
-    return new Users(start, stages, pacing, true, bounds);
+    return new Users(start, stages, pacing, pause, true, bounds);
   }
 
   @Override
@@ -103,10 +126,11 @@ public record Users(
   }
 
   private Users then(Stage stage) {
-    return new Users(start, Stage.append(stages, stage), pacing, hasSessionPerIteration, bounds);
+    return new Users(
+        start, Stage.append(stages, stage), pacing, pause, hasSessionPerIteration, bounds);
   }
 
   private Users with(Bounds changed) {
-    return new Users(start, stages, pacing, hasSessionPerIteration, changed);
+    return new Users(start, stages, pacing, pause, hasSessionPerIteration, changed);
   }
 }

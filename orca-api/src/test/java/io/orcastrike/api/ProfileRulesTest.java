@@ -102,6 +102,12 @@ class ProfileRulesTest {
             FIVE.pacing(Duration.ofMillis(-1500)),
             "pacing must be between 0 s and 30 days, was -1.5 s (workload \"shoppers\")"),
         arguments(
+            FIVE.pauseBetween(ofSeconds(2), ofSeconds(1)),
+            "pause bounds must be 0 <= min <= max, were 2 s and 1 s (workload \"shoppers\")"),
+        arguments(
+            FIVE.pauseBetween(ZERO, MINUTE).pacing(MINUTE),
+            "use either pacing or pauseBetween, not both (workload \"shoppers\")"),
+        arguments(
             FIVE.pacing(ofDays(31)),
             "pacing must be between 0 s and 30 days, was 2678400 s (workload \"shoppers\")"),
         arguments(

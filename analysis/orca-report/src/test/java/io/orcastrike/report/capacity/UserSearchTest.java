@@ -99,6 +99,21 @@ class UserSearchTest {
   }
 
   @Test
+  void letsTheLoadBuildUpForThePauseBetweenIterations() throws Exception {
+    Users pausing = users(20).hold(ofSeconds(9)).pauseBetween(ofSeconds(4), ofSeconds(4));
+
+    CapacityFinder.Result result =
+        search(pausing, it -> it.step("page", () -> {}), FEW_ERRORS)
+            .settle(ofSeconds(3))
+            .maxTrials(1)
+            .build()
+            .find();
+
+    assertThat(result.best().orElseThrow().info().load().getFirst())
+        .endsWith("pausing 4 s, after a warm-up of 7 seconds");
+  }
+
+  @Test
   void failsTrialWhoseUsersFallBehindTheirPace() throws Exception {
     Users paced = users(20).hold(ofSeconds(9)).pacing(ofMillis(100));
 

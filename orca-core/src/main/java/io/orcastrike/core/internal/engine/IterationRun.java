@@ -123,7 +123,7 @@ public final class IterationRun {
       failure = returned ? steps.recordUnsentCalls() : failure;
       Shortage.of(failure).ifPresent(workload::recordShortage);
       record(outcomeOf(failure), failure);
-      if (failure == null && !failedWithoutPause()) {
+      if (failure == null && steps.failedAt().isEmpty()) {
         thinkTime.succeeded();
       }
     }
@@ -253,11 +253,6 @@ public final class IterationRun {
   /** Tells whether it was due in the warm-up. Its outcome belongs to the time in which it ends. */
   boolean isWarmUp() {
     return workload.isWarmUp(due);
-  }
-
-  /** Tells whether a step failed and the scenario never paused, as when it returns on a failure. */
-  boolean failedWithoutPause() {
-    return steps.failedAt().isPresent() && !timer.hasPaused();
   }
 
   /** Tells whether the scenario should go on looping. */

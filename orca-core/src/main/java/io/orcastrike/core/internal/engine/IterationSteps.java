@@ -52,6 +52,8 @@ final class IterationSteps implements ClientIteration {
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
 
+  private volatile boolean hasFailedSincePause;
+
   /** When the last failed request ended. Guarded by this. */
   private OptionalLong lostUntil = OptionalLong.empty();
 
@@ -80,6 +82,11 @@ final class IterationSteps implements ClientIteration {
 
   StepRecorder trail() {
     return trail;
+  }
+
+  /** Tells whether no pause followed the last error. An exception counts where it is first seen. */
+  boolean hasFailedSincePause() {
+    return hasFailedSincePause;
   }
 
   OptionalLong failedAt() {
@@ -295,6 +302,7 @@ final class IterationSteps implements ClientIteration {
     if (failure == null || !counted.isNew(failure)) {
       return;
     }
+    hasFailedSincePause = true;
     if (!workload.schedule().hasArrivals()) {
       workload.counts().error(run.user().number());
     }
@@ -426,6 +434,7 @@ final class IterationSteps implements ClientIteration {
 
   /** Pauses for a time in nanoseconds. */
   void pause(long length) throws InterruptedException {
+    hasFailedSincePause = false;
     long begin = beginPause();
     try {
       workload.pause(begin, length);

@@ -44,10 +44,6 @@ final class IterationTimer {
     return end;
   }
 
-  boolean hasPaused() {
-    return resumedAt != NOT_PAUSING;
-  }
-
   /** Returns since when an iteration has run without a pause; empty during one. */
   OptionalLong busySince(long start) {
     return pausingSince != NOT_PAUSING

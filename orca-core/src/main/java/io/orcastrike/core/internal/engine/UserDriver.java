@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.UserCurve;
 import io.orcastrike.core.internal.load.UserShare;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -191,17 +192,20 @@ final class UserDriver implements WorkloadDriver, Runnable {
       if (iteration == null) {
         return;
       }
-      boolean failed = iteration.run(now) != null || iteration.failedWithoutPause();
+      boolean skippedPause = iteration.run(now) != null && iteration.steps().hasFailedSincePause();
       if (iteration.wasCutOff()) {
         return;
       }
       if (curve.hasSessionPerIteration()) {
         run.inFlight().closeState(slot.user());
       }
-      if (failed && !isFixed && curve.pacing() == 0) {
+      next = now + curve.pacing();
+      Optional<Duration> pause = run.schedule().pauseAfter(iteration.number());
+      if (pause.isPresent()) {
+        next = run.clock().nanos() + pause.get().toNanos();
+      } else if (skippedPause && !isFixed && curve.pacing() == 0) {
         waitAfterFailure(slot, iteration.thinkTime().mean());
       }
-      next = now + curve.pacing();
     }
   }
 

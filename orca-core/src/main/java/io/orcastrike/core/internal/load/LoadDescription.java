@@ -27,7 +27,9 @@ public final class LoadDescription {
     Duration warmUp = schedule.profile().bounds().warmUp();
     String load =
         switch (schedule.profile()) {
-          case Users users -> timed(schedule, users.start(), users.stages());
+          case Users users ->
+              timed(schedule, users.start(), users.stages())
+                  + users.pause().map(LoadDescription::pausing).orElse("");
           case ArrivalRate rate -> timed(schedule, rate.start().perSecond(), rate.stages());
           case Iterations fixed ->
               "%s by %s"
@@ -67,6 +69,11 @@ public final class LoadDescription {
                 ? arrivals(peak)
                 : Formats.plural(Math.min(schedule.users(), (long) Math.ceil(peak)), "user"),
             words(end.compareTo(warmUp) > 0 ? end.minus(warmUp) : Duration.ZERO));
+  }
+
+  private static String pausing(Users.Pause pause) {
+    String from = pause.min().equals(pause.max()) ? "" : Formats.duration(pause.min()) + " to ";
+    return ", pausing " + from + Formats.duration(pause.max());
   }
 
   private static String arrivals(double perSecond) {

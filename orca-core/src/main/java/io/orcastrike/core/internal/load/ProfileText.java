@@ -33,6 +33,10 @@ final class ProfileText {
               + users.start()
               + stages(users.stages())
               + (", pacing " + users.pacing())
+              + users
+                  .pause()
+                  .map(pause -> ", pause " + pause.min() + " to " + pause.max())
+                  .orElse("")
               + sessions(users.hasSessionPerIteration())
               + bounds(users.bounds());
     };

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -286,6 +287,19 @@ public final class Schedule {
   public Duration pause(Duration asked) {
     double factor = overrides.pauseScale();
     return factor == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * factor));
+  }
+
+  /**
+   * Returns how long a user pauses after an iteration; empty without {@link Users#pauseBetween}.
+   */
+  public Optional<Duration> pauseAfter(long number) {
+    if (!(profile instanceof Users users) || users.pause().isEmpty()) {
+      return Optional.empty();
+    }
+    Users.Pause range = users.pause().get();
+    SplittableRandom random = new SplittableRandom(Seeds.named(seedOf(number), "pause"));
+    long nanos = random.nextLong(range.min().toNanos(), range.max().toNanos() + 1);
+    return Optional.of(pause(Duration.ofNanos(nanos)));
   }
 
   /** Tells whether its load is an arrival rate, so that each iteration has a due time. */

@@ -153,6 +153,7 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
         curve.start(),
         curve.stages(),
         planned.pacing(),
+        planned.pause(),
         planned.hasSessionPerIteration(),
         curve.bounds());
   }

@@ -44,7 +44,13 @@ public final class UserCurve {
     List<Stage> stages =
         List.of(
             new Stage(fixed.users(), fixed.rampUp()), new Stage(fixed.users(), fixed.duration()));
-    return new Users(1, stages, fixed.pacing(), fixed.hasSessionPerIteration(), fixed.bounds())
+    return new Users(
+            1,
+            stages,
+            fixed.pacing(),
+            Optional.empty(),
+            fixed.hasSessionPerIteration(),
+            fixed.bounds())
         .maxDuration(fixed.duration());
   }
 

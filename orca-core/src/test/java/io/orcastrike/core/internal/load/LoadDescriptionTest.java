@@ -46,6 +46,12 @@ class LoadDescriptionTest {
   }
 
   @Test
+  void describesThePauseBetweenIterations() {
+    assertThat(text(users(5).pauseBetween(ofSeconds(1), ofSeconds(3)).hold(ofMinutes(1))))
+        .isEqualTo("5 users for 1 minute, pausing 1 s to 3 s");
+  }
+
+  @Test
   void describesFixedIterations() {
     assertThat(text(iterations(1_000).users(10))).isEqualTo("1,000 iterations by 10 users");
   }

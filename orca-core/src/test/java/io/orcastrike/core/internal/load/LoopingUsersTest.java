@@ -114,43 +114,6 @@ class LoopingUsersTest {
   }
 
   @Test
-  void waitsAfterIterationThatReturnedOnFailureWithoutPausing() {
-    start(
-        users(1).hold(ofHours(1)),
-        it -> {
-          if (it.number() == 0) {
-            it.pause(ofSeconds(2));
-            return;
-          }
-          long now = System.nanoTime();
-          it.forClient().recordRequest("page", now, now, new IOException("refused"));
-        });
-    bench.at(0).until(bench::hasLongPause);
-
-    awaitStart(2_000, 2);
-    bench.until(bench::hasLongPause);
-    awaitStart(4_000, 3);
-
-    assertThat(starts).containsExactly(0L, 2_000L, 4_000L);
-  }
-
-  @Test
-  void waitsOneSecondIfEveryIterationReturnsOnFailure() {
-    start(
-        users(1).hold(ofHours(1)),
-        it -> {
-          long now = System.nanoTime();
-          it.forClient().recordRequest("login", now, now, new IOException("wrong password"));
-        });
-
-    awaitStart(0, 1);
-    bench.until(bench::hasLongPause);
-    awaitStart(1_000, 2);
-
-    assertThat(starts).containsExactly(0L, 1_000L);
-  }
-
-  @Test
   void sendsNothingOnceTheTimeToCleanUpIsOver() {
     start(
         users(1).hold(ofSeconds(1)).grace(ofSeconds(1)),

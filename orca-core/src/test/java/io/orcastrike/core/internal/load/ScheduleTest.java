@@ -4,13 +4,17 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
@@ -75,5 +79,26 @@ class ScheduleTest {
             ScheduleTest.class.getClassLoader())
         .schedules()
         .get(0);
+  }
+
+  @Test
+  void drawsScaledPausesBetweenIterationsFromTheSeed() {
+    assertThat(pauseMillis(1, 1)).isEqualTo(pauseMillis(1, 1)).isNotEqualTo(pauseMillis(2, 1));
+    assertThat(pauseMillis(1, 0.1))
+        .allMatch(each -> each >= 100 && each <= 300)
+        .anyMatch(each -> each < 110)
+        .anyMatch(each -> each > 290);
+  }
+
+  private static List<Long> pauseMillis(long seed, double pauseScale) {
+    Plan plan =
+        Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), it -> {});
+    PlanOverrides overrides =
+        new PlanOverrides(seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of());
+    Schedule schedule =
+        RunPlan.of(plan, overrides, Plan.class.getClassLoader()).schedules().getFirst();
+    return LongStream.range(0, 200)
+        .mapToObj(number -> schedule.pauseAfter(number).orElseThrow().toMillis())
+        .toList();
   }
 }

@@ -43,13 +43,18 @@ public record Journey(Duration length, double requests, boolean isCutOff) {
    * Measures how long users think in an iteration of their longest scenario. A slow target does not
    * distort that, but iterations that fail early shorten it. Paced users take at least their
    * pacing.
+   *
+   * @param between the mean pause between iterations, before the run scales it
    */
-  public static Journey ofUsers(RunReport report, Set<String> scenarios, Duration pacing) {
+  public static Journey ofUsers(
+      RunReport report, Set<String> scenarios, Duration pacing, Duration between) {
     Optional<Stats> longest =
         iterations(report, scenarios).stream()
             .max(Comparator.comparingDouble(Journey::pausedSeconds));
-    double seconds =
-        Math.max(longest.map(Journey::pausedSeconds).orElse(0.0), pacing.toMillis() / 1e3);
+    double paused =
+        longest.map(Journey::pausedSeconds).orElse(0.0)
+            + Durations.seconds(between) * report.info().pauseScale();
+    double seconds = Math.max(paused, pacing.toMillis() / 1e3);
     return isNegligible(seconds, report)
         ? BRIEF
         : new Journey(

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -127,15 +128,25 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   /** Returns what a run shows of the iterations. An overload distorts the length of a visit. */
   public Journey journeyOf(RunReport report) {
     if (unit(plan) == LoadUnit.USERS) {
-      Duration pacing =
-          SteadyLoad.varied(plan).stream()
-              .map(each -> ((Users) each.profile()).pacing())
-              .max(Comparator.naturalOrder())
-              .orElseThrow();
-      return Journey.ofUsers(report, scenarios(), pacing);
+      return Journey.ofUsers(
+          report, scenarios(), longest(Users::pacing), longest(TrialEvaluator::meanPause));
     }
     Journey seen = Journey.of(report, scenarios());
     return hasCoped(report) ? seen : new Journey(Duration.ZERO, seen.requests());
+  }
+
+  private Duration longest(Function<Users, Duration> time) {
+    return SteadyLoad.varied(plan).stream()
+        .map(each -> time.apply((Users) each.profile()))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  private static Duration meanPause(Users users) {
+    return users
+        .pause()
+        .map(each -> each.min().plus(each.max()).dividedBy(2))
+        .orElse(Duration.ZERO);
   }
 
   /** Tells whether a run failed only because there was nothing to judge. */

@@ -173,7 +173,7 @@ final class Simulation {
 
     private void awaitTurn(Walk last, SplittableRandom random) {
       double think = last.trip.journey().steps().getFirst().think();
-      boolean waits = schedule.pacing() == 0 && last.hasFailed && (last.threw || think == 0);
+      boolean waits = schedule.pacing() == 0 && last.hasFailed && last.threw;
       double turn =
           waits ? now + Math.max(think, 0.5) : last.trip.start() + schedule.pacing() / 1e9;
       double until = Math.min(turn, last.leaves);
