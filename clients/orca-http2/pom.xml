@@ -22,7 +22,7 @@
     <japicmp.skip>true</japicmp.skip>
     <!-- Which tests of orca-http run again. -->
     <client.tests>HttpCall|Redirects</client.tests>
-    <all.client.tests>AccessToken|Addresses|ConnectionLifetime|ConnectionUse|Cookies|EventStream|FailedCall|HostileTarget|HttpCall|HttpUser|JsonObjects|Page|PermittedTargets|Proxy|RealServers|Redirects|ResourceCaching|Tls|Traced</all.client.tests>
+    <all.client.tests>AccessToken|Addresses|ConnectionLifetime|ConnectionUse|Cookies|EventStream|FailedCall|HostileTarget|HttpCall|HttpUser|JsonObjects|Leaks|Page|PermittedTargets|Proxy|RealServers|Redirects|ResourceCaching|Tls|Traced</all.client.tests>
   </properties>
 
   <dependencies>

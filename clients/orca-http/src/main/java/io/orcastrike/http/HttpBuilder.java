@@ -54,6 +54,7 @@ public final class HttpBuilder {
   private final List<RequestHook> hooks = new ArrayList<>();
   private final String url;
   private boolean continues;
+  private boolean checksLeaks;
   private boolean resources;
   private @Nullable Owner owner;
   private int limit;
@@ -235,6 +236,22 @@ public final class HttpBuilder {
   /** Adds requirements, as {@link HttpCall#require} does, to the same calls as {@link #check}. */
   public HttpBuilder require(HttpCheck... more) {
     requirements.addAll(List.of(more));
+    return this;
+  }
+
+  /**
+   * Fails every call that receives the {@linkplain HttpUser#mark mark} of another owner in this
+   * run. The client searches the headers of each response, including redirects, and each body that
+   * it keeps, whatever the status. It does not search a body that is streamed or discarded.
+   *
+   * <p>Each response counts in the check {@code no leaks}, and in the counter {@code own marks
+   * seen} if it holds the user's own mark. Give both a threshold. A call for a public page opts out
+   * with {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain
+   * #open(DroneContext) opened on a drone} has marks.
+   */
+  @Experimental
+  public HttpBuilder requireNoLeaks() {
+    checksLeaks = true;
     return this;
   }
 
@@ -504,7 +521,10 @@ public final class HttpBuilder {
    */
   public Http open(DroneContext drone) {
     ClientContext context = drone.forClient();
-    HttpSettings settings = settings(provider -> context.reportSetup("TLS", provider));
+    HttpSettings settings =
+        settings(
+            provider -> context.reportSetup("TLS", provider),
+            checksLeaks ? Optional.of(new Marks(drone.runId())) : Optional.empty());
     Consumer<Origin> permission =
         origin -> {
           drone.requirePermitted(new Target(origin.host(), origin.port()));
@@ -536,10 +556,10 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(settings(provider -> {}));
+    return new Http(settings(provider -> {}, Optional.empty()));
   }
 
-  private HttpSettings settings(Consumer<String> tlsProviders) {
+  private HttpSettings settings(Consumer<String> tlsProviders, Optional<Marks> marks) {
     RequestAddress target = tried(this::target);
     Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call));
     if (owner == null) {
@@ -591,6 +611,7 @@ public final class HttpBuilder {
         .hooks(List.copyOf(hooks))
         .checks(List.copyOf(checks))
         .requirements(List.copyOf(requirements))
+        .marks(marks)
         .resources(resources)
         .excludedResources(List.copyOf(excludedResources))
         .maxBody(maxBody)

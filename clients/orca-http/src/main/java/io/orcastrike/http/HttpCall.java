@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -56,6 +57,7 @@ public final class HttpCall {
   private @Nullable Duration lateHeaders;
   private Timeouts timeouts;
   private boolean hasClientChecks = true;
+  private boolean addedClientChecks;
 
   /** Null leaves it to the client. */
   private @Nullable Boolean resources;
@@ -319,7 +321,10 @@ public final class HttpCall {
     return this;
   }
 
-  /** Leaves out the checks and requirements of the {@linkplain HttpBuilder#check client}. */
+  /**
+   * Leaves out the checks and requirements of the {@linkplain HttpBuilder#check client}, including
+   * that {@linkplain HttpBuilder#requireNoLeaks for leaks}.
+   */
   public HttpCall withoutClientChecks() {
     hasClientChecks = false;
     return this;
@@ -500,8 +505,8 @@ public final class HttpCall {
 
   private Response run(Route route, String target) throws IOException, InterruptedException {
     begin();
-    if (hasClientChecks && takesClientSettings()) {
-      hasClientChecks = false; // they are added once
+    if (hasClientChecks && !addedClientChecks && takesClientSettings()) {
+      addedClientChecks = true;
       addClientChecks();
     }
     return new HttpStep(this, route, withQuery(target)).run();
@@ -597,6 +602,11 @@ public final class HttpCall {
   boolean expectsRedirect(int status) {
     return expects(status)
         || checks.stream().anyMatch(each -> BuiltInCheck.statuses(each).contains(status));
+  }
+
+  /** Returns the marks to look for in this call's responses. */
+  Optional<Marks> marks() {
+    return hasClientChecks ? user.marks() : Optional.empty();
   }
 
   List<HttpCheck> checks() {

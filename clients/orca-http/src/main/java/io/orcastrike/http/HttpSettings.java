@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * @param hooks what runs before each request to the target
  * @param checks the checks of every call
  * @param requirements the requirements of every call
+ * @param marks the marks of the run, if responses are checked for leaks
  * @param resources whether every HTML page loads its resources
  * @param excludedResources the paths of the resources that pages do not load
  * @param maxBody the most bytes of a body that are kept
@@ -45,6 +46,7 @@ record HttpSettings(
     List<RequestHook> hooks,
     List<HttpCheck> checks,
     List<HttpCheck> requirements,
+    Optional<Marks> marks,
     boolean resources,
     List<Pattern> excludedResources,
     long maxBody,

@@ -39,7 +39,7 @@ final class HttpStep {
         } else {
           request();
         }
-      } catch (IOException | HttpRequirementException e) {
+      } catch (IOException | HttpRequirementException | LeakException e) {
         if (!continuesAfter(e)) {
           throw e;
         }
@@ -135,8 +135,15 @@ final class HttpStep {
   }
 
   private void exchange() throws IOException, InterruptedException {
-    Response received = send();
+    Response received;
+    try {
+      received = send();
+    } catch (IOException e) {
+      requireNoLeak(0); // a redirect may have leaked before the call failed
+      throw e;
+    }
     response = received;
+    requireNoLeak(received.status()); // first, because other errors quote the response
     iteration.forClient().note(call.isLogin() ? received::toString : received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received, call.user().http().settings());
@@ -164,6 +171,12 @@ final class HttpStep {
       }
       exchange.parts().resources(System.nanoTime() - begin, resources.receivedBytes(), failure);
       iteration.check("resources loaded", failure == null);
+    }
+  }
+
+  private void requireNoLeak(int status) {
+    if (exchange.leak().isPresent()) {
+      throw new LeakException(exchange.leak().get(), route.call(), status);
     }
   }
 

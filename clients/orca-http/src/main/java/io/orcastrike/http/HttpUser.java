@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.CheckReturnValue;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -164,6 +166,42 @@ public final class HttpUser {
           "forgetConnections() cannot close shared connections; use connectionsPerUser(...)");
     }
     connections().retire();
+  }
+
+  /**
+   * Returns the text to put into this user's private data, so that {@link
+   * HttpBuilder#requireNoLeaks} notices if anyone else receives it. A mark has 24 lower-case
+   * letters and digits. It stands for the run and an owner: this user of this workload, or else the
+   * account that the user {@linkplain #actAs acts as}.
+   *
+   * @throws UsageException if the session is unmeasured, or its client does not check for leaks
+   */
+  @Experimental
+  public String mark() {
+    return marks()
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "mark() needs http.user(iteration) of a client with requireNoLeaks() and"
+                        + " open(drone)"))
+        .of(iteration);
+  }
+
+  /**
+   * Makes an account the owner of this user's {@linkplain #mark mark}, in all clients and also in
+   * later iterations. All users of an account have the same mark. The user's previous mark now
+   * belongs to another owner. This method sends nothing, so call it just before the user logs in.
+   *
+   * @param account any text that identifies the account; errors may show it
+   */
+  @Experimental
+  public HttpUser actAs(String account) {
+    Marks.account(iteration).set(Optional.of(account));
+    return this;
+  }
+
+  Optional<Marks> marks() {
+    return iteration instanceof NoIteration ? Optional.empty() : http.settings().marks();
   }
 
   Http http() {

@@ -157,6 +157,11 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
+  public String workload() {
+    throw needsIteration();
+  }
+
+  @Override
   public long user() {
     throw needsIteration();
   }

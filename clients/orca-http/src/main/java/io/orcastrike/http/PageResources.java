@@ -195,6 +195,9 @@ final class PageResources {
       receivedBytes.addAndGet(exchange.parts().receivedBytes());
       longestWait.accumulateAndGet(exchange.parts().waited(), Math::max);
     }
+    if (exchange.leak().isPresent()) {
+      throw new IOException(exchange.leak().get().describe());
+    }
     StoredResponse received =
         new StoredResponse(response.status(), response::headers, stored, cookies, Instant.now());
     cache.put(address, received);

@@ -42,6 +42,8 @@ final class RedirectingExchange {
   /** The trace header to add; null if the call is not traced or the test sets its own. */
   private @Nullable String trace;
 
+  private Optional<Marks.Leak> leak = Optional.empty();
+
   private record Redirect(RedirectStep next, Optional<Obstacle> obstacle) {}
 
   /** Why a redirect may not be followed. */
@@ -78,6 +80,11 @@ final class RedirectingExchange {
   /** Returns the phase timings so far. */
   StepTimings parts() {
     return parts;
+  }
+
+  /** Returns the first leak in the responses so far. */
+  Optional<Marks.Leak> leak() {
+    return leak;
   }
 
   Response run() throws IOException, InterruptedException {
@@ -117,13 +124,15 @@ final class RedirectingExchange {
           user.keep(hop.address(), reply.head().all("Set-Cookie"), notes::add);
         }
         Redirect redirect = redirect(hop, reply, followed);
+        KeptBody body = redirect == null ? body(reply) : null;
+        checkMarks(reply, body);
         Response response =
             new Response(
                 route.call(),
                 hop,
                 reply.status(),
                 reply.head(),
-                redirect == null ? body(reply) : null,
+                body,
                 settings.json(),
                 call.mask(),
                 null);
@@ -165,6 +174,14 @@ final class RedirectingExchange {
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
         iteration.sent(isSafe, times, id -> mayContain(request, id));
       }
+    }
+  }
+
+  private void checkMarks(WireResponse reply, @Nullable KeptBody body) throws IOException {
+    Optional<Marks> marks = call.marks();
+    if (marks.isPresent()) {
+      Optional<Marks.Leak> found = marks.get().check(user.iteration(), reply.head(), body);
+      leak = leak.or(() -> found);
     }
   }
 

@@ -49,6 +49,7 @@ final class WarmUpClient implements HttpWarmUp.Client {
                 .hooks(List.of())
                 .checks(List.of())
                 .requirements(List.of())
+                .marks(Optional.empty())
                 .resources(false)
                 .maxBody(EchoServer.LENGTH)
                 .build());

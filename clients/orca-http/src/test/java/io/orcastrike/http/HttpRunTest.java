@@ -76,6 +76,33 @@ class HttpRunTest {
   }
 
   @Test
+  void tellsApartTheMarksOfUsersWithTheSameNumberInTwoWorkloads() throws Exception {
+    target.on("/first", exchange -> Target.answer(exchange, 200, target.asked().getFirst().path()));
+    class Load implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        Body body = it -> http.user(it).get("/first/{mark}", http.user(it).mark());
+        return Plan.named("http")
+            .load("a", iterations(1))
+            .scenario("one", body::run)
+            .load("b", iterations(1))
+            .scenario("other", body::run)
+            .build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).sharedConnections(1).requireNoLeaks().open(drone);
+      }
+    }
+    assertThat(run(Orca.test(Load::new)).errors())
+        .map(each -> each.message())
+        .singleElement()
+        .asString()
+        .contains("user 0 of \"a\"", "user 0 of \"b\"");
+  }
+
+  @Test
   void reportsTheStatusesAndSizesThatTheServerSaw() throws Exception {
     serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
     serve("/moved", 307, "elsewhere", "Location", "/orders");
@@ -349,9 +376,12 @@ class HttpRunTest {
         http = (isTraced ? builder.traced() : builder).open(drone);
       }
     }
+    return run(Orca.test(Load::new));
+  }
+
+  private static RunReport run(Orca.Builder test) throws Exception {
     try (Run run =
-        Orca.test(Load::new)
-            .traceUrl(TRACE_URL)
+        test.traceUrl(TRACE_URL)
             .jvmWarmUp(JvmWarmUp.NONE)
             .maxLag(Duration.ofHours(1))
             .clock(new FreezeProofClock())

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 public interface ClientIteration {
 
   /**
+   * Returns the name of the iteration's workload, within which users and iterations are numbered.
+   */
+  String workload();
+
+  /**
    * Runs a step that is one request, whatever steps other threads run meanwhile. Otherwise as
    * {@link Iteration#step}.
    */

@@ -302,6 +302,11 @@ final class IterationSteps implements ClientIteration {
   }
 
   @Override
+  public String workload() {
+    return workload.schedule().workload().name();
+  }
+
+  @Override
   public void stepTimeout(Duration timeout) {
     trail.timeout(TimeUnit.NANOSECONDS.convert(timeout));
   }

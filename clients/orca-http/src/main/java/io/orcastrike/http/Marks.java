@@ -1,0 +1,153 @@
+package io.orcastrike.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.wire.ResponseHead;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the marks of one run, and finds them in responses.
+ *
+ * <p>A mark has three parts, in base 36: the run, the owner and a checksum. The owner is {@code a}
+ * and the digest of an account, or {@code u}, the digest of a workload and the number of a user.
+ * Digests keep a mark short, and free of an account's name, which may be a secret. The checksum
+ * keeps a truncated mark and the text after it from looking like the mark of another owner.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class Marks {
+  static final String CHECK = "no leaks";
+  private static final String OWN_SEEN = "own marks seen";
+
+  private static final int RADIX = 36;
+  private static final int RUN = 8;
+  private static final int OWNER = 12;
+  private static final int WORKLOAD = 5;
+  private static final int CHECKSUM = 4;
+  private static final int LENGTH = RUN + OWNER + CHECKSUM;
+  private static final int MAX_NAMES = 10_000;
+
+  private final String run;
+
+  /** The first accounts and workloads that this client has served, by digest; only for errors. */
+  private final Map<String, String> names = new ConcurrentHashMap<>();
+
+  /**
+   * A mark that reached the wrong user.
+   *
+   * @param header the name of the header that held it; empty if the body did
+   */
+  record Leak(String receiver, String owner, Optional<String> header) {
+    String describe() {
+      return "%s got the mark of %s in the %s"
+          .formatted(receiver, owner, header.map(name -> "header " + name).orElse("body"));
+    }
+  }
+
+  Marks(String runId) {
+    this.run = "m" + digest(runId, RUN - 1);
+  }
+
+  /** Returns where a user keeps its account, which is the same place for all clients. */
+  static AtomicReference<Optional<String>> account(Iteration it) {
+    return it.userState(Marks.class, () -> new AtomicReference<>(Optional.empty()));
+  }
+
+  /** Returns the mark of an iteration's user. */
+  String of(Iteration it) {
+    Optional<String> account = account(it).get();
+    String owner =
+        account.isPresent()
+            ? key('a', account.get(), OWNER)
+            : key('u', it.forClient().workload(), WORKLOAD) + digits(it.user(), OWNER - WORKLOAD);
+    return markOf(owner);
+  }
+
+  /**
+   * Counts the check for one response, and returns its first leak.
+   *
+   * @param body null: it was not kept
+   */
+  Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body)
+      throws IOException {
+    String own = of(it);
+    String headers = head.toString();
+    String text =
+        (body == null ? headers : headers + new String(body.bytes(), ISO_8859_1))
+            .toLowerCase(Locale.ROOT);
+    if (text.contains(own)) {
+      it.count(OWN_SEEN, 1);
+    }
+    int at = indexOfOther(text, own);
+    if (it.check(CHECK, at < 0)) {
+      return Optional.empty();
+    }
+    int line = headers.lastIndexOf('\n', at) + 1;
+    return Optional.of(
+        new Leak(
+            nameOf(own),
+            nameOf(text.substring(at, at + LENGTH)),
+            at < headers.length()
+                ? Optional.of(headers.substring(line, headers.indexOf(':', line)))
+                : Optional.empty()));
+  }
+
+  private int indexOfOther(String text, String own) {
+    for (int at = text.indexOf(run);
+        at >= 0 && at <= text.length() - LENGTH;
+        at = text.indexOf(run, at + 1)) {
+      if (!text.startsWith(own, at)) {
+        String owner = text.substring(at + RUN, at + RUN + OWNER);
+        if (owner.chars().allMatch(each -> Character.digit(each, RADIX) >= 0)
+            && text.startsWith(markOf(owner), at)) {
+          return at;
+        }
+      }
+    }
+    return -1;
+  }
+
+  private String markOf(String owner) {
+    return run + owner + digest(run + owner, CHECKSUM);
+  }
+
+  private String key(char kind, String name, int length) {
+    String key = kind + digest(run + name, length - 1);
+    if (names.size() < MAX_NAMES) {
+      names.putIfAbsent(key, name);
+    }
+    return key;
+  }
+
+  /** Where the name is not known, the mark stands in, since the target's data has it. */
+  private String nameOf(String mark) {
+    String owner = mark.substring(RUN, RUN + OWNER);
+    if (owner.charAt(0) == 'a') {
+      String account = names.get(owner);
+      return account == null ? "the account marked " + mark : "account \"" + account + "\"";
+    }
+    String user = "user " + Long.parseLong(owner.substring(WORKLOAD), RADIX);
+    String workload = names.get(owner.substring(0, WORKLOAD));
+    return workload == null ? user + " marked " + mark : user + " of \"" + workload + "\"";
+  }
+
+  private static String digest(String text, int length) {
+    return digits(UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getLeastSignificantBits(), length);
+  }
+
+  /** Returns the last digits of a number, with leading zeros. */
+  private static String digits(long number, int length) {
+    String all = "0".repeat(length) + Long.toUnsignedString(number, RADIX);
+    return all.substring(all.length() - length);
+  }
+}
