@@ -211,7 +211,12 @@ public final class Plan {
       return scenario(name, 1, body);
     }
 
-    /** Adds a scenario to the most recently added workload. */
+    /**
+     * Adds a scenario to the most recently added workload.
+     *
+     * @param weight its share of the workload's iterations, relative to the other weights. With 0
+     *     it does not run, and thresholds that name it are left out.
+     */
     public Builder scenario(String name, int weight, Scenario body) {
       if (workloads.isEmpty()) {
         orderErrors.add("scenario \"%s\" has no workload; call load(...) first".formatted(name));

@@ -98,9 +98,13 @@ final class PlanRules {
       mistakes.checkName("scenario", name);
       mistakes.rule(names.add(name), "duplicate scenario name \"%s\"".formatted(name));
       int weight = scenario.weight();
-      mistakes.at("scenario", name).rule(weight >= 1, "weight must be >= 1, was " + weight);
+      mistakes.at("scenario", name).rule(weight >= 0, "weight must be >= 0, was " + weight);
       sum += Math.max(0, weight);
     }
+    mistakes.rule(
+        workload.scenarios().isEmpty()
+            || workload.scenarios().stream().anyMatch(each -> each.weight() != 0),
+        "weight is 0 in every scenario");
     mistakes.rule(
         sum <= MAX_WEIGHT, "total weight must be at most %s, was %s".formatted(MAX_WEIGHT, sum));
   }

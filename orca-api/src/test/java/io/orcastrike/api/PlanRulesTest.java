@@ -88,12 +88,18 @@ class PlanRulesTest {
         .containsExactly("duplicate scenario name \"browse\" (workload \"b\")");
   }
 
+  @Test
+  void rejectsWorkloadWhoseWeightsAreAllZero() {
+    assertThat(mistakes(Plans.with(FINE).load("b", FINE).scenario("buy", 0, Plans::nothing)))
+        .containsExactly("weight is 0 in every scenario (workload \"b\")");
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {0, -1, Integer.MIN_VALUE})
-  void rejectsWeightsBelowOne(int weight) {
+  @ValueSource(ints = {-1, Integer.MIN_VALUE})
+  void rejectsNegativeWeights(int weight) {
     assertThat(mistakes(Plans.with(FINE).scenario("buy", weight, Plans::nothing)))
         .containsExactly(
-            "weight must be >= 1, was %s (workload \"shoppers\", scenario \"buy\")"
+            "weight must be >= 0, was %s (workload \"shoppers\", scenario \"buy\")"
                 .formatted(weight));
   }
 

@@ -74,7 +74,7 @@ class PlanTest {
         Plan.named("shop")
             .feed(names)
             .load("shoppers", arrivalRate(perSecond(10)).rampTo(perSecond(-5), ofMinutes(1)))
-            .scenario("browse", 0, Plans::nothing)
+            .scenario("browse", -1, Plans::nothing)
             .scenario("browse", Plans::nothing)
             .load("back office", users(5))
             .threshold(p95().scenario("chekout").below(ofMillis(800)))
@@ -87,7 +87,7 @@ class PlanTest {
             plan "shop" has 9 errors:
               - call scenario(...) before feed(...) for feeder "names"
               - rate must be >= 0 per second, was -5 (workload "shoppers", stage 1)
-              - weight must be >= 1, was 0 (workload "shoppers", scenario "browse")
+              - weight must be >= 0, was -1 (workload "shoppers", scenario "browse")
               - duplicate scenario name "browse" (workload "shoppers")
               - the workload has no duration; add rampTo(...) or hold(...) (workload "back office")
               - the workload has no scenarios; add one with scenario(...) (workload "back office")

@@ -3,7 +3,6 @@ package io.orcastrike.core;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iterations;
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.internal.Formats;
@@ -19,6 +18,7 @@ import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.leader.Verifier;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.PlanDigest;
@@ -130,8 +130,9 @@ public record DebugRun(
    * {@code sameOnEveryDrone} feeders are not reproduced. The warnings say if the test's files have
    * changed since the run.
    *
-   * @param asked the test and its secrets. Seed, scale and parameters are those of the run, except
-   *     for parameters that are set here. A parameter with a password in its URL must be set.
+   * @param asked the test and its secrets. Seed, scale, selection and parameters are those of the
+   *     run, except for parameters that are set here. A parameter with a password in its URL must
+   *     be set.
    * @param run the result of the earlier run
    * @param iteration its workload and number, such as {@code buyers:48213}; see {@link
    *     ErrorGroup.Example#id} and {@link io.orcastrike.result.SlowIteration#id}
@@ -253,8 +254,7 @@ public record DebugRun(
     if (!unsent.isEmpty()) {
       warnings.add(UnsentSteps.warning(unsent));
     }
-    missingNames(test.plan().plan(), results)
-        .forEach(text -> warnings.add(test.mask().apply(text)));
+    missingNames(test.plan(), results).forEach(text -> warnings.add(test.mask().apply(text)));
     return results;
   }
 
@@ -299,7 +299,7 @@ public record DebugRun(
   }
 
   /** Warns of scenarios without a step, and of thresholds on names that were not recorded. */
-  private static List<String> missingNames(Plan plan, List<ScenarioResult> results) {
+  private static List<String> missingNames(RunPlan plan, List<ScenarioResult> results) {
     RecordedNames names = new RecordedNames();
     results.forEach(result -> names.add(result.scenario(), result.events()));
     List<String> warnings = new ArrayList<>();
@@ -309,8 +309,9 @@ public record DebugRun(
         .distinct()
         .filter(scenario -> !names.hasSteps(scenario))
         .forEach(scenario -> warnings.add(FaultWording.noSteps(scenario)));
-    for (Threshold threshold : plan.thresholds()) {
+    for (Threshold threshold : plan.plan().thresholds()) {
       ThresholdWording.unknownName(threshold.metric(), names)
+          .filter(text -> !plan.part().mayLack(threshold.metric()))
           .ifPresent(text -> warnings.add("threshold %s: %s".formatted(threshold, text)));
     }
     return warnings;

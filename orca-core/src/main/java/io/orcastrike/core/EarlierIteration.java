@@ -49,8 +49,8 @@ record EarlierIteration(RunReport run, String workload, long number) {
   }
 
   /**
-   * Returns settings with the run's seed, scales and parameters. A maximum duration, a steady load
-   * and steering change only which numbers run and when, so they need not be known.
+   * Returns settings with the run's seed, scales, selection and parameters. A maximum duration, a
+   * steady load and steering change only which numbers run and when, so they need not be known.
    *
    * @throws ParameterException if a parameter that the result masks is not given again
    */
@@ -75,7 +75,8 @@ record EarlierIteration(RunReport run, String workload, long number) {
                 run.info().pauseScale(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of()))
+                List.of(),
+                run.info().only()))
         .build();
   }
 

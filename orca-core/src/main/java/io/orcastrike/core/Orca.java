@@ -12,6 +12,7 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.leader.DroneQuery;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.core.internal.protocol.RunSettings;
@@ -42,6 +43,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs load tests. By default the leader and its drones run in this process. The leader can also
@@ -148,6 +150,7 @@ public final class Orca {
     String traceUrl = "";
     double scale = 1;
     double pauseScale = 1;
+    List<String> only = List.of();
     int drones = 1;
     int maxDrones;
     int swarmSize;
@@ -263,6 +266,16 @@ public final class Orca {
         throw new IllegalArgumentException("pause scale must be between 0 and 100, was " + factor);
       }
       pauseScale = factor;
+      return this;
+    }
+
+    /**
+     * Runs only the workloads and scenarios with these names; all by default, or if none is given.
+     * A scenario keeps its share of its workload's rate, users or iterations. Thresholds that need
+     * the omitted load are left out, with a warning. {@link #start} rejects an unknown name.
+     */
+    public Builder only(String... names) {
+      only = Stream.of(names).distinct().sorted().toList();
       return this;
     }
 
@@ -428,15 +441,19 @@ public final class Orca {
     }
 
     /**
-     * Loads the test and returns its plan for these parameters, without starting a run. Scale,
-     * duration and other overrides are not applied. The plan is for inspection only: the test is
-     * unloaded again, so its scenarios must not be run.
+     * Loads the test and returns its plan for these parameters, without starting a run. It has
+     * {@linkplain #only only} the scenarios that would run. Scale, duration and other overrides are
+     * not applied. The plan is for inspection only: the test is unloaded again, so its scenarios
+     * must not be run.
      *
      * @throws TestNotFoundException if there is no such test
      */
     public Plan plan() throws TestNotFoundException {
       try (LoadedBundle loaded = loader.load(test)) {
-        return Planning.plan(loaded.test(), Parameters.of(parameters, secrets), plan -> plan);
+        return Planning.plan(
+            loaded.test(),
+            Parameters.of(parameters, secrets),
+            plan -> new PlanPart(plan, only).plan());
       }
     }
 
@@ -465,7 +482,8 @@ public final class Orca {
           .lock(found.lock())
           .parameters(parameters)
           .overrides(
-              new PlanOverrides(chosenSeed, scale, pauseScale, maxDuration, steady, thresholds))
+              new PlanOverrides(
+                  chosenSeed, scale, pauseScale, maxDuration, steady, thresholds, only))
           .tags(tags)
           .command(command.apply(chosenSeed))
           .note(note)

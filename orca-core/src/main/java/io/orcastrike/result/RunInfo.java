@@ -51,6 +51,9 @@ public interface RunInfo {
   /** Returns the factor by which every pause was multiplied. */
   double pauseScale();
 
+  /** Returns the sorted names of the workloads and scenarios selected to run; empty for all. */
+  List<String> only();
+
   /** Returns the parameters as given, with passwords in URLs masked. */
   Map<String, String> parameters();
 

@@ -92,6 +92,9 @@ public @interface OrcaTest {
   /** Returns the factor applied to every pause, 0 to 100. */
   double pauseScale() default 1;
 
+  /** Returns the names of the workloads and scenarios to run; all by default. */
+  String[] only() default {};
+
   /** Returns whether to force a smoke run, regardless of external settings. */
   boolean smoke() default false;
 }

@@ -22,6 +22,7 @@ final class OrcaTestReader {
     Orca.Builder run =
         Orca.test(() -> ReflectionSupport.newInstance(asked.value()))
             .drones(asked.drones())
+            .only(asked.only())
             .scale(asked.scale())
             .pauseScale(asked.pauseScale());
     for (String parameter : asked.parameters()) {

@@ -45,6 +45,10 @@ abstract class OrcaMojo extends AbstractMojo {
   @Parameter(property = "orca.scale")
   private @Nullable String scale;
 
+  /** The workloads and scenarios to run, separated by commas; all by default. */
+  @Parameter(property = "orca.only")
+  private List<String> only = List.of();
+
   /** Further options for the command line, separated by spaces. */
   @Parameter(property = "orca.args")
   private @Nullable String args;
@@ -128,6 +132,7 @@ abstract class OrcaMojo extends AbstractMojo {
     OrcaProcess process =
         new OrcaProcess(words, project.getBasedir(), session.getRequest().isInteractiveMode());
     process.option("--scale", scale);
+    only.forEach(name -> process.option("--only", name));
     // Unlike arguments, variables keep their quotes on Windows.
     testParameters().forEach((name, value) -> process.variable("ORCA_PARAM_" + name, value));
     return process;

@@ -23,6 +23,7 @@ public record RunInfoData(
     long seed,
     double scale,
     double pauseScale,
+    List<String> only,
     Map<String, String> parameters,
     Map<String, String> tags,
     Optional<String> command,
@@ -38,6 +39,7 @@ public record RunInfoData(
     targets = List.copyOf(targets);
     load = List.copyOf(load);
     lock = List.copyOf(lock);
+    only = List.copyOf(only);
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);
     drones = List.copyOf(drones);

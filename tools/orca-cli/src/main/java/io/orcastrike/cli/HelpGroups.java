@@ -36,7 +36,7 @@ final class HelpGroups {
                   + " min-difference"),
           new Group(
               "Adjust or debug a run",
-              "pause-scale seed max-lag http-log request-log check-from iteration"),
+              "only pause-scale seed max-lag http-log request-log check-from iteration"),
           new Group(
               "Limit what a drone runs", "target max-rate max-users drone-max-duration trust"),
           new Group("Run a drone as a service", "runs run-within finish-within unsent alive"),

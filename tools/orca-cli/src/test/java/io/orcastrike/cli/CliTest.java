@@ -135,6 +135,13 @@ class CliTest {
   }
 
   @Test
+  void rejectsUnknownNameOfOnly() {
+    for (String command : List.of("run", "check", "find")) {
+      refused("the plan runs no workload or scenario \"typo\"", command, shop(), "--only", "typo");
+    }
+  }
+
+  @Test
   void rejectsMissingTest() {
     refused("test not found: \"gone.jar\"", "run", "gone.jar");
     refused(

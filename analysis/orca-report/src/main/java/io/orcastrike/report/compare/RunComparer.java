@@ -111,6 +111,11 @@ public final class RunComparer {
     List<String> mismatches = new ArrayList<>();
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
+    addMismatch(
+        mismatches,
+        "selections",
+        all,
+        info -> info.only().isEmpty() ? "the whole plan" : "only " + info.only());
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }

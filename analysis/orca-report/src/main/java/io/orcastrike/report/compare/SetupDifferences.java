@@ -56,6 +56,7 @@ final class SetupDifferences {
     addEach(found, "parameter ", first.parameters(), second.parameters());
     add(found, "scale", first.scale() + "", second.scale() + "");
     add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
+    add(found, "only", String.join(", ", first.only()), String.join(", ", second.only()));
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));

@@ -183,8 +183,8 @@ class SteadyRunTest {
                 Optional.empty(),
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(
-                    EASY,
-                    Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort())))) {
+                    EASY, Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort()),
+                List.of("a b")))) {
       Message.Invitation invitation =
           InvitationBuilder.builder()
               .test("test")

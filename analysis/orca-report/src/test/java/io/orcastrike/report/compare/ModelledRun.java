@@ -49,6 +49,7 @@ final class ModelledRun {
   double searching;
   double scale = 1;
   double pauseScale = 1;
+  List<String> only = List.of();
   int warmUp;
   String group = "";
   Map<String, String> parameters = Map.of();
@@ -213,6 +214,7 @@ final class ModelledRun {
             .planned(Duration.ofSeconds((long) planned))
             .scale(scale)
             .pauseScale(pauseScale)
+            .only(only)
             .parameters(parameters)
             .build();
     return RunReportData.builder(info, Verdict.PASSED)

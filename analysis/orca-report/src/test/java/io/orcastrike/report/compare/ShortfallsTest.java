@@ -97,6 +97,14 @@ class ShortfallsTest {
   }
 
   @Test
+  void refusesDifferentSelections() {
+    assertNotComparable(
+        shop(1, run -> {}),
+        shop(2, run -> run.only = List.of("buy")),
+        "cannot compare runs of different selections: the whole plan and only [buy]");
+  }
+
+  @Test
   void reportsLowerScaleAndSteering() {
     assertNotComparable(
         shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");

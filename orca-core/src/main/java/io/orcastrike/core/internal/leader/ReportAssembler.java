@@ -165,6 +165,7 @@ final class ReportAssembler {
         .seed(settings.overrides().seed())
         .scale(settings.overrides().scale())
         .pauseScale(settings.overrides().pauseScale())
+        .only(settings.overrides().only())
         .parameters(settings.masked().parameters())
         .tags(settings.tags())
         .command(
@@ -261,6 +262,13 @@ final class ReportAssembler {
           Kind.TEST,
           "all pauses were multiplied by %s, so the load differs from the plan's"
               .formatted(Formats.exact(report.info().pauseScale())));
+    }
+    List<String> omitted = results.omittedThresholds(verified);
+    if (!omitted.isEmpty()) {
+      warn(
+          Kind.TEST,
+          "only part of the plan ran, so Orca left out %s: %s"
+              .formatted(Formats.plural(omitted.size(), "threshold"), String.join(", ", omitted)));
     }
     warnings.addAll(report.warnings());
     return RunReportData.toBuilder(report)

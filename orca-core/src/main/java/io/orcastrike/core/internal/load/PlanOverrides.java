@@ -1,10 +1,11 @@
 package io.orcastrike.core.internal.load;
 
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param maxDuration when every load ends at the latest
  * @param steady the load instead of the plan's own; empty: as planned
  * @param thresholds instead of the plan's own; none: as planned
+ * @param only the names of the workloads and scenarios that run; none: all
  */
 public record PlanOverrides(
     long seed,
@@ -26,15 +28,17 @@ public record PlanOverrides(
     double pauseScale,
     Optional<Duration> maxDuration,
     Optional<SteadyLoad> steady,
-    List<Threshold> thresholds) {
-  /** Copies the thresholds. */
+    List<Threshold> thresholds,
+    List<String> only) {
+  /** Copies the lists. */
   public PlanOverrides {
     thresholds = List.copyOf(thresholds);
+    only = List.copyOf(only);
   }
 
   /** Creates overrides that keep the plan's pauses, load and thresholds. */
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
-    this(seed, scale, 1, maxDuration, Optional.empty(), List.of());
+    this(seed, scale, 1, maxDuration, Optional.empty(), List.of(), List.of());
   }
 
   /**
@@ -43,27 +47,17 @@ public record PlanOverrides(
    * @throws IllegalArgumentException if the load does not fit the plan
    * @throws io.orcastrike.api.InvalidPlanException if the thresholds do not
    */
-  Plan of(Plan plan) {
+  Plan of(PlanPart part) {
+    Plan plan = part.plan();
     if (steady.isEmpty() && thresholds.isEmpty()) {
       return plan;
     }
-    Plan.Builder chosen = Plan.named(plan.name());
-    plan.targets().forEach(target -> chosen.target(target.toString()));
-    for (Workload workload : plan.workloads()) {
-      chosen.load(
-          workload.name(),
-          steady.map(load -> load.of(workload, plan)).orElseGet(workload::profile));
-      chosen.startAfter(workload.delay());
-      workload.after().ifPresent(chosen::startAfter);
-      for (WeightedScenario scenario : workload.scenarios()) {
-        chosen.scenario(scenario.name(), scenario.weight(), scenario.body());
-        scenario.feeders().forEach(chosen::feed);
-      }
+    List<Workload> workloads = new ArrayList<>();
+    for (Workload each : plan.workloads()) {
+      LoadProfile profile = steady.map(load -> load.of(each, plan)).orElseGet(each::profile);
+      workloads.add(
+          new Workload(each.name(), profile, each.scenarios(), each.after(), each.delay()));
     }
-    (thresholds.isEmpty() ? plan.thresholds() : thresholds).forEach(chosen::threshold);
-    plan.verifications()
-        .forEach(each -> chosen.verify(each.ledger(), each.deadline(), each.reader()));
-    plan.finalChecks().forEach(each -> chosen.finalCheck(each.name(), each.body()));
-    return chosen.build();
+    return part.with(workloads, thresholds.isEmpty() ? plan.thresholds() : thresholds);
   }
 }

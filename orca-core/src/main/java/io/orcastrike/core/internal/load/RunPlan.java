@@ -36,11 +36,13 @@ public final class RunPlan {
 
   private static final int SAMPLED_DUE_TIMES = 16;
 
+  private final PlanPart part;
   private final Plan plan;
   private final List<Schedule> schedules;
   private final Map<String, Schedule> byName = new HashMap<>();
 
-  private RunPlan(Plan plan, List<Schedule> schedules) {
+  private RunPlan(PlanPart part, Plan plan, List<Schedule> schedules) {
+    this.part = part;
     this.plan = plan;
     this.schedules = List.copyOf(schedules);
     schedules.forEach(each -> byName.put(each.workload().name(), each));
@@ -55,17 +57,15 @@ public final class RunPlan {
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides overrides, ClassLoader tests) {
-    if (plan == null) {
-      throw new IllegalArgumentException("plan() returned null");
-    }
-    Plan overridden = overrides.of(plan);
+    PlanPart part = new PlanPart(plan, overrides.only());
+    Plan overridden = overrides.of(part);
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;
     for (Workload workload : overridden.workloads()) {
       schedules.add(Schedule.of(workload, overrides, users, tests));
       users += schedules.getLast().users();
     }
-    return new RunPlan(overridden, schedules).with(List.of(), Map.of());
+    return new RunPlan(part, overridden, schedules).with(List.of(), Map.of());
   }
 
   /**
@@ -75,7 +75,9 @@ public final class RunPlan {
    */
   public RunPlan with(List<LoadChange> changes, Map<String, Long> finished) {
     return new RunPlan(
-        plan, schedules.stream().map(each -> each.with(timing(each, finished), changes)).toList());
+        part,
+        plan,
+        schedules.stream().map(each -> each.with(timing(each, finished), changes)).toList());
   }
 
   private Timing timing(Schedule schedule, Map<String, Long> finished) {
@@ -123,6 +125,11 @@ public final class RunPlan {
   /** Returns the plan with its overridden load and thresholds. */
   public Plan plan() {
     return plan;
+  }
+
+  /** Returns the part of the test's plan that was selected. */
+  public PlanPart part() {
+    return part;
   }
 
   /** Returns the schedules, in the order of the plan's workloads. */

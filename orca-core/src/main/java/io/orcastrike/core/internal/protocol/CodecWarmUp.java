@@ -34,7 +34,7 @@ public final class CodecWarmUp {
         InvitationBuilder.builder()
             .test("")
             .parameters(Map.of("", ""))
-            .overrides(new EncodedOverrides(0, 1, 1, 0, 0, 0, 0, 0, List.of()))
+            .overrides(new EncodedOverrides(0, 1, 1, 0, 0, 0, 0, 0, List.of(), List.of()))
             .min(1)
             .max(1)
             .build(),

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param journeyMillis the time to hold it before it is measured
  * @param holdMillis the time to measure it
  * @param thresholds replacements for the plan's thresholds; empty to keep them
+ * @param only the names of the workloads and scenarios that run; none: all
  */
 public record EncodedOverrides(
     long seed,
@@ -28,10 +29,12 @@ public record EncodedOverrides(
     long settleMillis,
     long journeyMillis,
     long holdMillis,
-    List<EncodedThreshold> thresholds) {
-  /** Copies the thresholds. */
+    List<EncodedThreshold> thresholds,
+    List<String> only) {
+  /** Copies the lists. */
   public EncodedOverrides {
     thresholds = List.copyOf(thresholds);
+    only = List.copyOf(only);
   }
 
   /** Encodes a run's overrides. */
@@ -46,7 +49,8 @@ public record EncodedOverrides(
         steady.map(load -> load.settle().toMillis()).orElse(0L),
         steady.map(load -> load.journey().toMillis()).orElse(0L),
         steady.map(load -> load.hold().toMillis()).orElse(0L),
-        overrides.thresholds().stream().map(EncodedThreshold::of).toList());
+        overrides.thresholds().stream().map(EncodedThreshold::of).toList(),
+        overrides.only());
   }
 
   /**
@@ -70,6 +74,7 @@ public record EncodedOverrides(
                     Duration.ofMillis(settleMillis),
                     Duration.ofMillis(journeyMillis),
                     Duration.ofMillis(holdMillis))),
-        thresholds.stream().map(EncodedThreshold::decode).toList());
+        thresholds.stream().map(EncodedThreshold::decode).toList(),
+        only);
   }
 }

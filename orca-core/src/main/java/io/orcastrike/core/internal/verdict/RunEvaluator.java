@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Fault;
@@ -68,7 +69,10 @@ public final class RunEvaluator {
 
   /** Returns the results of the thresholds of ledgers and final checks only. */
   public List<ThresholdResult> finalThresholds(Measurements run, Verified verified) {
-    return afterLoad(verified).map(new ThresholdWording(run)::explained).toList();
+    return afterLoad(verified)
+        .filter(each -> !isLeftOut(each, run))
+        .map(new ThresholdWording(run)::explained)
+        .toList();
   }
 
   private Stream<Judgement> afterLoad(Verified verified) {
@@ -84,8 +88,28 @@ public final class RunEvaluator {
             breaches.stream().filter(each -> !each.isWarning()).map(Breach::judgement),
             afterLoad(verified))
         .flatMap(results -> results)
+        .filter(each -> !isLeftOut(each, run))
         .map(new ThresholdWording(run)::explained)
         .toList();
+  }
+
+  /** Returns the thresholds that are left out because only part of the plan ran. */
+  public List<String> omitted(Measurements run, Verified verified) {
+    Stream<String> unrecorded =
+        Stream.concat(evaluators.stream().map(each -> each.result(run, 0)), afterLoad(verified))
+            .filter(each -> isLeftOut(each, run))
+            .map(each -> each.result().expression());
+    return Stream.concat(
+            run.plan().part().omittedThresholds().stream().map(Threshold::toString), unrecorded)
+        .toList();
+  }
+
+  /** Tells whether a threshold lacks data that an omitted scenario might have recorded. */
+  private static boolean isLeftOut(Judgement judgement, Measurements run) {
+    PlanPart part = run.plan().part();
+    return judgement.remark() instanceof Remark.UnknownName name
+        ? part.mayLack(name.metric())
+        : judgement.remark() == Remark.Plain.NOTHING_WRITTEN && part.omitsLoad();
   }
 
   /** Returns why the load so far was not generated as planned; empty if it was. */

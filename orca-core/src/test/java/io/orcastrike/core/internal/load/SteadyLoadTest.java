@@ -216,6 +216,6 @@ class SteadyLoadTest {
   }
 
   private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
-    return new PlanOverrides(1, 1, 1, Optional.empty(), load, List.of(thresholds));
+    return new PlanOverrides(1, 1, 1, Optional.empty(), load, List.of(thresholds), List.of());
   }
 }

@@ -85,7 +85,7 @@ class EncodedThresholdTest {
             .test("")
             .overrides(
                 new EncodedOverrides(
-                    0, 1, 1, 0, 0, 0, 0, 0, List.of(EncodedThreshold.of(threshold))))
+                    0, 1, 1, 0, 0, 0, 0, 0, List.of(EncodedThreshold.of(threshold)), List.of()))
             .min(1)
             .max(1)
             .build();

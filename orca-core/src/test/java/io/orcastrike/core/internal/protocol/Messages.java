@@ -47,7 +47,8 @@ final class Messages {
                         Optional.of(Duration.ofMinutes(1)),
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
-                        List.of(Threshold.parse("p95(step pay) < 800 ms"))))
+                        List.of(Threshold.parse("p95(step pay) < 800 ms")),
+                        List.of("buy")))
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
                 .traceUrl(HOSTILE)
@@ -95,7 +96,8 @@ final class Messages {
                             Metric.p95()
                                 .step(HOSTILE)
                                 .below(Duration.ofMillis(800))
-                                .until(Duration.ofMinutes(9))))))
+                                .until(Duration.ofMinutes(9)))),
+                    List.of("buy")))
             .min(1)
             .max(1_000)
             .nonce(Long.MAX_VALUE)

@@ -25,6 +25,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.load.Preview;
 import io.orcastrike.core.internal.load.Preview.WorkloadPreview;
 import io.orcastrike.core.internal.loader.TestAddress;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,6 +88,12 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "FACTOR",
       description = "Scale every workload by this factor, e.g. 0.1.")
   private double scale = 1;
+
+  @Option(
+      names = "--only",
+      paramLabel = "NAME",
+      description = "Run only this workload or scenario; may be repeated.")
+  private List<String> only = new ArrayList<>();
 
   @Option(
       names = "--once",
@@ -135,6 +143,12 @@ public final class CheckCommand implements Callable<Integer> {
       throw LoadOptions.invalidOption(
           "--scale differs from the scale of the run in --from", "omit --scale");
     }
+    if (earlier != null
+        && !only.isEmpty()
+        && !Set.copyOf(only).equals(Set.copyOf(earlier.info().only()))) {
+      throw LoadOptions.invalidOption(
+          "--only differs from that of the run in --from", "omit --only");
+    }
     // The files of a test that was packed for its run can only be compared in that form.
     SwarmTestArgument packed =
         earlier != null && InlineAddress.parse(earlier.info().test()).isPresent()
@@ -154,14 +168,21 @@ public final class CheckCommand implements Callable<Integer> {
       if (once) {
         int exitCode =
             new DebugRunPrinter(console, common.verbose)
-                .run(Orca.test(loader, test).parameters(parameters).secrets(secrets));
+                .run(
+                    Orca.test(loader, test)
+                        .only(only.toArray(String[]::new))
+                        .parameters(parameters)
+                        .secrets(secrets));
         printRecordedValues();
         return exitCode;
       }
       var given = io.orcastrike.api.Parameters.of(parameters, secrets);
       try (LoadedBundle loaded = loader.load(test)) {
         List<String> lines =
-            Planning.plan(loaded.test(), given, plan -> lines(plan, loaded, given, files));
+            Planning.plan(
+                loaded.test(),
+                given,
+                plan -> lines(new PlanPart(plan, only), loaded, given, files));
         console.print(String.join(System.lineSeparator(), lines));
       }
       return Verdict.PASSED.exitCode();
@@ -198,7 +219,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private List<String> lines(
-      Plan plan, LoadedBundle loaded, io.orcastrike.api.Parameters given, List<String> files) {
+      PlanPart part, LoadedBundle loaded, io.orcastrike.api.Parameters given, List<String> files) {
+    Plan plan = part.plan();
     Preview preview = Preview.of(plan, scale, TextChart.WIDTH, loaded.classLoader());
     TerminalCapabilities capabilities = console.outCapabilities();
     List<String> lines = new ArrayList<>();
@@ -235,6 +257,10 @@ public final class CheckCommand implements Callable<Integer> {
                   lines.add("  " + TextStyle.BAD.on(TerminalText.harmless(text), capabilities)));
     }
     addList(lines, "thresholds", plan.thresholds().stream().map(Object::toString).toList());
+    addList(
+        lines,
+        "thresholds left out",
+        part.omittedThresholds().stream().map(Object::toString).toList());
     addList(lines, "ledgers", plan.verifications().stream().map(CheckCommand::text).toList());
     addList(lines, "final checks", plan.finalChecks().stream().map(Plan.FinalCheck::name).toList());
     addList(lines, "files that travel with the test", files);

@@ -4,6 +4,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.Orca;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,12 @@ public final class LoadOptions {
       paramLabel = "FACTOR",
       description = "Scale every workload by this factor, e.g. 0.1.")
   public double scale = 1;
+
+  @Option(
+      names = "--only",
+      paramLabel = "NAME",
+      description = "Run only this workload or scenario; may be repeated.")
+  List<String> only = new ArrayList<>();
 
   @Option(
       names = "--pause-scale",
@@ -78,6 +85,7 @@ public final class LoadOptions {
     checkNames("--tag", tags, test);
     try {
       builder.scale(scale).pauseScale(pauseScale).parameters(parameters).note(note);
+      builder.only(only.toArray(String[]::new));
       Optional.ofNullable(maxDuration).ifPresent(builder::maxDuration);
       Optional.ofNullable(seed).ifPresent(builder::seed);
       Optional.ofNullable(traceUrl).ifPresent(builder::traceUrl);

@@ -4,6 +4,7 @@ import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,14 @@ public final class TestErrorExplainer {
           test,
           "errors in plan()",
           "fix them, then orca check " + ShellQuoting.quote(test),
+          thrown);
+    }
+    if (thrown instanceof PlanPart.UnknownNameException) {
+      return problem(
+          message,
+          "--only",
+          "a typo, or a scenario whose weight is 0",
+          "orca check " + ShellQuoting.quote(test),
           thrown);
     }
     if (thrown instanceof ParameterException) {

@@ -66,7 +66,7 @@ public record HistoryFolder(Path path, String suffix) {
     parameters.keySet().removeAll(ignored);
     String load =
         List.of(info.plan(), parameters, info.planned(), info.scale(), info.pauseScale())
-            .toString();
+            + String.join("\n", info.only());
     UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
     return new HistoryFolder(
         baseline.resolve("history").resolve(safe(info.plan())),

@@ -29,6 +29,7 @@ public record RunLoad(Map<String, String> settings) {
     settings.put("duration", Formats.duration(info.planned()));
     settings.put("scale", Formats.exact(info.scale()));
     settings.put("pause scale", Formats.exact(info.pauseScale()));
+    settings.put("selection", info.only().isEmpty() ? "the whole plan" : "only " + info.only());
     settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
     return new RunLoad(settings);
   }

@@ -216,6 +216,9 @@ public record Answer(RunReport report) {
       return List.of();
     }
     List<String> load = new ArrayList<>(report.info().load());
+    if (!report.info().only().isEmpty()) {
+      load.add("only \"%s\" of the plan".formatted(String.join("\", \"", report.info().only())));
+    }
     if (report.info().pauseScale() != 1) {
       load.add("with all pauses multiplied by " + Formats.exact(report.info().pauseScale()));
     }

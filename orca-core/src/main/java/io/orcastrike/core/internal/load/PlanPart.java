@@ -1,0 +1,231 @@
+package io.orcastrike.core.internal.load;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.InvalidPlanException;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Stage;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.WeightedScenario;
+import io.orcastrike.api.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.DoubleUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a plan that runs: the selected workloads and scenarios, without those of weight 0.
+ *
+ * <p>Immutable.
+ */
+public final class PlanPart {
+  private static final Set<Threshold.Kind> TOTALS =
+      Set.of(Threshold.Kind.THROUGHPUT, Threshold.Kind.COUNT, Threshold.Kind.COUNTER);
+
+  private final Plan whole;
+  private final List<String> only;
+  private final Set<String> omitted = new HashSet<>();
+  private final Plan plan;
+
+  /** Thrown if a selected name is not that of a workload, or of a scenario that runs. */
+  public static final class UnknownNameException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    UnknownNameException(String name, Set<String> known) {
+      super(
+          "the plan runs no workload or scenario \"%s\"; expected one of %s"
+              .formatted(name, known));
+    }
+  }
+
+  /**
+   * Selects from a plan.
+   *
+   * @param only the names of workloads and scenarios; none selects all
+   * @throws IllegalArgumentException if there is no plan, or a name is unknown
+   */
+  public PlanPart(@Nullable Plan whole, List<String> only) {
+    if (whole == null) {
+      throw new IllegalArgumentException("plan() returned null");
+    }
+    this.whole = whole;
+    this.only = List.copyOf(only);
+    checkNames();
+    List<Workload> workloads = new ArrayList<>();
+    for (Workload workload : whole.workloads()) {
+      List<WeightedScenario> mix = selected(workload);
+      running(workload).stream()
+          .filter(each -> !mix.contains(each))
+          .forEach(each -> omitted.add(each.name()));
+      if (!mix.isEmpty()) {
+        double share = weight(mix) / weight(workload.scenarios());
+        workloads.add(
+            new Workload(
+                workload.name(),
+                share == 1 ? workload.profile() : reduced(workload.profile(), share),
+                mix,
+                predecessor(workload),
+                startsEarlier(workload) ? Duration.ZERO : workload.delay()));
+      }
+    }
+    this.plan =
+        workloads.equals(whole.workloads())
+            ? whole
+            : with(
+                workloads,
+                whole.thresholds().stream().filter(each -> applies(each, workloads)).toList());
+  }
+
+  /** Returns the part as a plan of its own. */
+  public Plan plan() {
+    return plan;
+  }
+
+  /** Tells whether the whole plan would run more. */
+  public boolean omitsLoad() {
+    return !omitted.isEmpty();
+  }
+
+  /** Returns the thresholds of the whole plan that cannot apply to this part. */
+  public List<Threshold> omittedThresholds() {
+    return whole.thresholds().stream().filter(each -> !plan.thresholds().contains(each)).toList();
+  }
+
+  /**
+   * Tells whether the plan's thresholds on a metric are left out if its name is never recorded. A
+   * plan does not say which scenario records a name, so it may belong to an omitted one. A counter
+   * that is never recorded is simply 0.
+   */
+  public boolean mayLack(Metric metric) {
+    return coversOmitted(metric)
+        && metric.kind() != Threshold.Kind.COUNTER
+        && plan.thresholds().stream().map(Threshold::metric).anyMatch(metric::equals);
+  }
+
+  /** Returns the plan with other workloads and thresholds. */
+  Plan with(List<Workload> workloads, List<Threshold> thresholds) {
+    Plan.Builder copy = Plan.named(whole.name());
+    whole.targets().forEach(target -> copy.target(target.toString()));
+    for (Workload workload : workloads) {
+      copy.load(workload.name(), workload.profile()).startAfter(workload.delay());
+      workload.after().ifPresent(copy::startAfter);
+      for (WeightedScenario scenario : workload.scenarios()) {
+        copy.scenario(scenario.name(), scenario.weight(), scenario.body());
+        scenario.feeders().forEach(copy::feed);
+      }
+    }
+    thresholds.forEach(copy::threshold);
+    whole
+        .verifications()
+        .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
+    whole.finalChecks().forEach(each -> copy.finalCheck(each.name(), each.body()));
+    return copy.build();
+  }
+
+  private void checkNames() {
+    Set<String> known = new LinkedHashSet<>();
+    for (Workload workload : whole.workloads()) {
+      known.add(workload.name());
+      running(workload).forEach(each -> known.add(each.name()));
+    }
+    for (String name : only) {
+      if (!known.contains(name)) {
+        throw new UnknownNameException(name, known);
+      }
+    }
+  }
+
+  private static List<WeightedScenario> running(Workload workload) {
+    return workload.scenarios().stream().filter(each -> each.weight() > 0).toList();
+  }
+
+  private List<WeightedScenario> selected(Workload workload) {
+    boolean isWhole = only.isEmpty() || only.contains(workload.name());
+    return running(workload).stream()
+        .filter(each -> isWhole || only.contains(each.name()))
+        .toList();
+  }
+
+  /** Returns the nearest selected workload among those that run before this one in turn. */
+  private Optional<String> predecessor(Workload workload) {
+    return whole.workloads().stream()
+        .filter(each -> workload.after().equals(Optional.of(each.name())))
+        .findFirst()
+        .flatMap(each -> selected(each).isEmpty() ? predecessor(each) : workload.after());
+  }
+
+  private boolean startsEarlier(Workload workload) {
+    return !selected(workload).isEmpty() && !predecessor(workload).equals(workload.after());
+  }
+
+  private boolean coversOmitted(Metric metric) {
+    return omitted.stream().anyMatch(name -> metric.selector().covers(name));
+  }
+
+  private boolean applies(Threshold threshold, List<Workload> workloads) {
+    boolean needsOmittedLoad =
+        TOTALS.contains(threshold.metric().kind())
+            && threshold.comparison().isMinimum()
+            && coversOmitted(threshold.metric());
+    boolean missesItsPeriod =
+        (threshold.from().isPositive() || threshold.until().isPresent())
+            && whole.workloads().stream().anyMatch(this::startsEarlier);
+    try {
+      with(workloads, List.of(threshold));
+    } catch (InvalidPlanException e) {
+      return false; // it names a workload, a scenario or a time that the part does not have
+    }
+    return !needsOmittedLoad && !missesItsPeriod;
+  }
+
+  private static double weight(List<WeightedScenario> mix) {
+    return mix.stream().mapToInt(WeightedScenario::weight).sum();
+  }
+
+  private static LoadProfile reduced(LoadProfile profile, double share) {
+    return switch (profile) {
+      case ArrivalRate it ->
+          new ArrivalRate(
+              it.start().times(share),
+              stages(it.stages(), rate -> rate * share),
+              it.spacing(),
+              it.maxInFlight(),
+              it.whenFull(),
+              it.bounds());
+      case Users it ->
+          new Users(
+              (int) roundUp(it.start() * share),
+              stages(it.stages(), users -> roundUp(users * share)),
+              it.pacing(),
+              it.hasSessionPerIteration(),
+              it.bounds());
+      case Iterations it ->
+          new Iterations(
+              (long) roundUp(it.total() * share),
+              (int) roundUp(it.users() * share),
+              it.rampUp(),
+              it.pacing(),
+              it.hasSessionPerIteration(),
+              it.bounds());
+    };
+  }
+
+  private static List<Stage> stages(List<Stage> stages, DoubleUnaryOperator target) {
+    return stages.stream()
+        .map(each -> new Stage(target.applyAsDouble(each.target()), each.duration()))
+        .toList();
+  }
+
+  /** Rounds up, ignoring floating-point error, so that a small share still leaves one. */
+  private static double roundUp(double count) {
+    return Math.ceil(count * (1 - 1e-15));
+  }
+}
