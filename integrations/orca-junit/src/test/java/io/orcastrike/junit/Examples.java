@@ -102,8 +102,10 @@ final class Examples {
     @OrcaTest(
         value = Shop.class,
         drones = 2,
+        only = "checkout",
         parameters = {"visits=30"})
     void paysQuickly(RunReport report) {
+      Assertions.assertThat(report.info().only()).containsExactly("checkout");
       assertThat(report).step("pay").p99().isLessThan(ofMillis(60_000));
       assertThat(report).succeededIterations().isEqualTo(30);
       Assertions.assertThat(report.drones()).hasSize(2);

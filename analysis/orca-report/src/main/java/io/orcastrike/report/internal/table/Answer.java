@@ -211,14 +211,20 @@ public record Answer(RunReport report) {
         : Stream.concat(all.stream().limit(MAX_TARGETS), Stream.of("and more")).toList();
   }
 
+  /** Says which part of the plan ran; empty for the whole plan. */
+  public List<String> selection() {
+    List<String> only = report.info().only();
+    return only.isEmpty()
+        ? List.of()
+        : List.of("only \"%s\" of the plan".formatted(String.join("\", \"", only)));
+  }
+
   private List<String> load() {
     if (report.validity() == Validity.NO_LOAD) {
       return List.of();
     }
     List<String> load = new ArrayList<>(report.info().load());
-    if (!report.info().only().isEmpty()) {
-      load.add("only \"%s\" of the plan".formatted(String.join("\", \"", report.info().only())));
-    }
+    load.addAll(selection());
     if (report.info().pauseScale() != 1) {
       load.add("with all pauses multiplied by " + Formats.exact(report.info().pauseScale()));
     }

@@ -54,6 +54,8 @@ public record CapacityAnswer(
     return Stream.of(
             new Answer.Part(
                 "Target", shown.map(run -> new Answer(run).targets()).orElse(List.of())),
+            new Answer.Part(
+                "Load", shown.map(run -> new Answer(run).selection()).orElse(List.of())),
             new Answer.Part("Limits", first(limits())),
             new Answer.Part("Trials", trials()),
             new Answer.Part("Why", why()),
@@ -135,12 +137,17 @@ public record CapacityAnswer(
 
   /** Returns all warnings, of which the answer has the first few. */
   public List<String> warnings() {
-    Stream<String> defaults =
+    Stream<String> ofTrial =
         shown.stream()
-            .flatMap(run -> run.warnings().stream())
-            .filter(each -> each.kind() == Notice.Kind.DEFAULT_THRESHOLD)
+            .flatMap(run -> run.warnings().stream().filter(each -> concernsSearch(each, run)))
             .map(each -> "In the trial that the report shows, " + each.text());
-    return Stream.concat(disturbances().stream(), defaults).toList();
+    return Stream.concat(disturbances().stream(), ofTrial).toList();
+  }
+
+  /** The thresholds that a part of a plan leaves out are among the warnings about the test. */
+  private static boolean concernsSearch(Notice warning, RunReport run) {
+    return warning.kind() == Notice.Kind.DEFAULT_THRESHOLD
+        || (warning.kind() == Notice.Kind.TEST && !run.info().only().isEmpty());
   }
 
   /** Returns what disturbed the trials at the ends of the range. One trial stands for all. */
