@@ -99,8 +99,9 @@ public final class Parameters {
 
   /**
    * Returns a secret. It is looked up where the test runs, in each drone's own environment or file
-   * ({@code ORCA_SECRET_<NAME>} or {@code ORCA_SECRET_<NAME>_FILE}), never sent, and from now on
-   * masked wherever it would be shown, also in the names of steps, checks and custom metrics.
+   * ({@code ORCA_SECRET_<NAME>}, {@code ORCA_SECRET_<NAME>_FILE} or {@code ORCA_SECRETS_FOLDER}),
+   * never sent, and from now on masked wherever it would be shown, also in the names of steps,
+   * checks and custom metrics.
    *
    * @throws ParameterException if the secret is missing or empty
    */

@@ -10,6 +10,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.Planning;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.leader.DroneQuery;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
@@ -106,6 +107,19 @@ public final class Orca {
   public static DroneBuilder drone(TestLoader loader, Swarm swarm) {
     MinimumVersion.JACKSON.require();
     return new DroneBuilder(loader, swarm);
+  }
+
+  /**
+   * Returns the secrets in a folder, as Kubernetes and Docker mount them, for {@link
+   * Builder#secrets} and {@link DroneBuilder#secrets}. A secret is the content of the file with its
+   * name, without a trailing line break: at most 1 MiB of UTF-8. Each run reads the files again,
+   * and follows symbolic links.
+   *
+   * <p>A name is found only if it consists of ASCII letters, digits and {@code _.-}, and does not
+   * start with a dot.
+   */
+  public static Function<String, Optional<String>> secretsIn(Path folder) {
+    return name -> TestEnvironment.inFolder(folder, name);
   }
 
   /**

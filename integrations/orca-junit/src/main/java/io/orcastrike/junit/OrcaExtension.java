@@ -37,8 +37,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * </ul>
  *
  * <p>Secrets come from the environment as on the command line, from {@code ORCA_SECRET_<NAME>} or
- * the file that {@code ORCA_SECRET_<NAME>_FILE} names. This is the one place outside of the command
- * line that reads the environment, because JUnit offers no way to pass it in.
+ * the file that {@code ORCA_SECRET_<NAME>_FILE} names, or else from {@code ORCA_SECRETS_FOLDER}.
+ * This is the one place outside of the command line that reads the environment, because JUnit
+ * offers no way to pass it in.
  *
  * <p>Safe for use by many threads.
  */

@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param quorumWithin How long a run waits for its drones, and for Redis.
  * @param folder Folder for journals and result files, with a subfolder for each run. By default, no
  *     files are written.
+ * @param secretsFolder Folder with a file for each secret that tests may read in this application.
  * @param maxRuns How many runs may be active at once.
  * @param keptRuns How many ended runs stay in memory. Each holds its report, often several
  *     megabytes.
@@ -38,6 +39,7 @@ record OrcaProperties(
     @Nullable Path signWith,
     @DefaultValue("60s") Duration quorumWithin,
     @Nullable Path folder,
+    @Nullable Path secretsFolder,
     @DefaultValue("10") int maxRuns,
     @DefaultValue("5") int keptRuns,
     @DefaultValue("15s") Duration shutdownTimeout,

@@ -114,6 +114,9 @@ public final class OrcaRuns implements AutoCloseable {
   }
 
   private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {
+    Optional.ofNullable(properties.secretsFolder())
+        .map(Orca::secretsIn)
+        .ifPresent(builder::secrets);
     Path folder = properties.folder();
     if (folder != null) {
       ResultFiles files = ResultFiles.under(folder);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.maven.MavenLoader;
@@ -22,13 +23,16 @@ import io.orcastrike.spi.Transport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,6 +112,31 @@ class OrcaAutoConfigurationTest {
               assertThatThrownBy(() -> context.getBean(OrcaRuns.class).start("shop"))
                   .hasMessage("not mine");
             });
+  }
+
+  @Test
+  void readsTheFolderOfSecretsForEachRun(@TempDir Path secrets) {
+    List<String> read = new ArrayList<>();
+    ClassPathLoader tests =
+        new ClassPathLoader(
+            () ->
+                parameters -> {
+                  read.add(parameters.secret("token").reveal());
+                  throw new IllegalStateException("no plan");
+                });
+    application
+        .withPropertyValues("orca.secrets-folder=" + secrets)
+        .withBean("tests", TestLoader.class, () -> tests)
+        .run(
+            context -> {
+              for (String value : List.of("first", "second")) {
+                Files.writeString(secrets.resolve("token"), value);
+                assertThatThrownBy(() -> context.getBean(OrcaRuns.class).start(tests.name()))
+                    .hasMessage("no plan");
+              }
+            });
+
+    assertThat(read).containsExactly("first", "second");
   }
 
   static List<ResultSink> sinksWithRunState() {

@@ -2,19 +2,26 @@ package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.ParameterException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Reads test parameters and secrets from environment variables. A parameter is in {@code
  * ORCA_PARAM_<name>}. A secret is in {@code ORCA_SECRET_<NAME>}, or in the file named by {@code
  * ORCA_SECRET_<NAME>_FILE}, minus a trailing line break. A secret's name matches as is, or in upper
- * case with underscores.
+ * case with underscores. Without such a variable, the secret is in the {@linkplain #inFolder
+ * folder} named by {@code ORCA_SECRETS_FOLDER}.
  *
  * <p>As a function it returns secrets by name, for {@code Orca.Builder.secrets}.
  *
@@ -23,6 +30,13 @@ import java.util.function.Function;
 public final class TestEnvironment implements Function<String, Optional<String>> {
   private static final String PARAMETER = "ORCA_PARAM_";
   private static final String SECRET = "ORCA_SECRET_";
+  private static final String FOLDER = "ORCA_SECRETS_FOLDER";
+
+  /** Excludes paths and hidden files, such as Kubernetes' {@code ..data}. */
+  private static final Pattern FILE_NAME = Pattern.compile("[\\w-][\\w.-]*");
+
+  /** As much as a Kubernetes Secret can hold. */
+  private static final int MAX_BYTES = 1024 * 1024;
 
   private final Map<String, String> variables;
 
@@ -56,14 +70,45 @@ public final class TestEnvironment implements Function<String, Optional<String>>
   @Override
   public Optional<String> apply(String name) {
     String variable = SECRET + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    Optional<Path> folder =
+        Optional.ofNullable(variables.get(FOLDER)).filter(path -> !path.isEmpty()).map(Path::of);
     Optional<String> found =
-        find(SECRET + name).or(() -> find(variable)).filter(value -> !value.isEmpty());
+        find(SECRET + name)
+            .or(() -> find(variable))
+            .filter(value -> !value.isEmpty())
+            .or(() -> folder.flatMap(path -> inFolder(path, name)));
     if (found.isEmpty()) {
+      String otherwise =
+          folder
+              .filter(path -> FILE_NAME.matcher(name).matches())
+              .map(path -> "put it in " + path.resolve(name))
+              .orElse("set %s_FILE to a file that contains it".formatted(variable));
       throw new ParameterException(
-          "secret \"%s\" is missing or empty; set %s, or set %s_FILE to a file that contains it"
-              .formatted(name, variable, variable));
+          "secret \"%s\" is missing or empty; set %s, or %s".formatted(name, variable, otherwise));
     }
     return found;
+  }
+
+  /**
+   * Returns the secret in a folder's file of that name, unless the file is missing or empty.
+   *
+   * @throws ParameterException if the file cannot be read
+   */
+  public static Optional<String> inFolder(Path folder, String name) {
+    if (!FILE_NAME.matcher(name).matches()) {
+      return Optional.empty();
+    }
+    Path file = folder.resolve(name);
+    try {
+      // Unlike Files.isRegularFile, this reports a folder that may not be read.
+      return Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()
+          ? Optional.of(content(file)).filter(value -> !value.isEmpty())
+          : Optional.empty();
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new ParameterException("cannot read the secret in %s: %s".formatted(file, e));
+    }
   }
 
   private Optional<String> find(String variable) {
@@ -84,6 +129,16 @@ public final class TestEnvironment implements Function<String, Optional<String>>
 
   /** Returns a file's content without the trailing line break that editors add. */
   public static String content(Path file) throws IOException {
-    return Files.readString(file).replaceFirst("\\R$", "");
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
+        throw new IOException("the file is larger than 1 MiB");
+      }
+      return StandardCharsets.UTF_8
+          .newDecoder()
+          .decode(ByteBuffer.wrap(bytes))
+          .toString()
+          .replaceFirst("\\R$", "");
+    }
   }
 }

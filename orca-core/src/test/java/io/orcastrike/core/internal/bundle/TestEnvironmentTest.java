@@ -55,4 +55,56 @@ class TestEnvironmentTest {
     assertThat(new TestEnvironment(Map.of("ORCA_PARAM_rate", "5", "RATE", "6")).parameters())
         .isEqualTo(Map.of("rate", "5"));
   }
+
+  @Test
+  void followsKubernetesWhenItReplacesTheFolderOfSecrets() throws Exception {
+    TestEnvironment environment =
+        new TestEnvironment(Map.of("ORCA_SECRETS_FOLDER", folder.toString()));
+    Files.createSymbolicLink(folder.resolve("api-key"), Path.of("..data/api-key"));
+    assertThatThrownBy(() -> environment.apply("api-key"))
+        .hasMessageEndingWith("set ORCA_SECRET_API_KEY, or put it in " + folder.resolve("api-key"));
+
+    for (String value : List.of("old", "new")) {
+      Path version = Files.createDirectory(folder.resolve(".." + value));
+      Files.writeString(version.resolve("api-key"), value + "\r\n");
+      Files.deleteIfExists(folder.resolve("..data"));
+      Files.createSymbolicLink(folder.resolve("..data"), version.getFileName());
+      assertThat(environment.apply("api-key")).contains(value);
+    }
+  }
+
+  @Test
+  void prefersAVariableToTheFolder() throws Exception {
+    Files.writeString(folder.resolve("key"), "file");
+    assertThat(
+            new TestEnvironment(
+                    Map.of("ORCA_SECRETS_FOLDER", folder.toString(), "ORCA_SECRET_KEY", "variable"))
+                .apply("key"))
+        .contains("variable");
+  }
+
+  @Test
+  void readsOnlyTheVisibleFilesOfTheFolder() throws Exception {
+    Path outside = Files.writeString(folder.resolve("key"), "outside");
+    Path secrets = Files.createDirectory(folder.resolve("secrets"));
+    Files.writeString(secrets.resolve(".hidden"), "hidden");
+    Files.writeString(secrets.resolve("empty"), "\n");
+    Files.createDirectory(secrets.resolve("sub"));
+
+    for (String name :
+        List.of(
+            "../key", "sub/../../key", outside.toString(), ".hidden", "sub", "empty", "", "\0")) {
+      assertThat(TestEnvironment.inFolder(secrets, name)).as(name).isEmpty();
+    }
+  }
+
+  @Test
+  void limitsTheSizeOfASecret() throws Exception {
+    Files.writeString(folder.resolve("fits"), "x".repeat(1 << 20));
+    Files.writeString(folder.resolve("large"), "x".repeat((1 << 20) + 1));
+
+    assertThat(TestEnvironment.inFolder(folder, "fits")).isPresent();
+    assertThatThrownBy(() -> TestEnvironment.inFolder(folder, "large"))
+        .hasMessageEndingWith("larger than 1 MiB");
+  }
 }

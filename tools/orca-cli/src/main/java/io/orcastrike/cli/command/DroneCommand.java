@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Test secrets are read from this drone's ORCA_SECRET_<NAME> or _FILE.",
+      "Test secrets are read from this drone's ORCA_SECRET_<NAME>, _FILE or ORCA_SECRETS_FOLDER.",
       "",
       "Exit codes: 3 the server rejected the drone's user, 5 the drone must be restarted, as when",
       "a test ran out of memory or called System.exit, 130 and 143 stopped by a signal."

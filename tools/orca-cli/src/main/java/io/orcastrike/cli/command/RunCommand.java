@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Options are read from flags, then ORCA_<OPTION> (ORCA_DRONES=3, ORCA_PARAM_rate=200), then",
-      "the --config file. Secrets come from ORCA_SECRET_<NAME> or ORCA_SECRET_<NAME>_FILE.",
+      "the --config file. Secrets come from ORCA_SECRET_<NAME>, _FILE or ORCA_SECRETS_FOLDER.",
       "",
       "Exit codes: 0 passed, 99 a threshold failed, 98 invalid or inconclusive, 5 not",
       "completed, 4 the test could not be prepared, 2 usage error, 130 and 143 stopped by a"
