@@ -32,8 +32,8 @@ public interface DroneContext {
 
   /**
    * Returns all rows of a feeder as an unmodifiable list, for iterations that {@linkplain
-   * Iteration#pick pick} several. No scenario needs to declare the feeder. Each call reads its
-   * file, so keep the list in a field.
+   * Iteration#pick pick} several. No scenario needs to declare the feeder, unless it is {@link
+   * Feeder#fromSetUp}. Each call reads its file, so keep the list in a field.
    *
    * @throws IllegalArgumentException if the file is missing, malformed or empty, or if the feeder
    *     has {@code once}, {@code untilUsedUp} or {@code perUser}, which a list cannot honor

@@ -2,6 +2,8 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Test data for a scenario, picked by iteration number. Across all drones, no row repeats until
@@ -40,11 +42,16 @@ public final class Feeder<T> {
   @Experimental
   public sealed interface Source<T> {
 
-    /** A resource beside the test's classes, with a header line, read as UTF-8. */
+    /**
+     * A resource beside the test's classes, read as UTF-8.
+     *
+     * @param columns the names of the fields; empty if a header line has them
+     */
     @Experimental
-    record Csv(String resource, char separator) implements Source<Row> {
+    record Csv(String resource, char separator, List<String> columns) implements Source<Row> {
       /** Rejects separators that have another meaning in CSV. */
       public Csv {
+        columns = List.copyOf(columns);
         if ("\"\r\n".indexOf(separator) >= 0 || Character.isSurrogate(separator)) {
           throw new IllegalArgumentException(
               "CSV separator must not be a quote, a line break or a surrogate (%s)"
@@ -60,6 +67,10 @@ public final class Feeder<T> {
     /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
     @Experimental
     record JsonLines(String resource) implements Source<Row> {}
+
+    /** Rows that the leader takes from the test after {@code setUp}, and sends to the drones. */
+    @Experimental
+    record FromSetUp(Supplier<List<Row>> rows) implements Source<Row> {}
 
     /** Rows that the test supplies itself, identical on every drone. */
     @Experimental
@@ -103,7 +114,7 @@ public final class Feeder<T> {
    */
   public static Feeder<Row> csv(String resource, char separator) {
     return new Feeder<>(
-        resource, new Source.Csv(resource, separator), Order.CIRCULAR, false, false);
+        resource, new Source.Csv(resource, separator, List.of()), Order.CIRCULAR, false, false);
   }
 
   /**
@@ -122,6 +133,47 @@ public final class Feeder<T> {
   /** Returns a feeder over a list, which must be identical on every drone. */
   public static <T> Feeder<T> of(String name, List<T> rows) {
     return new Feeder<>(name, new Source.Rows<>(rows), Order.CIRCULAR, false, false);
+  }
+
+  /**
+   * Returns a feeder over rows that {@link LoadTest#setUp} creates or looks up. The leader sends
+   * them to the drones if a scenario declares the feeder. Orca does not store them.
+   *
+   * <p>The run ends before any load if there are no rows, if a field is null or contains a secret,
+   * or if the rows of all such feeders exceed 16 MiB as JSON.
+   *
+   * @param name unique among the plan's feeders of this kind
+   * @param rows called on the leader after {@code setUp}; typically returns a field that {@code
+   *     setUp} has filled
+   */
+  public static Feeder<Row> fromSetUp(String name, Supplier<List<Row>> rows) {
+    return new Feeder<>(name, new Source.FromSetUp(rows), Order.CIRCULAR, false, false);
+  }
+
+  /**
+   * Names the columns of a CSV file that has no header line. Its first line is then a row, and the
+   * separator is not guessed.
+   *
+   * @throws IllegalArgumentException if there are no names, or one occurs twice
+   * @throws IllegalStateException if this feeder does not read a CSV file
+   */
+  @CheckReturnValue
+  public Feeder<Row> columns(String... names) {
+    if (!(source instanceof Source.Csv csv)) {
+      throw new IllegalStateException(
+          "cannot name the columns of %s: not a CSV file".formatted(this));
+    }
+    List<String> columns = List.of(names);
+    if (columns.isEmpty() || Set.copyOf(columns).size() < columns.size()) {
+      throw new IllegalArgumentException(
+          "columns must be one or more distinct names, were %s (%s)".formatted(columns, name));
+    }
+    return new Feeder<>(
+        name,
+        new Source.Csv(csv.resource(), csv.separator(), columns),
+        order,
+        sameOnEveryDrone,
+        perUser);
   }
 
   /**

@@ -26,7 +26,7 @@ public interface LoadTest {
    * Prepares the target, once per run, on the leader, before any drone is asked to join.
    *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
-   *     most 32 KB in all, and never a secret
+   *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
    * @throws Exception ends the run before any load; {@link #tearDown} is still called
    */
   default Map<String, String> setUp(Parameters parameters) throws Exception {

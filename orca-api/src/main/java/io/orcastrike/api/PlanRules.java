@@ -131,6 +131,9 @@ final class PlanRules {
           !feeder.isPerUser() || !feeder.isSameOnEveryDrone(),
           "%s cannot combine perUser() with sameOnEveryDrone(): users are numbered across drones"
               .formatted(feeder));
+      mistakes.rule(
+          owners.keySet().stream().noneMatch(other -> haveConflictingNames(feeder, other)),
+          "two feeders from setUp are named \"%s\"".formatted(feeder.name()));
       String owner = owners.putIfAbsent(feeder, load);
       boolean isUnique =
           !once.isEmpty() || (feeder.isPerUser() && feeder.order() != Feeder.Order.RANDOM);
@@ -141,6 +144,14 @@ final class PlanRules {
                   + " workload")
               .formatted(feeder, owner, once.isEmpty() ? "perUser()" : once));
     }
+  }
+
+  /** Drones find the rows from {@code setUp} by their feeder's name. */
+  private static boolean haveConflictingNames(Feeder<?> one, Feeder<?> other) {
+    return one.source() instanceof Feeder.Source.FromSetUp first
+        && other.source() instanceof Feeder.Source.FromSetUp second
+        && one.name().equals(other.name())
+        && !first.equals(second);
   }
 
   static void check(LoadProfile profile, Mistakes mistakes) {

@@ -1,6 +1,7 @@
 package io.orcastrike.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder.Order;
 import io.orcastrike.api.Feeder.Source;
@@ -12,7 +13,8 @@ class FeederTest {
 
   @Test
   void exposesRowSource() {
-    assertThat(Feeder.csv("users.csv").source()).isEqualTo(new Source.Csv("users.csv", ','));
+    assertThat(Feeder.csv("users.csv").source())
+        .isEqualTo(new Source.Csv("users.csv", ',', List.of()));
     assertThat(Feeder.jsonLines("users.jsonl").source())
         .isEqualTo(new Source.JsonLines("users.jsonl"));
     assertThat(Feeder.of("users", List.of(1, 2)).source())
@@ -59,5 +61,27 @@ class FeederTest {
   @Test
   void usesIdentityEquality() {
     assertThat(Feeder.csv("users.csv")).isNotEqualTo(Feeder.csv("users.csv"));
+  }
+
+  @Test
+  void namesOnlyDistinctColumnsOfCsvFiles() {
+    assertThat(Feeder.csv("a.csv").once().columns("a").order()).isEqualTo(Feeder.Order.ONCE);
+    assertThatThrownBy(() -> Feeder.csv("a.csv").columns())
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> Feeder.csv("a.csv").columns("a", "a"))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> Feeder.json("a.json").columns("a"))
+        .isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void rejectsDifferentRowsFromSetUpUnderOneName() {
+    Feeder<Row> first = Feeder.fromSetUp("a", List::of);
+    Plan.Builder plan =
+        Plan.named("p").load("l", LoadProfile.iterations(1)).scenario("s", it -> {});
+
+    assertThat(plan.feed(first).feed(first.random()).build().workloads()).hasSize(1);
+    assertThatThrownBy(() -> plan.feed(Feeder.fromSetUp("a", ArrayList::new)).build())
+        .hasMessageContaining("two feeders from setUp are named \"a\"");
   }
 }

@@ -119,7 +119,7 @@ public record DebugRun(
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
       TestLifecycle leader = TestLifecycle.load(found, asked.settings(found), asked.secrets);
-      return run(asked, leader, leader.plan().tooFewRows(), Optional.empty());
+      return run(asked, leader, List.of(), Optional.empty());
     }
   }
 
@@ -180,7 +180,10 @@ public record DebugRun(
     Optional<String> failure = Optional.empty();
     Set<String> read = Set.of();
     try {
-      Message.Invitation invitation = leader.settings().invitation(leader.setUp(() -> false));
+      Message.Invitation invitation = leader.setUp(() -> false);
+      if (earlier.isEmpty()) {
+        warnings.addAll(leader.plan().tooFewRows());
+      }
       DroneTestContext drone = prepare(asked, leader, invitation);
       WriteRecorder writes = drone.writeRecorder(0);
       try {
@@ -320,6 +323,9 @@ public record DebugRun(
       DroneTestContext test, EarlierIteration earlier, WriteRecorder writes, List<String> warnings)
       throws InterruptedException {
     Schedule schedule = earlier.schedule(test.plan());
+    if (schedule.hasRunOut(earlier.number())) {
+      warnings.add("a feeder has too few rows to reach this iteration; using its last row");
+    }
     return runOnce(
         test,
         schedule,

@@ -61,6 +61,7 @@ final class LocalDrones implements AutoCloseable {
         .clock(asked.clock)
         .timing(ProtocolTiming.IN_PROCESS)
         .secrets(leader::secret)
+        .localRows(Optional.of(leader::rows))
         .warmUp(warmUp)
         .unsent(new UnsentBatches(Optional.empty()))
         .requestLog(asked.requestLog)

@@ -27,13 +27,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A run whose leader is in this process, with local drones or a swarm. */
 final class StartedRun implements Run {
-  private static final Logger LOG = LoggerFactory.getLogger(StartedRun.class);
-
   private final String id;
   private final FutureTask<RunReport> result;
 
@@ -76,7 +72,6 @@ final class StartedRun implements Run {
   }
 
   private static Run start(Orca.Builder asked, TestLifecycle test) throws IOException {
-    test.plan().tooFewRows().forEach(LOG::warn);
     String id = RunIds.at(Instant.EPOCH.plusNanos(asked.clock.wallNanos()));
     RunFolder folder =
         RunFolder.of(asked.folder.map(ofRun -> ofRun.apply(id)), RunSinks.takeRecord(asked.sinks));

@@ -87,8 +87,8 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   @Override
   public <T> List<T> rows(Feeder<T> feeder) {
     ClassLoader context = Thread.currentThread().getContextClassLoader();
-    return FeederFiles.sharedRows(
-        feeder, Objects.requireNonNullElseGet(context, ClassLoader::getSystemClassLoader));
+    ClassLoader tests = Objects.requireNonNullElseGet(context, ClassLoader::getSystemClassLoader);
+    return FeederFiles.sharedRows(feeder, () -> FeederFiles.rows(feeder, tests));
   }
 
   /** Permits only these targets. By default, all are permitted. */

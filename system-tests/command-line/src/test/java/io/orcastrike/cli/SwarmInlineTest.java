@@ -2,12 +2,16 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.transport.SigningKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +35,44 @@ class SwarmInlineTest {
               .replace("})\n", "}).feed(words)\n")
               .replaceFirst(
                   "\\}\\s*$", "final Feeder<Row> words = Feeder.csv(\"words.csv\");\n}\n");
+
+  /** Each drone writes the ids that it used into a file that is named after a secret. */
+  private static final String FRESH =
+      """
+      import io.orcastrike.api.*;
+      import java.nio.file.*;
+      import java.util.*;
+
+      public class Fresh implements LoadTest {
+        final List<Row> made = new ArrayList<>();
+        final Feeder<Row> accounts = Feeder.fromSetUp("accounts", () -> made).once();
+        final List<String> used = Collections.synchronizedList(new ArrayList<>());
+        Path file;
+
+        public Plan plan(Parameters p) {
+          return Plan.named("fresh")
+              .load("all", LoadProfile.iterations(100_000).users(3))
+              .scenario("use", it -> it.step("use", () -> used.add(it.row(accounts).text("id"))))
+              .feed(accounts)
+              .build();
+        }
+
+        public Map<String, String> setUp(Parameters p) {
+          for (int i = 0; i < 100_000; i++) {
+            made.add(new Row(Map.of("id", "" + i, "name", UUID.randomUUID().toString())));
+          }
+          return Map.of();
+        }
+
+        public void prepare(DroneContext drone) {
+          file = Path.of(drone.parameters().secret("prefix").reveal() + drone.drone());
+        }
+
+        public void cleanup() throws Exception {
+          Files.write(file, used);
+        }
+      }
+      """;
 
   @TempDir Path folder;
   private SwarmProcesses swarm;
@@ -76,6 +118,39 @@ class SwarmInlineTest {
       drone.awaitEnd();
       assertThat(below(temporary, "")).isEmpty();
     }
+  }
+
+  @Test
+  void sends100000SignedRowsAndReadsANewSecret() throws Exception {
+    KeyPair keys = SigningKeys.generate();
+    Path trusted = Files.writeString(folder.resolve("key.pub"), SigningKeys.pem(keys.getPublic()));
+    Path key =
+        Files.writeString(
+            Files.createTempFile(folder, "key", ""), SigningKeys.pem(keys.getPrivate()));
+    Path secrets = Files.createDirectory(folder.resolve("secrets"));
+    List<String> names = List.of("one", "two", "three");
+    for (String name : names) {
+      swarm.add(
+          name,
+          Map.of("ORCA_SECRETS_FOLDER", secrets.toString()),
+          "--accept-inline",
+          "--trust",
+          trusted.toString());
+    }
+    swarm.drones();
+    Files.writeString(secrets.resolve("prefix"), folder.resolve("used-") + "\n");
+    Files.writeString(source.resolve("Fresh.java"), FRESH);
+    swarm.leads("source/Fresh.java");
+
+    SwarmProcess leader = swarm.lead("--quorum", "3", "--sign-with", key.toString());
+
+    assertThat(leader.awaitEnd()).as(leader.err()).isZero();
+    List<String> used = new ArrayList<>();
+    for (String name : names) {
+      used.addAll(Files.readAllLines(folder.resolve("used-" + name)));
+    }
+    assertThat(used.stream().mapToInt(Integer::parseInt).sorted().toArray())
+        .isEqualTo(IntStream.range(0, 100_000).toArray());
   }
 
   @Test

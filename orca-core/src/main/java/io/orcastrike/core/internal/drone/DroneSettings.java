@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.Clock;
@@ -10,6 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The settings of a drone.
@@ -21,6 +23,7 @@ import java.util.function.Function;
  * @param unsent keeps what no leader acknowledged
  * @param requestLog the folder for files with every request; empty if it writes none
  * @param inline fetches the libraries of tests that leaders send; empty if it runs no such tests
+ * @param localRows the rows from {@code setUp}, for a run's own drones; empty if leaders send them
  * @param limits of the runs it takes part in
  * @param maxRuns the number of runs after which it exits; 0 for no limit
  */
@@ -37,5 +40,6 @@ public record DroneSettings(
     UnsentBatches unsent,
     Optional<Path> requestLog,
     Optional<LibraryResolver> inline,
+    Optional<Supplier<SetUpRows>> localRows,
     DroneLimits limits,
     int maxRuns) {}

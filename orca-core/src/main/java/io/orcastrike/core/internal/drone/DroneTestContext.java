@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.FeederFiles;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
 import io.orcastrike.core.internal.recorder.CalledTargets;
@@ -55,6 +56,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final Parameters parameters;
   private final SecretMask mask;
   private final Map<String, String> values;
+  private final SetUpRows setUpRows;
   private final RunPlan plan;
   private final DroneLimits limits;
   private final DroneWarmUp engine;
@@ -75,6 +77,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
       String runId,
       LoadedBundle loaded,
       Message.Invitation invitation,
+      SetUpRows setUpRows,
       Parameters parameters) {
     this.drone = settings.name();
     this.engine = settings.warmUp();
@@ -86,9 +89,13 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.mask = new SecretMask(parameters);
     this.cleanup = new Cleanup(loaded.test(), loaded.classLoader(), mask);
     this.values = invitation.values();
+    this.setUpRows = setUpRows;
     this.plan =
         RunPlan.of(
-            loaded.test().plan(parameters), invitation.overrides().decode(), loaded.classLoader());
+            loaded.test().plan(parameters),
+            invitation.overrides().decode(),
+            loaded.classLoader(),
+            setUpRows);
   }
 
   public RunPlan plan() {
@@ -220,7 +227,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
 
   @Override
   public <T> List<T> rows(Feeder<T> feeder) {
-    return FeederFiles.sharedRows(feeder, loaded.classLoader());
+    return FeederFiles.sharedRows(feeder, () -> setUpRows.rows(feeder, loaded.classLoader()));
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Parameters;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.engine.RequestLog;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Message;
@@ -17,7 +20,9 @@ import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -145,9 +150,11 @@ public final class Preparation {
   }
 
   private DroneTestContext prepare() throws Exception {
-    LoadedBundle loaded = load();
+    Map<String, byte[]> received = new HashMap<>();
+    SetUpRows rows = rows(received);
+    LoadedBundle loaded = load(received);
     try {
-      DroneTestContext test = prepare(loaded);
+      DroneTestContext test = prepare(loaded, rows);
       if (finishWork() == Stage.CLEANING) {
         cleanUp(test);
         throw new CancellationException("preparation cancelled");
@@ -159,11 +166,32 @@ public final class Preparation {
     }
   }
 
-  private LoadedBundle load() throws TestNotFoundException {
+  /** Comes before loading the test, so that all drones ask at once and one message serves them. */
+  private SetUpRows rows(Map<String, byte[]> received)
+      throws IOException, InterruptedException, RefusedException {
+    String digest = invitation.rowsDigest();
+    if (digest == null) {
+      return SetUpRows.NONE;
+    }
+    if (settings.localRows().isPresent()) {
+      return settings.localRows().get().get();
+    }
+    Optional<byte[]> content = await(digest, received);
+    if (content.isEmpty()) {
+      throw new RefusedException(
+          "the rows from setUp did not arrive within " + Formats.duration(MAX_WAITING_FOR_BUNDLE),
+          false);
+    }
+    return SetUpRows.decode(invitation.rowCounts(), content.get());
+  }
+
+  private LoadedBundle load(Map<String, byte[]> received) throws TestNotFoundException {
     boolean isInline = InlineAddress.parse(invitation.test()).isPresent();
     TestLoader loader =
         isInline && settings.inline().isPresent()
-            ? new InlineBundleLoader(this::awaitBundle, settings.inline().get())
+            ? new InlineBundleLoader(
+                address -> await(address.digest(), received).filter(address::isOf),
+                settings.inline().get())
             : settings.loader();
     try (TestBundle found = loader.find(invitation.test())) {
       BundleLock.check(found, invitation.lock(), "the leader's");
@@ -182,22 +210,33 @@ public final class Preparation {
     return ranOutOfMemory;
   }
 
-  /** Tells whether it waits for the leader to send the test. */
+  /** Tells whether it waits for the leader to send the test or its rows. */
   boolean needsBundle() {
     return needsBundle;
   }
 
-  /** Waits for the bundle, which the leader sends on request. */
-  private Optional<byte[]> awaitBundle(InlineAddress address)
+  /**
+   * Waits for the bundle or the rows. The leader sends both on request.
+   *
+   * @param received by digest; keeps a bundle that arrives before the rows
+   */
+  private Optional<byte[]> await(String digest, Map<String, byte[]> received)
       throws IOException, InterruptedException {
+    if (received.containsKey(digest)) {
+      return Optional.of(received.remove(digest));
+    }
+    Optional<InlineAddress> test = InlineAddress.parse(invitation.test());
     String channel = new Channels(settings.namespace()).bundle(run);
     long until = settings.clock().nanos() + MAX_WAITING_FOR_BUNDLE.toNanos();
     try (Transport.Subscription inbox = settings.transport().subscribe(channel)) {
       needsBundle = true;
       while (settings.clock().nanos() < until) {
-        Optional<byte[]> bundle = inbox.next(POLL_INTERVAL);
-        if (bundle.isPresent() && address.isOf(bundle.get())) {
-          return bundle;
+        Optional<byte[]> message = inbox.next(POLL_INTERVAL);
+        if (message.map(Sha256::hex).equals(Optional.of(digest))) {
+          return message;
+        }
+        if (message.isPresent() && test.isPresent() && test.get().isOf(message.get())) {
+          received.put(test.get().digest(), message.get());
         }
       }
     } finally {
@@ -206,13 +245,13 @@ public final class Preparation {
     return Optional.empty();
   }
 
-  private DroneTestContext prepare(LoadedBundle loaded) throws Exception {
+  private DroneTestContext prepare(LoadedBundle loaded, SetUpRows rows) throws Exception {
     Thread.currentThread().setContextClassLoader(loaded.classLoader());
     Parameters parameters = Parameters.of(invitation.parameters(), settings.secrets());
     SecretMask mask = new SecretMask(parameters);
     DroneTestContext test;
     try {
-      test = new DroneTestContext(settings, run, loaded, invitation, parameters);
+      test = new DroneTestContext(settings, run, loaded, invitation, rows, parameters);
     } catch (Exception | Error e) {
       throw new RefusedException(TestCodeRunner.text(e, mask), false);
     }

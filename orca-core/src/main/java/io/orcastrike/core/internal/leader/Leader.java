@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -156,10 +155,11 @@ public final class Leader {
       if (refusal.isPresent()) {
         reports.fail(StopReason.notPrepared(refusal.get()));
       } else {
-        Map<String, String> values = test.setUp(control::hasEnding);
+        Message.Invitation invitation = test.setUp(control::hasEnding);
+        test.plan().tooFewRows().forEach(LOG::warn);
         probes.start(control::hasEnding);
         probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
-        run(test.settings().invitation(values));
+        run(invitation);
         finish();
       }
     } catch (TestLifecycle.SetUpException e) {
@@ -190,7 +190,8 @@ public final class Leader {
       reports.fail(StopReason.wrongSettings(refusal.get()));
       return;
     }
-    log.append(new JournalEntry.RunStarted(runId, test.settings().masked()));
+    log.append(
+        new JournalEntry.RunStarted(runId, test.settings().masked(), invitation.rowCounts()));
     LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(invitation), now());
     try (LeaderInbox inbox =
         new LeaderInbox(
@@ -300,8 +301,7 @@ public final class Leader {
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
-        case Effect.SendBundle unused ->
-            bundle.ifPresent(sent -> outbox.send(channels.bundle(runId), sent));
+        case Effect.SendBundle unused -> sendBundle();
         case Effect.Send unused -> {}
         case Effect.Over unused -> {}
         case Effect.OfDrone unused -> {}
@@ -322,6 +322,14 @@ public final class Leader {
       } else {
         outbox.send(effect);
       }
+    }
+  }
+
+  private void sendBundle() {
+    String channel = channels.bundle(runId);
+    bundle.ifPresent(sent -> outbox.publish(channel, sent.content()));
+    if (!test.rows().isEmpty()) {
+      outbox.publish(channel, test.rows().content());
     }
   }
 

@@ -4,7 +4,6 @@ import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Message;
-import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.util.Locale;
@@ -60,10 +59,6 @@ final class LeaderOutbox {
     }
   }
 
-  void send(String channel, InlineBundle bundle) {
-    publish(channel, bundle.content());
-  }
-
   /** Sends the effect's message only if it ends the load. */
   void sendIfEnding(Effect effect) {
     if (effect instanceof Effect.Send send
@@ -73,7 +68,7 @@ final class LeaderOutbox {
     }
   }
 
-  private void publish(String channel, byte[] message) {
+  void publish(String channel, byte[] message) {
     try {
       transport.publish(channel, message);
       failure = null;

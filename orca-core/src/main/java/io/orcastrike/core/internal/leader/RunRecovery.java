@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -83,6 +84,7 @@ public final class RunRecovery implements AutoCloseable {
   public RunReport report(
       TestLifecycle test, List<Envelope> unsent, List<ResultSink> resultSinks, Clock clock)
       throws IOException, InterruptedException {
+    test.use(SetUpRows.blank(started.rowCounts()));
     ReportAssembler reports =
         new ReportAssembler(started.run(), test, Instant.EPOCH.plusNanos(clock.wallNanos()));
     LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(), NOW);
@@ -131,7 +133,7 @@ public final class RunRecovery implements AutoCloseable {
     return LeaderSettingsBuilder.builder()
         .run(started.run())
         .process("recovery")
-        .invitation(settings().invitation(Map.of()))
+        .invitation(settings().invitation(Map.of(), SetUpRows.NONE))
         .losses(settings().losses())
         .timing(ProtocolTiming.IN_PROCESS)
         .channels(new Channels("recovery"))

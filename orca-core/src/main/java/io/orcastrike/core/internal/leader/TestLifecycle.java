@@ -7,6 +7,8 @@ import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.SetUpRows;
+import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
@@ -35,7 +37,9 @@ public final class TestLifecycle {
   private final RunSettings settings;
   private final Parameters parameters;
   private final SecretMask mask;
-  private final RunPlan plan;
+  private final Plan declared;
+  private volatile RunPlan plan;
+  private volatile SetUpRows rows = SetUpRows.NONE;
   private Map<String, String> values = Map.of();
 
   private TestLifecycle(
@@ -45,9 +49,13 @@ public final class TestLifecycle {
     this.parameters = Parameters.of(settings.parameters(), secrets);
     this.mask = new SecretMask(parameters);
     ClassLoader tests = loaded.classLoader();
-    Function<Plan, RunPlan> override = given -> RunPlan.of(given, settings.overrides(), tests);
-    this.plan =
+    record Plans(Plan declared, RunPlan overridden) {}
+    Function<Plan, Plans> override =
+        given -> new Plans(given, RunPlan.of(given, settings.overrides(), tests));
+    Plans plans =
         TestCodeRunner.here(tests, () -> Planning.plan(loaded.test(), parameters, override));
+    this.declared = plans.declared();
+    this.plan = plans.overridden();
   }
 
   /**
@@ -70,8 +78,21 @@ public final class TestLifecycle {
     return settings;
   }
 
+  /** Returns the plan. Until {@link #setUp} has made its rows, it assumes that they suffice. */
   public RunPlan plan() {
     return plan;
+  }
+
+  public SetUpRows rows() {
+    return rows;
+  }
+
+  /** Computes the schedules again, since the number of rows can end a workload. */
+  void use(SetUpRows made) {
+    if (!made.isEmpty()) {
+      plan = RunPlan.of(declared, settings.overrides(), loaded.classLoader(), made);
+      rows = made;
+    }
   }
 
   LoadedBundle loaded() {
@@ -90,27 +111,30 @@ public final class TestLifecycle {
   }
 
   /**
-   * Calls the author's {@code setUp}.
+   * Calls the author's {@code setUp}, takes its rows, and returns what drones are told.
    *
    * @param stopped whether the run is to end, so that the call is interrupted
    * @throws SetUpException if it failed or was stopped, or returned what may not be sent
    */
-  public Map<String, String> setUp(BooleanSupplier stopped)
+  public Message.Invitation setUp(BooleanSupplier stopped)
       throws SetUpException, InterruptedException {
     AtomicReference<Map<String, String>> returned = new AtomicReference<>(Map.of());
+    callSetUp(stopped, () -> returned.set(copy(loaded.test().setUp(parameters))));
+    check(returned.get());
+    values = returned.get(); // tearDown needs them even if the rows are rejected
+    if (SetUpRows.areNeeded(declared)) {
+      callSetUp(stopped, () -> use(SetUpRows.collect(declared, loaded.classLoader(), mask::finds)));
+    }
+    return settings.invitation(values, rows);
+  }
+
+  private void callSetUp(BooleanSupplier stopped, TestCodeRunner.Action code)
+      throws SetUpException, InterruptedException {
     Optional<Throwable> thrown =
-        TestCodeRunner.call(
-            "orca-setup",
-            loaded.classLoader(),
-            MAX_SET_UP,
-            stopped,
-            () -> returned.set(copy(loaded.test().setUp(parameters))));
+        TestCodeRunner.call("orca-setup", loaded.classLoader(), MAX_SET_UP, stopped, code);
     if (thrown.isPresent()) {
       throw new SetUpException("setUp failed: " + TestCodeRunner.text(thrown.get(), mask));
     }
-    check(returned.get());
-    values = returned.get();
-    return values;
   }
 
   /** Copies the map. Rejects a null map, key or value. */
@@ -143,7 +167,8 @@ public final class TestLifecycle {
       throw new SetUpException(
           String.format(
               Locale.ROOT,
-              "setUp values must total at most %,d characters, were %,d",
+              "setUp values must total at most %,d characters, were %,d; for more, use"
+                  + " Feeder.fromSetUp",
               MAX_VALUE_CHARACTERS,
               size));
     }

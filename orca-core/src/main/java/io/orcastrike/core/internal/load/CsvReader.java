@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads RFC 4180 CSV with a header line. Quoted fields may contain separators, doubled quotes and
- * line breaks. Blank lines are skipped.
+ * Reads RFC 4180 CSV. Quoted fields may contain separators, doubled quotes and line breaks. Blank
+ * lines are skipped.
  */
 final class CsvReader {
   /** Excel's way to name the separator, in a line before the header. */
@@ -44,19 +44,21 @@ final class CsvReader {
    * @param text in UTF-8
    * @param separator applies unless the file names its own, or it is a comma and the header has
    *     only one other kind
+   * @param columns the names of the fields if the text has no header; otherwise empty
    * @throws IllegalArgumentException naming the line at fault
    */
-  static FileRows rows(byte[] text, String where, char separator) {
+  static FileRows rows(byte[] text, String where, char separator, List<String> columns) {
     String start =
         new String(text, 0, Math.min(text.length, MAX_DECLARATION_BYTES), StandardCharsets.UTF_8);
     Matcher declared = DECLARATION.matcher(start);
     if (!declared.lookingAt()) {
-      return new CsvReader(text, where, utf8(String.valueOf(separator)), 0).checkedRows();
+      CsvReader reader = new CsvReader(text, where, utf8(String.valueOf(separator)), 0);
+      return columns.isEmpty() ? reader.checkedRows() : reader.rows(columns);
     }
     CsvReader reader =
         new CsvReader(text, where, utf8(declared.group(2)), utf8(declared.group()).length);
     reader.line++;
-    return reader.rows();
+    return columns.isEmpty() ? reader.rows() : reader.rows(columns);
   }
 
   private static byte[] utf8(String text) {
@@ -115,7 +117,10 @@ final class CsvReader {
   }
 
   private FileRows rows() {
-    List<String> header = header();
+    return rows(header());
+  }
+
+  private FileRows rows(List<String> header) {
     IntStream.Builder begins = IntStream.builder();
     while (isBeforeRecord()) {
       begins.add(at);

@@ -12,10 +12,12 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Reads the rows of feeders from the class path of their test. */
@@ -33,7 +35,8 @@ public final class FeederFiles {
   private FeederFiles() {}
 
   /**
-   * Returns all rows of a feeder.
+   * Returns all rows of a feeder. Those from {@code setUp} exist only in the test on which it was
+   * called, so a run uses {@link SetUpRows#rows}.
    *
    * @throws IllegalArgumentException saying what is wrong with its file, and where
    */
@@ -45,14 +48,15 @@ public final class FeederFiles {
                   csv,
                   csv.resource(),
                   tests,
-                  (text, name) -> CsvReader.rows(text, name, csv.separator()));
+                  (text, name) -> CsvReader.rows(text, name, csv.separator(), csv.columns()));
           case Feeder.Source.JsonArray json ->
               read(json, json.resource(), tests, JsonRows::ofArray);
           case Feeder.Source.JsonLines json ->
               read(json, json.resource(), tests, JsonRows::ofLines);
           case Feeder.Source.Rows<?> list -> list.rows();
+          case Feeder.Source.FromSetUp made -> made.rows().get();
         };
-    if (rows.isEmpty()) {
+    if (rows == null || rows.isEmpty()) {
       throw new IllegalArgumentException(feeder + " has no rows");
     }
     return rows;
@@ -60,7 +64,7 @@ public final class FeederFiles {
 
   /** Returns the rows for a test that chooses among them itself, so none can be reserved. */
   @SuppressWarnings("unchecked") // a feeder's rows are of its type
-  public static <T> List<T> sharedRows(Feeder<T> feeder, ClassLoader tests) {
+  public static <T> List<T> sharedRows(Feeder<T> feeder, Supplier<List<?>> rows) {
     if (feeder.isPerUser()
         || feeder.order() == Feeder.Order.ONCE
         || feeder.order() == Feeder.Order.UNTIL_USED_UP) {
@@ -68,7 +72,7 @@ public final class FeederFiles {
           "cannot list the rows of %s: a list would ignore once(), untilUsedUp() or perUser(); remove that call, or use feed(...) and row(...)"
               .formatted(feeder));
     }
-    return (List<T>) rows(feeder, tests);
+    return (List<T>) Collections.unmodifiableList(rows.get());
   }
 
   /** Reads one file at a time. Callers that read the same content share the rows. */

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * The rows of a workload's feeders. A number's row follows from its ordinal among the iterations
@@ -28,14 +29,14 @@ final class Feeders {
     this.users = users;
   }
 
-  static Feeders of(Workload workload, long seed, int users, ClassLoader tests) {
+  static Feeders of(Workload workload, long seed, int users, Function<Feeder<?>, List<?>> rowsOf) {
     Feeders feeders = new Feeders(seed, users);
     workload.scenarios().stream()
         .flatMap(scenario -> scenario.feeders().stream())
         .forEach(
             feeder ->
                 feeders.rows.computeIfAbsent(
-                    feeder, key -> new Rows(FeederFiles.rows(key, tests), new AtomicLong())));
+                    feeder, key -> new Rows(rowsOf.apply(key), new AtomicLong())));
     feeders.rows.keySet().forEach(feeder -> feeders.requireRowForEachUser(feeder, workload));
     return feeders;
   }
@@ -106,6 +107,9 @@ final class Feeders {
     Rows of = rows.get(feeder);
     if (of == null) {
       return "";
+    }
+    if (feeder.source() instanceof Feeder.Source.FromSetUp) {
+      return of.all.size() + " rows from setUp"; // their digest is checked when they arrive
     }
     int content =
         of.all instanceof FileRows file

@@ -1,10 +1,12 @@
 package io.orcastrike.core.internal.load;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.orcastrike.api.Row;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -44,6 +46,18 @@ final class JsonRows {
             .findFirst()
             .orElse(0);
     return first == '[' ? ofArray(text, where) : new JsonRows(text, where).lines();
+  }
+
+  /** Writes a row as a line that {@link #ofLines} reads. */
+  static void writeLine(Row row, ByteArrayOutputStream out) throws IOException {
+    try (JsonGenerator json = FACTORY.createGenerator(out)) {
+      json.writeStartObject();
+      for (Map.Entry<String, String> field : row.fields().entrySet()) {
+        json.writeStringField(field.getKey(), field.getValue());
+      }
+      json.writeEndObject();
+      json.writeRaw('\n');
+    }
   }
 
   private FileRows array(JsonParser in) throws IOException {

@@ -47,7 +47,7 @@ public final class RunPlan {
   }
 
   /**
-   * Applies overrides to a plan.
+   * Applies overrides to a plan, assuming that {@code setUp} will make enough rows.
    *
    * @param tests where feeders find their files
    * @throws IllegalArgumentException if there is no plan, a feeder's file is missing or wrong, or
@@ -55,6 +55,12 @@ public final class RunPlan {
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides overrides, ClassLoader tests) {
+    return of(plan, overrides, tests, plan == null ? SetUpRows.NONE : SetUpRows.assumed(plan));
+  }
+
+  /** Applies overrides to a plan whose rows from {@code setUp} are known. */
+  public static RunPlan of(
+      @Nullable Plan plan, PlanOverrides overrides, ClassLoader tests, SetUpRows made) {
     if (plan == null) {
       throw new IllegalArgumentException("plan() returned null");
     }
@@ -62,7 +68,7 @@ public final class RunPlan {
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;
     for (Workload workload : overridden.workloads()) {
-      schedules.add(Schedule.of(workload, overrides, users, tests));
+      schedules.add(Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests)));
       users += schedules.getLast().users();
     }
     return new RunPlan(overridden, schedules).with(List.of(), Map.of());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,15 +128,18 @@ public final class Schedule {
    * Returns the schedule of a workload that starts with the run.
    *
    * @param usersBefore the peak users of the workloads before it in the plan, in total
-   * @param tests where feeders find their files
+   * @param rowsOf returns all rows of a feeder
    * @throws IllegalArgumentException if a feeder's file is missing or wrong
    */
   static Schedule of(
-      Workload workload, PlanOverrides overrides, long usersBefore, ClassLoader tests) {
+      Workload workload,
+      PlanOverrides overrides,
+      long usersBefore,
+      Function<Feeder<?>, List<?>> rowsOf) {
     long seed = Seeds.named(Seeds.named(overrides.seed(), workload.name()), "rows");
     int users =
         UserCurve.of(workload.profile(), overrides.scale()).map(UserCurve::maxUsers).orElse(0);
-    Feeders feeders = Feeders.of(workload, seed, users, tests);
+    Feeders feeders = Feeders.of(workload, seed, users, rowsOf);
     return new Schedule(workload, overrides, Timing.AT_ONCE, List.of(), feeders, usersBefore, null);
   }
 

@@ -31,7 +31,7 @@ public final class Channels {
     return prefix + "run:" + run + ":" + TO_LEADER;
   }
 
-  /** Leader to drones that wait for the test itself. */
+  /** Leader to drones that wait for the test itself, or for the rows from its {@code setUp}. */
   public String bundle(String run) {
     return prefix + "run:" + run + ":bundle";
   }

@@ -33,7 +33,7 @@ public sealed interface Effect {
   /** Leader: a drone of the team is lost. */
   record Lost(Loss loss, String reason) implements OfLeader {}
 
-  /** Leader: send the test itself to the drones that wait for it. */
+  /** Leader: send the test itself and its rows to the drones that wait for them. */
   record SendBundle() implements OfLeader {}
 
   /** Leader: nothing more is to be done. */

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.SteeringEvent;
+import java.util.Map;
 
 /**
  * What a leader writes into the files of its run. Instants are seconds from T0.
@@ -11,8 +12,14 @@ import io.orcastrike.result.SteeringEvent;
  * <p>Immutable.
  */
 public sealed interface JournalEntry {
-  /** The first entry: the run's settings. */
-  record RunStarted(String run, RunSettings settings) implements JournalEntry {}
+  /** The first entry: the run's settings, and how many rows {@code setUp} made for each feeder. */
+  record RunStarted(String run, RunSettings settings, Map<String, Integer> rowCounts)
+      implements JournalEntry {
+    /** Copies the counts. */
+    public RunStarted {
+      rowCounts = Map.copyOf(rowCounts);
+    }
+  }
 
   /** What the leader decided, or a drone sent. */
   record LoggedMessage(Envelope envelope) implements JournalEntry {}

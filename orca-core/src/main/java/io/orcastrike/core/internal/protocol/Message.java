@@ -77,6 +77,8 @@ public sealed interface Message {
   /**
    * Leader to one drone: the run can start, and has this test.
    *
+   * @param rowCounts how many rows {@code setUp} made, by feeder
+   * @param rowsDigest the SHA-256 of the message with those rows, or null if there are none
    * @param nonce of the status that it answers, from which the drone knows its age
    */
   @RecordBuilder
@@ -85,6 +87,8 @@ public sealed interface Message {
       List<LockedFile> lock,
       Map<String, String> parameters,
       Map<String, String> values,
+      Map<String, Integer> rowCounts,
+      @JsonSetter(nulls = Nulls.SET) @Nullable String rowsDigest,
       EncodedOverrides overrides,
       int min,
       int max,
@@ -95,6 +99,7 @@ public sealed interface Message {
       lock = List.copyOf(lock);
       parameters = Map.copyOf(parameters);
       values = Map.copyOf(values);
+      rowCounts = Map.copyOf(rowCounts);
     }
   }
 
@@ -178,7 +183,8 @@ public sealed interface Message {
    * Drone to leader: asks for a place in the run. Once welcome, it loads and prepares the test, and
    * repeats this message meanwhile.
    *
-   * @param needsBundle whether it waits for the leader to send the test
+   * @param needsBundle whether it waits for the leader to send the test or the rows from its {@code
+   *     setUp}
    */
   record Preparing(boolean needsBundle) implements Message {}
 

@@ -2,7 +2,9 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -68,8 +70,18 @@ public record RunSettings(
    *
    * @param values what the test's {@code setUp} returned
    */
-  public Message.Invitation invitation(Map<String, String> values) {
+  public Message.Invitation invitation(Map<String, String> values, SetUpRows rows) {
+    String digest = rows.isEmpty() ? null : Sha256.hex(rows.content());
     return new Message.Invitation(
-        test, lock, parameters, values, EncodedOverrides.of(overrides), min, max, 0);
+        test,
+        lock,
+        parameters,
+        values,
+        rows.counts(),
+        digest,
+        EncodedOverrides.of(overrides),
+        min,
+        max,
+        0);
   }
 }

@@ -16,6 +16,7 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
@@ -94,7 +95,7 @@ class LeaderJournalTest {
     void append(JournalEntry entry) {
       switch (entry) {
         case JournalEntry.RunStarted started ->
-            note("leader", started.settings().invitation(Map.of()));
+            note("leader", started.settings().invitation(Map.of(), SetUpRows.NONE));
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
         default -> throw new IllegalArgumentException("nobody steers: " + entry);

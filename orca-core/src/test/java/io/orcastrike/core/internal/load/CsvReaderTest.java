@@ -182,7 +182,7 @@ class CsvReaderTest {
   }
 
   private static List<Row> read(String text, char separator) {
-    return CsvReader.rows(text.getBytes(StandardCharsets.UTF_8), "users.csv", separator);
+    return CsvReader.rows(text.getBytes(StandardCharsets.UTF_8), "users.csv", separator, List.of());
   }
 
   private static Row row(String... namesAndValues) {

@@ -24,6 +24,22 @@ class FeederFilesTest {
   }
 
   @Test
+  void readsTheFirstLineAsARowIfColumnsAreNamed() {
+    Resources tests = new Resources().with("a.csv", "ann;1\nbob;2\n");
+
+    assertThat(FeederFiles.rows(Feeder.csv("a.csv", ';').columns("name", "id"), tests))
+        .isEqualTo(
+            List.of(
+                new Row(Map.of("name", "ann", "id", "1")),
+                new Row(Map.of("name", "bob", "id", "2"))));
+    assertThat(FeederFiles.rows(Feeder.csv("a.csv").columns("line"), tests).getFirst())
+        .isEqualTo(new Row(Map.of("line", "ann;1")));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> FeederFiles.rows(Feeder.csv("a.csv").columns("name", "id"), tests))
+        .withMessage("a.csv, line 1: expected 2 fields [name, id], found 1");
+  }
+
+  @Test
   void skipsByteOrderMark() {
     Resources tests =
         new Resources().with("a.csv", "\ufeffname\nann\n").with("a.jsonl", "\ufeff{\"name\":1}\n");

@@ -55,7 +55,8 @@ final class Messages {
                 .losses(LossPolicy.carryOn(0.5))
                 .min(1)
                 .max(1_000)
-                .build()),
+                .build(),
+            Map.of(HOSTILE, 100_000)),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Steered(new SteeringEventData(7, "rate 1.5", HOSTILE, false, HOSTILE)),
         new JournalEntry.Probed(
@@ -80,6 +81,8 @@ final class Messages {
             .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
             .parameters(Map.of("a\u0000\u20ac", HOSTILE, "", ""))
             .values(Map.of("url", "http://localhost"))
+            .rowCounts(Map.of("shoppers", 100_000))
+            .rowsDigest("cd".repeat(32))
             .overrides(
                 new EncodedOverrides(
                     Long.MIN_VALUE,

@@ -71,7 +71,7 @@ final class WireFormat {
         shape(JournalEntry.class),
         distribution(),
         signed(),
-        encoded(new JournalEntry.RunStarted("r", settings)).findValue("maxLag").asText(),
+        encoded(new JournalEntry.RunStarted("r", settings, Map.of())).findValue("maxLag").asText(),
         new Identity("secret").process(),
         channels.announce(),
         channels.heartbeat("r"),

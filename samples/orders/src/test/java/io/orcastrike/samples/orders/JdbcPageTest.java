@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class JdbcPageTest {
   @Test
   void countsEveryQueryAndShowsSmallPoolInItsOwnStep() throws Exception {
     try (Postgres postgres = new Postgres();
-        URLClassLoader loader = compileExample()) {
+        URLClassLoader loader = compileExample("jdbc.md", "DatabaseTest", folder)) {
       String server = createShop(postgres);
       Class<? extends LoadTest> test = loader.loadClass("DatabaseTest").asSubclass(LoadTest.class);
       try (Connection shop =
@@ -77,19 +78,24 @@ class JdbcPageTest {
     }
   }
 
-  private URLClassLoader compileExample() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guides/jdbc.md"));
-    Path source =
-        Files.writeString(folder.resolve("DatabaseTest.java"), page.split("```(java)?", -1)[1]);
+  static URLClassLoader compileExample(String guide, String name, Path folder) throws IOException {
+    String page = Files.readString(Path.of("../../docs/guides", guide));
+    String example =
+        Stream.of(page.split("```(java)?", -1))
+            .filter(block -> block.contains("class " + name))
+            .findFirst()
+            .orElseThrow();
+    Path source = Files.writeString(folder.resolve(name + ".java"), example);
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", source.toString()))
         .isZero();
-    return new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());
+    return new URLClassLoader(
+        new URL[] {folder.toUri().toURL()}, JdbcPageTest.class.getClassLoader());
   }
 
   /** Creates the example's user and database, and returns the server's host and port. */
-  private static String createShop(Postgres postgres) throws SQLException {
+  static String createShop(Postgres postgres) throws SQLException {
     try (Connection admin = DriverManager.getConnection(postgres.url());
         Statement sql = admin.createStatement()) {
       sql.execute("create user shop");
