@@ -205,6 +205,7 @@ public final class PlanPart {
               (int) roundUp(it.start() * share),
               stages(it.stages(), users -> roundUp(users * share)),
               it.pacing(),
+              it.pause(),
               it.hasSessionPerIteration(),
               it.bounds());
       case Iterations it ->
