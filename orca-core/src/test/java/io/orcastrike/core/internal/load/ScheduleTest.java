@@ -94,7 +94,8 @@ class ScheduleTest {
     Plan plan =
         Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), it -> {});
     PlanOverrides overrides =
-        new PlanOverrides(seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of());
+        new PlanOverrides(
+            seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of(), List.of());
     Schedule schedule =
         RunPlan.of(plan, overrides, Plan.class.getClassLoader()).schedules().getFirst();
     return LongStream.range(0, 200)

@@ -26,7 +26,8 @@ class ProtocolVersionTest {
           entry(11, "f335bc5d0dc5672e"),
           entry(12, "7beb5f693f4b150e"),
           entry(13, "752e9a372f1a3d24"),
-          entry(14, "c523d21ff9bf4f46"));
+          entry(14, "c523d21ff9bf4f46"),
+          entry(15, "06c2e4882cf7325a"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
