@@ -11,7 +11,9 @@ import java.util.Optional;
  * <p>If an exception ends an iteration and no pause followed the failure, the user waits as long as
  * one of the scenario's pauses takes on average, so that failures do not raise the load. If the
  * scenario succeeds without pauses, the user does not wait. Until it has paused or succeeded, the
- * wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this wait.
+ * wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this wait. An exception
+ * outside any step is seen only when it ends the iteration, so a pause in a {@code finally} block
+ * does not replace the wait.
  *
  * <p>A user whom a ramp down removes finishes its iteration, within the {@linkplain #grace grace
  * period}.

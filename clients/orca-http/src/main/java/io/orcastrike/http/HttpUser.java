@@ -188,9 +188,10 @@ public final class HttpUser {
   }
 
   /**
-   * Makes an account the owner of this user's {@linkplain #mark mark}, in all clients and also in
-   * later iterations. All users of an account have the same mark. The user's previous mark now
-   * belongs to another owner. This method sends nothing, so call it just before the user logs in.
+   * Makes an account the owner of this user's {@linkplain #mark mark}, in all clients and for as
+   * long as its session lasts. All users of an account have the same mark. The user's previous mark
+   * now belongs to another owner. This method sends nothing, so call it just before the user logs
+   * in.
    *
    * @param account any text that identifies the account; errors may show it
    */

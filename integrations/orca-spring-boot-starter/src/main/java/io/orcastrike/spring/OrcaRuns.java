@@ -81,13 +81,17 @@ public final class OrcaRuns implements AutoCloseable {
   public Run start(String test, Consumer<Orca.Builder> options) throws TestNotFoundException {
     Orca.Builder builder = Orca.test(loader, test);
     swarm.ifPresent(builder::on);
+    Optional.ofNullable(properties.secretsFolder())
+        .map(Orca::secretsIn)
+        .ifPresent(builder::secrets);
     options.accept(builder);
     return start(builder);
   }
 
   /**
    * Starts a run that the caller has configured, such as {@code Orca.test(ShopTest::new)}. This
-   * adds the application's sinks to the builder, which therefore serves one run, but not its swarm.
+   * adds the application's sinks to the builder, which therefore serves one run, but not its swarm
+   * or its folder of secrets.
    *
    * @throws TestNotFoundException if there is no such test
    * @throws RejectedExecutionException if {@code orca.max-runs} are active, or the application is
@@ -114,9 +118,7 @@ public final class OrcaRuns implements AutoCloseable {
   }
 
   private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {
-    Optional.ofNullable(properties.secretsFolder())
-        .map(Orca::secretsIn)
-        .ifPresent(builder::secrets);
+
     Path folder = properties.folder();
     if (folder != null) {
       ResultFiles files = ResultFiles.under(folder);

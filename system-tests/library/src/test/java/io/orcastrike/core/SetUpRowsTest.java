@@ -205,6 +205,14 @@ class SetUpRowsTest {
   }
 
   @Test
+  void needsNoRowsForAScenarioThatDoesNotRun() throws Exception {
+    made = List.of();
+    more = plan -> plan.scenario("other", Script::step);
+
+    assertThat(local().only("other").start().await().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
   void rejectsASecretInARow() throws Exception {
     assertRejected(
         List.of(new Row(Map.of("pw", "hunter2-ann"))), "row 1: field \"pw\" contains a secret");

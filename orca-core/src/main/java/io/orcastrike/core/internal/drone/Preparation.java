@@ -174,7 +174,7 @@ public final class Preparation {
       return SetUpRows.NONE;
     }
     if (settings.localRows().isPresent()) {
-      return settings.localRows().get().get();
+      return settings.localRows().get().get(); // drones in the leader's process share one copy
     }
     Optional<byte[]> content = await(digest, received);
     if (content.isEmpty()) {

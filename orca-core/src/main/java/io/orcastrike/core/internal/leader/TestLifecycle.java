@@ -123,7 +123,9 @@ public final class TestLifecycle {
     check(returned.get());
     values = returned.get(); // tearDown needs them even if the rows are rejected
     if (SetUpRows.areNeeded(declared)) {
-      callSetUp(stopped, () -> use(SetUpRows.collect(declared, loaded.classLoader(), mask::finds)));
+      callSetUp(
+          stopped,
+          () -> use(SetUpRows.collect(declared, plan.plan(), loaded.classLoader(), mask::finds)));
     }
     return settings.invitation(values, rows);
   }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -44,15 +45,21 @@ public final class SetUpRows {
   /**
    * Takes the rows from a test whose {@code setUp} has returned. This runs the test's code.
    *
+   * @param running the part of the plan that runs; other feeders may be empty
    * @throws IllegalArgumentException if a feeder has no rows, or they may not be sent
    */
-  public static SetUpRows collect(Plan plan, ClassLoader tests, Predicate<String> hasSecret)
-      throws IOException {
+  public static SetUpRows collect(
+      Plan plan, Plan running, ClassLoader tests, Predicate<String> hasSecret) throws IOException {
     Map<String, Integer> counts = new HashMap<>();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (Feeder<?> feeder : feeders(plan).values()) {
+      List<?> rows =
+          feeders(running).containsKey(feeder.name())
+              ? FeederFiles.rows(feeder, tests)
+              : Objects.requireNonNullElse(
+                  ((Feeder.Source.FromSetUp) feeder.source()).rows().get(), List.of());
       int count = 0;
-      for (Object row : FeederFiles.rows(feeder, tests)) {
+      for (Object row : rows) {
         count++;
         check((Row) row, feeder + ", row " + count, hasSecret);
         JsonRows.writeLine((Row) row, bytes);
@@ -98,6 +105,10 @@ public final class SetUpRows {
   /** Reads the {@link #counts} and {@link #content} that a leader sent. It keeps the array. */
   public static SetUpRows decode(Map<String, Integer> counts, byte[] content) {
     List<Row> all = JsonRows.ofLines(content, "the rows from setUp");
+    if (counts.values().stream().anyMatch(count -> count < 0)
+        || counts.values().stream().mapToLong(count -> count).sum() != all.size()) {
+      throw new IllegalArgumentException("the rows from setUp do not match their counts");
+    }
     Map<String, List<Row>> byFeeder = new HashMap<>();
     int from = 0;
     for (Map.Entry<String, Integer> count : new TreeMap<>(counts).entrySet()) {
@@ -147,8 +158,11 @@ public final class SetUpRows {
     return counts;
   }
 
-  /** Returns the message that carries the rows. */
+  /**
+   * Returns the message that carries the rows. It can be large, so it is not copied, and must not
+   * be changed.
+   */
   public byte[] content() {
-    return content.clone();
+    return content;
   }
 }

@@ -20,7 +20,7 @@ public final class MarkdownFormatter {
   public static String wrapped(String markdown) {
     StringJoiner lines = new StringJoiner("\n", "", "\n");
     for (String whole : markdown.lines().toList()) {
-      String[] words = SAFE_BREAK.split(whole);
+      String[] words = SAFE_BREAK.split(whole, -1);
       String line = words[0];
       for (int i = 1; i < words.length; i++) {
         String longer = line + " " + words[i];

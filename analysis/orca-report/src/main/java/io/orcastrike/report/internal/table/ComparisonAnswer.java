@@ -120,7 +120,7 @@ public record ComparisonAnswer(RunReport before, RunReport after, Comparison com
     if (after.verdict() != Verdict.PASSED) {
       next.add("See the later run's own result for why it did not pass.");
     }
-    return next;
+    return List.copyOf(next);
   }
 
   /** Returns the small print: which runs were compared, and what may have been missed. */
