@@ -85,9 +85,7 @@ final class Marks {
     String text =
         (body == null ? headers : headers + new String(body.bytes(), ISO_8859_1))
             .toLowerCase(Locale.ROOT);
-    if (text.contains(own)) {
-      it.count(OWN_SEEN, 1);
-    }
+    it.record(OWN_SEEN, text.contains(own));
     int at = indexOfOther(text, own);
     if (it.check(CHECK, at < 0)) {
       return Optional.empty();

@@ -44,7 +44,7 @@ class LeaksTest {
     serve(200, ann.mark() + ann.mark());
     ann.get("/me");
     ann.get("/");
-    assertThat(it.counters()).containsEntry("own marks seen", 1L);
+    assertThat(it.values("own marks seen")).containsOnlyOnce(1.0);
     assertThat(it.checks()).containsExactly("no leaks", "no leaks");
     assertThat(it.failedChecks()).isEmpty();
   }
@@ -83,7 +83,7 @@ class LeaksTest {
     serve(200, body + bobs.substring(0, 23));
     ann.get("/me");
     assertThat(it.failedChecks()).isEmpty();
-    assertThat(it.counters()).doesNotContainKey("own marks seen");
+    assertThat(it.values("own marks seen")).containsOnly(0.0);
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.orcastrike.samples.leaks;
 
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.checkRate;
-import static io.orcastrike.api.Metric.counter;
+import static io.orcastrike.api.Metric.share;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
@@ -27,7 +27,7 @@ public final class NotesTest implements LoadTest {
         .load("customers", users(20).hold(ofSeconds(5)))
         .scenario("visit", this::visit)
         .threshold(checkRate("no leaks").atLeast(1))
-        .threshold(counter("own marks seen").above(0))
+        .threshold(share("own marks seen").above(0))
         .build();
   }
 

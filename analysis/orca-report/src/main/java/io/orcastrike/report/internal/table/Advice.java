@@ -113,7 +113,7 @@ record Advice(RunReport report) {
                   .orElse(
                       "Compare the report's charts of the service with those of the requests."));
     }
-    if (hasFailed(kind -> kind == Threshold.Kind.CHECK_RATE)) {
+    if (hasFailed(kind -> kind == Threshold.Kind.CHECK_RATE) && report.errors().isEmpty()) {
       steps.add("Run orca check --once, to see the responses that the check gets.");
     }
     if (hasFailed(kind -> kind == Threshold.Kind.LOST_CONNECTIONS)) {
