@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param kind what it is about
  * @param subject the expression of a threshold that did not pass, or the name of a required sink
- *     that is missing data; otherwise empty, as in the reason why a run ended early
+ *     that is missing data; otherwise empty
  * @param text what happened
  * @param explanation details that follow the text; may be empty
  * @param advice what to do about it, if that is not part of the text
@@ -48,6 +48,10 @@ public record Notice(
      * make it fail.
      */
     DEFAULT_THRESHOLD,
+    /** A threshold failed during the load, and ended the run early. */
+    ENDED_BY_THRESHOLD,
+    /** Thresholds were left out, because only part of the plan ran. */
+    OMITTED_THRESHOLDS,
     /** The system under test stalled or failed. */
     TARGET,
     /** The test, its plan or its parameters need attention. */

@@ -255,10 +255,10 @@ public final class HttpBuilder {
    * run. The client searches the headers of each response, including redirects, and each body that
    * it keeps, whatever the status. It does not search a body that is streamed or discarded.
    *
-   * <p>Each response counts in the check {@code no leaks}, and in the share {@code own marks seen}
-   * if it holds the user's own mark. Give both a threshold. A call for a public page opts out with
-   * {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain #open(DroneContext)
-   * opened on a drone} has marks.
+   * <p>Each response counts in the check {@code no leaks}, and as a hit of the share {@code own
+   * marks seen} if it holds the user's own mark. Give both a threshold. A call for a public page
+   * opts out with {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain
+   * #open(DroneContext) opened on a drone} has marks.
    */
   @Experimental
   public HttpBuilder requireNoLeaks() {

@@ -133,7 +133,7 @@ class LocalRunEndingTest {
     assertThat(report.reasons().getFirst().toString())
         .startsWith("threshold")
         .endsWith("ended the run early");
-    assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.THRESHOLD);
+    assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.ENDED_BY_THRESHOLD);
     assertThat(report.complete()).isTrue();
     assertThat(report.iterationTotals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));

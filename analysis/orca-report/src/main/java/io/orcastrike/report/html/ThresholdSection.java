@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.ThresholdResult;
@@ -49,7 +50,7 @@ final class ThresholdSection {
     }
     html.end();
     bar(html, judged);
-    html.element("p", judged.limit(), "class", "quiet");
+    html.element("p", new ThresholdWords(judged.result()).fullLimit(), "class", "quiet");
     if (threshold.state() == ThresholdResult.State.FAILED
         && threshold.firstFailedAt().isPresent()) {
       html.element("p", judged.breachText());

@@ -266,7 +266,7 @@ final class ReportAssembler {
     List<String> omitted = results.omittedThresholds(verified);
     if (!omitted.isEmpty()) {
       warn(
-          Kind.TEST,
+          Kind.OMITTED_THRESHOLDS,
           "only part of the plan ran, so Orca left out %s: %s"
               .formatted(Formats.plural(omitted.size(), "threshold"), String.join(", ", omitted)));
     }

@@ -42,7 +42,7 @@ public record StopReason(Verdict verdict, Notice.Kind kind, String reason, boole
 
   /** Returns the reason of a run that a failed threshold has aborted. */
   public static StopReason thresholdFailed(String reason) {
-    return new StopReason(Verdict.FAILED, Notice.Kind.THRESHOLD, reason, true);
+    return new StopReason(Verdict.FAILED, Notice.Kind.ENDED_BY_THRESHOLD, reason, true);
   }
 
   /** Returns the reason of a run that its leader could not bring to its planned end. */

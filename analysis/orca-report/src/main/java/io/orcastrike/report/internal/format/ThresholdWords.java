@@ -53,7 +53,18 @@ public record ThresholdWords(ThresholdResult result) {
     return "%s was %s, %s".formatted(figure(), observed, limit());
   }
 
+  /** Returns the limit with any window and period, such as {@code limit 5% by default}. */
+  public String fullLimit() {
+    return side()
+        + result.limit()
+        + (result.origin() == ThresholdResult.Origin.DEFAULT ? " by default" : "");
+  }
+
   private String limit() {
-    return (result.comparison().isMinimum() ? "minimum " : "limit ") + bound();
+    return side() + bound();
+  }
+
+  private String side() {
+    return result.comparison().isMinimum() ? "minimum " : "limit ";
   }
 }

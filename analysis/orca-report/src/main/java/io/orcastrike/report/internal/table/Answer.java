@@ -169,7 +169,7 @@ public record Answer(RunReport report) {
       Optional<ThresholdResult> threshold = Headline.threshold(report, each);
       // The load says that a threshold ended it, and the headline that Orca was too busy.
       boolean isKnown =
-          (each.isAbout(Notice.Kind.THRESHOLD, "") && endedEarly())
+          (each.kind() == Notice.Kind.ENDED_BY_THRESHOLD && endedEarly())
               || (report.verdict() == Verdict.INVALID
                   && each.faults().isEmpty()
                   && each.advice().isPresent());
@@ -233,7 +233,7 @@ public record Answer(RunReport report) {
     }
     if (endedEarly()) {
       boolean aborted =
-          report.reasons().stream().anyMatch(each -> each.isAbout(Notice.Kind.THRESHOLD, ""));
+          report.reasons().stream().anyMatch(each -> each.kind() == Notice.Kind.ENDED_BY_THRESHOLD);
       load.add(
           "but it ended early, at %s%s"
               .formatted(

@@ -139,15 +139,14 @@ public record CapacityAnswer(
   public List<String> warnings() {
     Stream<String> ofTrial =
         shown.stream()
-            .flatMap(run -> run.warnings().stream().filter(each -> concernsSearch(each, run)))
+            .flatMap(run -> run.warnings().stream().filter(CapacityAnswer::concernsSearch))
             .map(each -> "In the trial that the report shows, " + each.text());
     return Stream.concat(disturbances().stream(), ofTrial).toList();
   }
 
-  /** The thresholds that a part of a plan leaves out are among the warnings about the test. */
-  private static boolean concernsSearch(Notice warning, RunReport run) {
+  private static boolean concernsSearch(Notice warning) {
     return warning.kind() == Notice.Kind.DEFAULT_THRESHOLD
-        || (warning.kind() == Notice.Kind.TEST && !run.info().only().isEmpty());
+        || warning.kind() == Notice.Kind.OMITTED_THRESHOLDS;
   }
 
   /** Returns what disturbed the trials at the ends of the range. One trial stands for all. */

@@ -80,7 +80,7 @@ record Headline(String text, Optional<Notice> quoted) {
   /** Returns the reason that matters most. */
   static Optional<Notice> first(RunReport report, List<Notice> reasons) {
     return reasons.stream()
-        .filter(each -> !each.isAbout(Notice.Kind.THRESHOLD, ""))
+        .filter(each -> each.kind() != Notice.Kind.ENDED_BY_THRESHOLD)
         .min(
             Comparator.comparingDouble(
                 each -> threshold(report, each).map(Headline::rank).orElse(2.0)));

@@ -32,13 +32,6 @@ public record ThresholdRow(ThresholdResult result) {
     return breach().isEmpty() ? "" : "first failed at " + breach();
   }
 
-  /** Returns its limit with any window and period, such as {@code limit 5% by default}. */
-  public String limit() {
-    return (result.comparison().isMinimum() ? "minimum " : "limit ")
-        + result.limit()
-        + (result.origin() == ThresholdResult.Origin.DEFAULT ? " by default" : "");
-  }
-
   public StatusStyle tone() {
     return switch (result.state()) {
       case PASSED -> StatusStyle.GOOD;

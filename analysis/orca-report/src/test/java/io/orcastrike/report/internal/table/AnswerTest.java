@@ -230,7 +230,8 @@ class AnswerTest {
 
   @Test
   void saysThatTheLoadEndedEarly() {
-    Notice aborted = Notice.of(Kind.THRESHOLD, "threshold errorRate < 1% ended the run early");
+    Notice aborted =
+        Notice.of(Kind.ENDED_BY_THRESHOLD, "threshold errorRate < 1% ended the run early");
     IterationTotals unreached =
         IterationTotalsBuilder.builder()
             .planned(9)
