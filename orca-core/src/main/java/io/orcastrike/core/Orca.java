@@ -166,8 +166,7 @@ public final class Orca {
     double pauseScale = 1;
     List<String> only = List.of();
     int drones = 1;
-    int maxDrones;
-    int swarmSize;
+    int maxDrones = 1;
     LossPolicy losses = LossPolicy.STOP;
     Optional<Swarm> swarm = Optional.empty();
     Optional<List<LockedFile>> lock = Optional.empty();
@@ -179,45 +178,69 @@ public final class Orca {
       this.test = test;
     }
 
+    /**
+     * Returns a builder with the same settings, which can be changed without affecting this one.
+     * Sinks and probes are shared, so add those that serve one run to the copy.
+     */
+    public Builder copy() {
+      Builder copy = new Builder(loader, test);
+      copy.parameters.putAll(parameters);
+      copy.tags.putAll(tags);
+      copy.sinks.addAll(sinks);
+      copy.probes.addAll(probes);
+      copy.secrets = secrets;
+      copy.maxDuration = maxDuration;
+      copy.steady = steady;
+      copy.thresholds = thresholds;
+      copy.folder = folder;
+      copy.requestLog = requestLog;
+      copy.seed = seed;
+      copy.maxLag = maxLag;
+      copy.clock = clock;
+      copy.jvmWarmUp = jvmWarmUp;
+      copy.command = command;
+      copy.note = note;
+      copy.traceUrl = traceUrl;
+      copy.scale = scale;
+      copy.pauseScale = pauseScale;
+      copy.only = only;
+      copy.drones = drones;
+      copy.maxDrones = maxDrones;
+      copy.losses = losses;
+      copy.swarm = swarm;
+      copy.lock = lock;
+      copy.bundle = bundle;
+      return copy;
+    }
+
     /** Divides the load among that many drones; 1 by default. */
     public Builder drones(int count) {
-      if (count < 1 || count > 1_000) {
-        throw new IllegalArgumentException("drones must be between 1 and 1,000, was " + count);
+      return drones(count, count);
+    }
+
+    /**
+     * Divides the load among at least {@code min} drones. On a swarm, others join the team if they
+     * are ready within 5 s of those, up to a total of {@code max}.
+     */
+    public Builder drones(int min, int max) {
+      if (min < 1 || min > 1_000) {
+        throw new IllegalArgumentException("drones must be between 1 and 1,000, was " + min);
       }
-      drones = count;
+      if (max < min || max > 1_000) {
+        throw new IllegalArgumentException(
+            "maximum of drones must be between " + min + " and 1,000, was " + max);
+      }
+      drones = min;
+      maxDrones = max;
       return this;
     }
 
     /**
-     * Uses a swarm instead of in-process drones. The number set by {@link #drones} must join within
-     * the time that {@link Swarm#quorumWithin(Duration)} allows.
+     * Uses a swarm instead of in-process drones. The number set by {@link #drones(int)} must join
+     * within the time that {@link Swarm#quorumWithin(Duration)} allows.
      */
     public Builder on(Swarm where) {
       swarm = Optional.of(where);
-      return this;
-    }
-
-    /**
-     * Lets extra drones join the team, up to this total, if they are ready within 5 s of the
-     * others.
-     */
-    public Builder maxDrones(int count) {
-      if (count < 0 || count > 1_000) {
-        throw new IllegalArgumentException("maxDrones must be between 0 and 1,000, was " + count);
-      }
-      maxDrones = count;
-      return this;
-    }
-
-    /**
-     * Sets how many drones the swarm has, if they were started for this run. The run then ends as
-     * soon as too many have refused for a quorum. By default, or with 0, it waits for other drones.
-     */
-    public Builder swarmSize(int count) {
-      if (count < 0) {
-        throw new IllegalArgumentException("swarmSize must not be negative, was " + count);
-      }
-      swarmSize = count;
       return this;
     }
 
@@ -356,7 +379,6 @@ public final class Orca {
      *
      * @param ofSeed returns the command for the run's seed, without any credentials
      */
-    @Experimental
     public Builder command(LongFunction<String> ofSeed) {
       command = ofSeed;
       return this;
@@ -505,7 +527,7 @@ public final class Orca {
           .maxLag(maxLag)
           .losses(losses)
           .min(drones)
-          .max(Math.max(drones, maxDrones))
+          .max(maxDrones)
           .build();
     }
   }

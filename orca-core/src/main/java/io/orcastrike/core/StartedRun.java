@@ -95,7 +95,7 @@ final class StartedRun implements Run {
                 test.plan().targetMetrics(),
                 test.plan().measuredFrom(),
                 test.mask()),
-            isLocal ? asked.drones : asked.swarmSize,
+            asked.swarm.map(swarm -> swarm.size().orElse(0)).orElse(asked.drones),
             isLocal);
     StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks));
     Thread.ofPlatform().name("orca-leader").daemon().start(run.result);

@@ -1,6 +1,5 @@
 package io.orcastrike.result;
 
-import io.orcastrike.api.Experimental;
 import java.util.OptionalDouble;
 
 /**
@@ -24,6 +23,5 @@ public interface DroneHealth {
   long heapMegabytes();
 
   /** Returns the higher value of each figure, and the lower limit. */
-  @Experimental
   DroneHealth worst(DroneHealth other);
 }

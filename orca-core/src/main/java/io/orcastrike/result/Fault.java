@@ -48,9 +48,7 @@ public interface Fault {
     DUPLICATE_REPLIES,
     /** Count of total iterations, warm-up included, were cut off after their grace period. */
     ITERATIONS_INTERRUPTED,
-    /**
-     * Count of total arrivals were not started. The cause count is those at the in-flight limit.
-     */
+    /** Count of total arrivals were not started. The part is those at the in-flight limit. */
     ARRIVALS_DROPPED,
     /** Users started only count of total iterations. The time is their pacing. */
     PACE_MISSED,
@@ -70,7 +68,7 @@ public interface Fault {
     NOTHING_MEASURED,
     /**
      * Late drones dropped count of total iterations. The subject is the drone that dropped most,
-     * and the cause count is its part.
+     * and the part is those that it dropped.
      */
     DRONES_LATE,
     /** The drone that is the subject stood still for the time, which is the share of the run. */
@@ -92,8 +90,9 @@ public interface Fault {
      */
     TARGET_PAUSED_BY_DUMPS,
     /**
-     * The drone that is the subject lacked a resource count times, warm-up included. The cause is
-     * {@code FILES}, {@code PORTS}, {@code BUFFERS}, {@code MEMORY} or, for DNS, {@code NAME}.
+     * The drone that is the subject lacked a resource count times, warm-up included. The resource
+     * is named {@code FILES}, {@code PORTS}, {@code BUFFERS}, {@code MEMORY} or, for DNS, {@code
+     * NAME}.
      */
     DRONE_SHORTAGE,
     /** The drone that is the subject learned of a load change late, and started count too many. */
@@ -130,18 +129,18 @@ public interface Fault {
   Kind kind();
 
   /** Returns the workload in which it happened; empty if it is not about one workload. */
-  String workload();
+  Optional<String> workload();
 
   /** Returns the scenario in which it happened; empty if it is not about one scenario. */
-  String scenario();
+  Optional<String> scenario();
 
   /** Returns the step in which it happened; empty if it is not about one step. */
-  String step();
+  Optional<String> step();
 
-  /** Returns the check, drone, protocol or line of code that it is about; may be empty. */
-  String subject();
+  /** Returns the check, drone, protocol or line of code that it is about, if any. */
+  Optional<String> subject();
 
-  /** Returns the drones or users that it is about, for a kind that can have several. */
+  /** Returns the drones, users or resources that its kind names. */
   List<String> names();
 
   /** Returns how often it happened. */
@@ -149,6 +148,9 @@ public interface Fault {
 
   /** Returns the number that the count is a part of. */
   OptionalLong total();
+
+  /** Returns the part of the count that its kind singles out. */
+  OptionalLong part();
 
   /** Returns a share of time or of CPU, 0 to 1. */
   OptionalDouble share();
@@ -165,8 +167,8 @@ public interface Fault {
   /** Returns the HTTP error status of the most frequent failure, if it had one. */
   OptionalLong status();
 
-  /** Returns the message of the most frequent failure, unless it has a status; may be empty. */
-  String cause();
+  /** Returns the message of the most frequent failure, unless it has a status. */
+  Optional<String> cause();
 
   /** Returns how many of the count had that status or cause, if that is known. */
   OptionalLong causeCount();

@@ -1,7 +1,5 @@
 package io.orcastrike.result;
 
-import io.orcastrike.api.Experimental;
-
 /**
  * One interval of the run's timeline, warm-up included. Starts are counted when they actually
  * happen, and outcomes and times when an iteration or a request ends.
@@ -51,12 +49,7 @@ public interface Interval {
   long failedRequests();
 
   /** Merges this interval with a later one. */
-  @Experimental
   Interval join(Interval later);
-
-  /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */
-  @Experimental
-  Interval packed();
 
   /** Returns how many seconds it spans. */
   default int seconds() {

@@ -19,14 +19,12 @@ public interface Progress {
   Duration planned();
 
   /** Tells whether all workloads have users, so that no rate is planned. */
-  @Experimental
   boolean hasOnlyUsers();
 
   /** Returns what the run is doing. */
   State state();
 
   /** Tells whether the load is in its warm-up, which thresholds do not judge. */
-  @Experimental
   boolean isWarmingUp();
 
   /**
@@ -41,7 +39,6 @@ public interface Progress {
    * Returns what is left of the grace period, or zero while only the last requests are awaited;
    * empty unless the run is {@linkplain State#FINISHING finishing}.
    */
-  @Experimental
   Optional<Duration> graceLeft();
 
   /** Returns the factor by which steering multiplies the arrival rates now; 1 is as planned. */
@@ -65,7 +62,6 @@ public interface Progress {
   List<TargetSeries> targetSeries();
 
   /** Returns the age of the longest-running iteration. */
-  @Experimental
   Duration oldestRunning();
 
   /** Returns the thresholds as evaluated so far. */
@@ -124,14 +120,12 @@ public interface Progress {
   }
 
   /** Tells whether the figures are up to date: drones are reporting, and none is behind. */
-  @Experimental
   default boolean hasCurrentData() {
     return drones().stream().anyMatch(DroneStatus::working)
         && drones().stream().noneMatch(DroneStatus::late);
   }
 
   /** Returns how much of the planned time has passed. It stops while the last iterations finish. */
-  @Experimental
   default Duration elapsedOfPlan() {
     return elapsed().compareTo(planned()) < 0 ? elapsed() : planned();
   }

@@ -61,7 +61,6 @@ public interface RunInfo {
   Map<String, String> tags();
 
   /** Returns the command line that repeats the run, if it was started from one. */
-  @Experimental
   Optional<String> command();
 
   /** Returns free text, as given. */

@@ -27,7 +27,6 @@ public interface RunReport {
   List<Notice> reasons();
 
   /** Returns how closely the drones generated the planned load. */
-  @Experimental
   Validity validity();
 
   /** Returns why Orca could not generate the planned load; empty if it could. */
@@ -147,7 +146,6 @@ public interface RunReport {
   List<Notice> warnings();
 
   /** Returns the warnings that are not already among the reasons. */
-  @Experimental
   default List<Notice> otherWarnings() {
     return warnings().stream().filter(warning -> !reasons().contains(warning)).toList();
   }

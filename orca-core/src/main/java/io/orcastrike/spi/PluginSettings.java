@@ -1,6 +1,5 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.api.Experimental;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,6 @@ public final class PluginSettings {
    *
    * @param origin where the user has set it, such as an option or a property; for error messages
    */
-  @Experimental
   public PluginSettings with(String name, String value, String origin) {
     Map<String, Value> more = new HashMap<>(given);
     more.put(name, new Value(value, origin));
@@ -54,13 +52,11 @@ public final class PluginSettings {
   }
 
   /** Returns a copy that resolves relative paths against a folder. */
-  @Experimental
   public PluginSettings withDirectory(Path directory) {
     return new PluginSettings(variables, given, directory, runFolder);
   }
 
   /** Returns a copy that tells sinks the folder of a run's files, given the run's id. */
-  @Experimental
   public PluginSettings withRunFolder(Function<String, Path> runFolder) {
     return new PluginSettings(variables, given, directory, runFolder);
   }

@@ -1,23 +1,17 @@
 package io.orcastrike.spi;
 
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.Progress;
 import io.orcastrike.result.RecordedInterval;
-import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 
 /** Makes any sink a required one; see {@link IntervalSink#required}. */
-final class RequiredSink implements IntervalSink {
+final class RequiredSink extends ForwardingSink implements IntervalSink {
   private final ResultSink sink;
   private volatile boolean reported;
 
   RequiredSink(ResultSink sink) {
+    super(sink);
     this.sink = sink;
-  }
-
-  @Override
-  public String name() {
-    return sink.name();
   }
 
   @Override
@@ -30,26 +24,6 @@ final class RequiredSink implements IntervalSink {
     if (sink instanceof IntervalSink intervals) {
       intervals.check();
     }
-  }
-
-  @Override
-  public void refused(String drone, String reason) throws Exception {
-    sink.refused(drone, reason);
-  }
-
-  @Override
-  public void waiting(String reason) throws Exception {
-    sink.waiting(reason);
-  }
-
-  @Override
-  public void started(RunInfo info) throws Exception {
-    sink.started(info);
-  }
-
-  @Override
-  public void progressed(Progress progress) throws Exception {
-    sink.progressed(progress);
   }
 
   @Override
@@ -66,8 +40,8 @@ final class RequiredSink implements IntervalSink {
   }
 
   @Override
-  public boolean isResultUnsaved() {
-    return sink.isResultUnsaved();
+  public boolean keepsRunState() {
+    return true;
   }
 
   @Override
@@ -77,10 +51,5 @@ final class RequiredSink implements IntervalSink {
     }
     boolean complete = reported;
     return new Delivery(name(), complete, complete ? "report delivered" : "report not delivered");
-  }
-
-  @Override
-  public void close() throws Exception {
-    sink.close();
   }
 }

@@ -9,6 +9,8 @@ import io.orcastrike.result.RunReport;
  * #started} once, {@link #progressed} once a second, {@link #ended} once, {@link #close} once. If
  * the load never starts, {@code started} is skipped. An exception becomes a warning and stops
  * neither the run nor other sinks. A slow sink misses progress updates, but never the end.
+ *
+ * <p>To wrap a sink, extend {@link ForwardingSink}.
  */
 public interface ResultSink extends AutoCloseable {
 
@@ -26,16 +28,16 @@ public interface ResultSink extends AutoCloseable {
 
   /**
    * Receives the reason why a drone does not take part, as soon as the leader knows it. This can
-   * happen at any time before {@link #ended}, for up to 1,000 drones. Both texts come from the
+   * happen at any time before {@link #ended}, for up to 1,000 drones. Name and reason come from the
    * drone and may contain control characters.
    */
-  default void refused(String drone, String reason) throws Exception {}
+  default void refused(String runId, String drone, String reason) throws Exception {}
 
   /**
    * Receives the reason why the leader is still waiting for drones, such as "3 drones are busy with
    * run X, for about 4 more minutes". It comes when it has changed, at most every few seconds.
    */
-  default void waiting(String reason) throws Exception {}
+  default void waiting(String runId, String reason) throws Exception {}
 
   /** Receives the run's description when the load starts. */
   default void started(RunInfo info) throws Exception {}

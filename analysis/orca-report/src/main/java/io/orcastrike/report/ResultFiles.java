@@ -1,6 +1,5 @@
 package io.orcastrike.report;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.verdict.SinkFailures;
 import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.JUnitXml;
@@ -58,7 +57,6 @@ public final class ResultFiles implements ResultSink {
    *
    * @throws java.io.UncheckedIOException if a run still writes there, or a file cannot be moved
    */
-  @Experimental
   public Path prepare(String runId) {
     EarlierFiles.moveAway(folder(runId));
     return folder(runId);

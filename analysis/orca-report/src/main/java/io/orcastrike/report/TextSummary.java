@@ -34,8 +34,8 @@ public final class TextSummary {
   private List<String> warnings = List.of();
   private List<Path> files = List.of();
   private String explanation = "";
-  private String next = "";
-  private String suggestion = "";
+  private String repeatCommand = "";
+  private String nextStep = "";
 
   private TextSummary(Summary subject) {
     this.subject = subject;
@@ -61,14 +61,12 @@ public final class TextSummary {
   }
 
   /** Sets whether the text has ANSI colors. */
-  @Experimental
   public TextSummary color(boolean enabled) {
     color = enabled;
     return this;
   }
 
   /** Sets whether marks and arrows are Unicode symbols. */
-  @Experimental
   public TextSummary unicode(boolean enabled) {
     unicode = enabled;
     return this;
@@ -94,14 +92,12 @@ public final class TextSummary {
   }
 
   /** Sets warnings to show after those of the result. */
-  @Experimental
   public TextSummary warnings(List<String> others) {
     warnings = List.copyOf(others);
     return this;
   }
 
   /** Sets the files to list, such as {@link ResultFiles#written()}. */
-  @Experimental
   public TextSummary files(List<Path> written) {
     files = List.copyOf(written);
     return this;
@@ -115,23 +111,21 @@ public final class TextSummary {
   }
 
   /** Sets the command that repeats the run. */
-  @Experimental
-  public TextSummary next(String command) {
-    next = command;
+  public TextSummary repeatCommand(String command) {
+    repeatCommand = command;
     return this;
   }
 
   /** Sets what to do next, in place of the answer's advice. Its lines are printed as they are. */
-  @Experimental
-  public TextSummary suggestion(String advice) {
-    suggestion = advice;
+  public TextSummary nextStep(String advice) {
+    nextStep = advice;
     return this;
   }
 
   /** Returns the whole summary, ending with a line break. */
   public String text() {
     TextPage page = outcome();
-    page.labelled("Repeat", next.isEmpty() ? List.of() : List.of(next));
+    page.labelled("Repeat", repeatCommand.isEmpty() ? List.of() : List.of(repeatCommand));
     subject.addDetails(page, warnings);
     if (!explanation.isEmpty()) {
       List<String> lines = explanation.lines().toList();
@@ -159,9 +153,9 @@ public final class TextSummary {
 
   private TextPage outcome() {
     TextPage page =
-        new TextPage(new TerminalCapabilities(truncate, color, unicode), suggestion.isEmpty());
+        new TextPage(new TerminalCapabilities(truncate, color, unicode), nextStep.isEmpty());
     subject.addOutcome(page);
-    page.labelled(Answer.NEXT, suggestion.lines().toList());
+    page.labelled(Answer.NEXT, nextStep.lines().toList());
     addFiles(page);
     return page;
   }

@@ -1,5 +1,6 @@
 package io.orcastrike.junit;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * assertThat(report).passed().scenario("checkout").step("pay").p99().isLessThan(ofMillis(50));
  * }</pre>
  */
+@Experimental
 public final class LoadTestRunner {
   private LoadTestRunner() {}
 

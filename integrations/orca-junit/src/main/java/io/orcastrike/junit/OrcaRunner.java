@@ -76,7 +76,7 @@ public final class OrcaRunner {
    * Runs a load test to its end, and prints a summary. It must pass; a smoke run only has to work.
    * External parameters override those given here, and so do scale and duration of a smoke run.
    * Secrets that the builder has no source for come from the environment. If {@code orca.baseline}
-   * is set, the run must also pass that baseline.
+   * is set, the run must also pass that baseline. The builder is not changed.
    *
    * @throws AssertionError if the run does not pass, or there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
@@ -92,16 +92,16 @@ public final class OrcaRunner {
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
     Optional<Baseline> baseline = settings.baseline().filter(any -> expected == Verdict.PASSED);
     Path folder = nextFolder();
-    configure(asked);
+    Orca.Builder run = configure(asked);
     if (settings.smoke()) {
-      asked.scale(settings.scale()).maxDuration(settings.duration());
+      run.scale(settings.scale()).maxDuration(settings.duration());
     }
-    asked.sink(ResultFiles.in(folder));
+    run.sink(ResultFiles.in(folder));
     long before = lastModified(folder);
     RunReport report;
     String link;
     try {
-      report = LoadTestRunner.run(asked);
+      report = LoadTestRunner.run(run);
     } finally {
       link = publish(folder, before);
     }
@@ -209,8 +209,9 @@ public final class OrcaRunner {
   }
 
   private Orca.Builder configure(Orca.Builder asked) {
-    settings.lag().ifPresent(asked::maxLag);
-    return asked.parameters(settings.parameters()).secrets(environment);
+    Orca.Builder run = asked.copy();
+    settings.lag().ifPresent(run::maxLag);
+    return run.parameters(settings.parameters()).secrets(environment);
   }
 
   /** Returns the report's timestamp, used to ignore a report left by an earlier build. */

@@ -165,6 +165,16 @@ final class Examples {
     }
   }
 
+  @ExtendWith(OrcaExtension.class)
+  static class Reusing {
+    @Test
+    void runsTwice(OrcaRunner orca) throws Exception {
+      Orca.Builder run = Orca.test(Slow::new);
+      orca.run(run);
+      orca.run(run);
+    }
+  }
+
   static class Wrong {
     @OrcaTest(value = Shop.class, parameters = "rate")
     void hasAParameterWithoutValue() {}

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.orcastrike.report.file.ResultJson;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -252,6 +253,18 @@ class OrcaTestTest {
 
     results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(2));
     assertThat(failure(results, "passesUnexpectedly")).hasMessageContaining("to be FAILED");
+  }
+
+  @Test
+  void keepsBothReportsOfAReusedBuilder() throws Exception {
+    run(Examples.Reusing.class).testEvents().assertStatistics(stats -> stats.succeeded(1));
+
+    try (var files = Files.walk(reports)) {
+      assertThat(files.filter(file -> file.endsWith(ResultJson.NAME)).toList())
+          .extracting(file -> ResultJson.read(file).info().runId())
+          .hasSize(2)
+          .doesNotHaveDuplicates();
+    }
   }
 
   @Test

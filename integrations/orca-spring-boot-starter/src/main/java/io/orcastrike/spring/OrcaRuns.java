@@ -89,9 +89,9 @@ public final class OrcaRuns implements AutoCloseable {
   }
 
   /**
-   * Starts a run that the caller has configured, such as {@code Orca.test(ShopTest::new)}. This
-   * adds the application's sinks to the builder, which therefore serves one run, but not its swarm
-   * or its folder of secrets.
+   * Starts a run that the caller has configured, such as {@code Orca.test(ShopTest::new)}. The run
+   * gets the application's sinks, but not its swarm or its folder of secrets. The builder is not
+   * changed.
    *
    * @throws TestNotFoundException if there is no such test
    * @throws RejectedExecutionException if {@code orca.max-runs} are active, or the application is
@@ -102,7 +102,7 @@ public final class OrcaRuns implements AutoCloseable {
     reserve();
     Run run;
     try {
-      run = startWithSinks(builder);
+      run = startWithSinks(builder.copy());
     } catch (Throwable e) {
       release();
       throw e;

@@ -1,8 +1,6 @@
 package io.orcastrike.spring;
 
-import io.orcastrike.result.Progress;
-import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ForwardingSink;
 import io.orcastrike.spi.ResultSink;
 import java.util.Collection;
 import java.util.List;
@@ -56,35 +54,18 @@ final class SinkBeans implements SmartInitializingSingleton {
   }
 
   /** Passes on the events of a run, but not {@code close}. */
-  private record Shared(ResultSink sink) implements ResultSink {
+  private static final class Shared extends ForwardingSink {
+    Shared(ResultSink sink) {
+      super(sink);
+    }
+
+    /** The singleton's answer might be about another run. */
     @Override
-    public String name() {
-      return sink.name();
+    public boolean isResultUnsaved() {
+      return false;
     }
 
     @Override
-    public void refused(String drone, String reason) throws Exception {
-      sink.refused(drone, reason);
-    }
-
-    @Override
-    public void waiting(String reason) throws Exception {
-      sink.waiting(reason);
-    }
-
-    @Override
-    public void started(RunInfo info) throws Exception {
-      sink.started(info);
-    }
-
-    @Override
-    public void progressed(Progress progress) throws Exception {
-      sink.progressed(progress);
-    }
-
-    @Override
-    public void ended(RunReport report) throws Exception {
-      sink.ended(report);
-    }
+    public void close() {}
   }
 }

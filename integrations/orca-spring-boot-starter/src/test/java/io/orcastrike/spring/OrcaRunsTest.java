@@ -46,8 +46,9 @@ class OrcaRunsTest {
         .run(
             context -> {
               OrcaRuns runs = context.getBean(OrcaRuns.class);
-              runs.start(once()).await();
-              Run second = runs.start(once());
+              Orca.Builder reused = once();
+              runs.start(reused).await();
+              Run second = runs.start(reused);
               second.await();
 
               assertThat(sink.calls).containsExactly("ended", "ended");

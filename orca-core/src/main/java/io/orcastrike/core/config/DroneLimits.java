@@ -1,6 +1,5 @@
 package io.orcastrike.core.config;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.CheckReturnValue;
@@ -118,13 +117,11 @@ public final class DroneLimits {
   }
 
   /** Tells whether load may go to the target. */
-  @Experimental
   public boolean permits(Target target) {
     return targets.isEmpty() || targets.stream().anyMatch(pattern -> pattern.permits(target));
   }
 
   /** Throws if the target is not permitted. No lookup or connection happens first. */
-  @Experimental
   public void requirePermitted(Target target) {
     if (!permits(target)) {
       throw new NotPermittedException(

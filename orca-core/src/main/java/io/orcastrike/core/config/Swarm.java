@@ -4,6 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.spi.Transport;
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +24,24 @@ public final class Swarm {
   private final String namespace;
   private final @Nullable Duration quorumWithin;
   private final double timeScale;
+  private final OptionalInt size;
 
   private Swarm(
-      Transport transport, String namespace, @Nullable Duration quorumWithin, double timeScale) {
+      Transport transport,
+      String namespace,
+      @Nullable Duration quorumWithin,
+      double timeScale,
+      OptionalInt size) {
     this.transport = transport;
     this.namespace = namespace;
     this.quorumWithin = quorumWithin;
     this.timeScale = timeScale;
+    this.size = size;
   }
 
   /** Returns a swarm on the transport, with default settings. */
   public static Swarm on(Transport transport) {
-    return new Swarm(transport, DEFAULT_NAMESPACE, null, 1);
+    return new Swarm(transport, DEFAULT_NAMESPACE, null, 1, OptionalInt.empty());
   }
 
   /**
@@ -65,7 +72,7 @@ public final class Swarm {
    */
   @CheckReturnValue
   public Swarm namespace(String name) {
-    return new Swarm(transport, requireNamespace(name), quorumWithin, timeScale);
+    return new Swarm(transport, requireNamespace(name), quorumWithin, timeScale, size);
   }
 
   /** Returns the namespace. */
@@ -83,7 +90,7 @@ public final class Swarm {
     if (limit.isNegative()) {
       throw new IllegalArgumentException("quorumWithin must be >= 0, was " + limit);
     }
-    return new Swarm(transport, namespace, limit, timeScale);
+    return new Swarm(transport, namespace, limit, timeScale, size);
   }
 
   /** Returns how long a leader waits for enough drones. */
@@ -91,6 +98,26 @@ public final class Swarm {
     return quorumWithin != null
         ? quorumWithin
         : Duration.ofNanos((long) (QUORUM_WITHIN.toNanos() * timeScale));
+  }
+
+  /**
+   * Returns a copy that is known to have this many drones, as when they were started for one run. A
+   * run then ends as soon as too many have refused for a quorum. By default it waits for other
+   * drones.
+   *
+   * @throws IllegalArgumentException if the number is not positive
+   */
+  @CheckReturnValue
+  public Swarm size(int drones) {
+    if (drones < 1) {
+      throw new IllegalArgumentException("size must be positive, was " + drones);
+    }
+    return new Swarm(transport, namespace, quorumWithin, timeScale, OptionalInt.of(drones));
+  }
+
+  /** Returns how many drones the swarm has, if that was set. */
+  public OptionalInt size() {
+    return size;
   }
 
   /**
@@ -105,7 +132,7 @@ public final class Swarm {
     if (!(factor > 0 && Double.isFinite(factor))) {
       throw new IllegalArgumentException("timeScale must be positive and finite, was " + factor);
     }
-    return new Swarm(transport, namespace, quorumWithin, factor);
+    return new Swarm(transport, namespace, quorumWithin, factor, size);
   }
 
   /** Returns the factor for heartbeats and default timeouts. */

@@ -18,36 +18,36 @@ import java.util.OptionalLong;
     useUnmodifiableCollections = true)
 public record FaultData(
     Fault.Kind kind,
-    String workload,
-    String scenario,
-    String step,
-    String subject,
+    Optional<String> workload,
+    Optional<String> scenario,
+    Optional<String> step,
+    Optional<String> subject,
     List<String> names,
     OptionalLong count,
     OptionalLong total,
+    OptionalLong part,
     OptionalDouble share,
     Optional<Duration> time,
     Optional<Duration> earlierTime,
     Optional<Duration> since,
     OptionalLong status,
-    String cause,
+    Optional<String> cause,
     OptionalLong causeCount)
     implements Fault {
 
-  /** Copies the names. */
+  /** Copies the names. An empty text counts as absent. */
   public FaultData {
+    workload = workload.filter(text -> !text.isEmpty());
+    scenario = scenario.filter(text -> !text.isEmpty());
+    step = step.filter(text -> !text.isEmpty());
+    subject = subject.filter(text -> !text.isEmpty());
+    cause = cause.filter(text -> !text.isEmpty());
     names = List.copyOf(names);
   }
 
   /** Returns a builder with the kind set. The rest is empty. */
   public static FaultDataBuilder fault(Kind kind) {
-    return FaultDataBuilder.builder()
-        .kind(kind)
-        .workload("")
-        .scenario("")
-        .step("")
-        .subject("")
-        .cause("");
+    return FaultDataBuilder.builder().kind(kind);
   }
 
   /** Returns a builder of a fault that happened in some of a number of cases. */

@@ -38,11 +38,11 @@ public record IntervalData(
         .build();
   }
 
-  @Override
-  public Interval packed() {
-    return IntervalDataBuilder.builder(this)
-        .iterationTimesMicros(iterationTimesMicros.packed())
-        .requestTimesMicros(requestTimesMicros.packed())
+  /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */
+  public static Interval packed(Interval interval) {
+    return IntervalDataBuilder.builder((IntervalData) interval)
+        .iterationTimesMicros(interval.iterationTimesMicros().packed())
+        .requestTimesMicros(interval.requestTimesMicros().packed())
         .build();
   }
 }

@@ -106,7 +106,7 @@ class LimitedDroneTest {
   @Test
   void refusesBeforePreparingAndReportsReason() throws Exception {
     target = "https://shop.example";
-    RunReport report = builder(3).swarmSize(1).start().await();
+    RunReport report = builder(3).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .map(Notice::toString)

@@ -402,7 +402,7 @@ class SharedSwarmTest {
     }
 
     @Override
-    public void waiting(String reason) {
+    public void waiting(String runId, String reason) {
       reasons.add(reason);
     }
 

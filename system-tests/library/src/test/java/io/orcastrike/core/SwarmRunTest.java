@@ -133,7 +133,7 @@ class SwarmRunTest {
           throw new TestNotFoundException("this drone may not run " + test);
         };
     drones.add(Orca.drone(strict, swarm).clock(clock).name("strict").start());
-    RunReport report = lead(1).swarmSize(1).start().await();
+    RunReport report = lead(1).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .map(Notice::toString)

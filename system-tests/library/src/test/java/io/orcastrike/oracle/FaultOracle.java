@@ -38,7 +38,9 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case ARRIVALS_DROPPED -> dropped();
       case PACE_MISSED ->
           List.of(
-              counts(starts(fault.workload()).count(), drawn.planned(fault.workload())),
+              counts(
+                  starts(fault.workload().orElseThrow()).count(),
+                  drawn.planned(fault.workload().orElseThrow())),
               time(Range.around(TroubledPlan.PACING, 0)));
       case DRONES_LATE -> dronesLate();
       case DRONE_FROZEN -> frozen();
@@ -48,7 +50,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case TIMES_INFLATED ->
           List.of(time(new Range(0, 2.0 * drawn.frozen))); // a start and a wake-up
       case USERS_DELAYED -> {
-        Load load = drawn.loads.get(fault.workload());
+        Load load = drawn.loads.get(fault.workload().orElseThrow());
         yield List.of(share(new Range(0, 3 * drawn.frozen / (load.end() - load.warmUpEnd()))));
       }
       case SCENARIO_NOT_RUN -> {
@@ -110,7 +112,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     String cause =
         fault.status().isPresent()
             ? "IOException: HTTP " + fault.status().getAsLong()
-            : fault.cause();
+            : fault.cause().orElseThrow();
     assertThat(causes).as("%s", fault).contains(cause);
     if (fault.causeCount().isEmpty()) {
       assertThat(failed).as("%s", fault).anyMatch(row -> row.has("warmUp", "true"));
@@ -129,7 +131,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   }
 
   private Range checks(String... statuses) {
-    return endedAfterWarmUp(starts(fault.scenario()).where("responseCode", statuses));
+    return endedAfterWarmUp(starts(fault.scenario().orElseThrow()).where("responseCode", statuses));
   }
 
   /** Counts the iterations of some requests. Iterations and checks count when they end. */
@@ -150,7 +152,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
 
   /** An iteration is cut off in a request, or in the pause before "pay". */
   private List<String> interrupted() {
-    Oracle starts = starts(fault.scenario());
+    Oracle starts = starts(fault.scenario().orElseThrow());
     double cutOff =
         iterations(starts, row -> !row.failed())
             - iterations(scenario().where("label", "pay"), row -> row.succeeded() || row.failed());
@@ -158,15 +160,12 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   }
 
   private List<String> dropped() {
-    String workload = fault.workload();
+    String workload = fault.workload().orElseThrow();
     Range total = Range.around((double) fault.total().orElseThrow(), 0);
     Range missing = total.minus(starts(workload).count());
-    check(
-        "limit of " + fault,
-        (double) fault.causeCount().orElseThrow(),
-        missing.minus(late(workload)));
+    check("limit of " + fault, (double) fault.part().orElseThrow(), missing.minus(late(workload)));
     return List.of(
-        counts(missing, drawn.planned(workload)), Formats.count(fault.causeCount().orElseThrow()));
+        counts(missing, drawn.planned(workload)), Formats.count(fault.part().orElseThrow()));
   }
 
   private List<String> dronesLate() {
@@ -178,7 +177,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
     double count = (double) fault.count().orElseThrow();
     check(
         "worst drone of " + fault,
-        (double) fault.causeCount().orElseThrow(),
+        (double) fault.part().orElseThrow(),
         new Range(count / drones, count));
     return List.of(
         counts(
@@ -282,11 +281,11 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
   }
 
   private Oracle scenario() {
-    return log.where("scenario", fault.scenario());
+    return log.where("scenario", fault.scenario().orElseThrow());
   }
 
   private Oracle step() {
-    return scenario().where("label", fault.step());
+    return scenario().where("label", fault.step().orElseThrow());
   }
 
   private Oracle starts(String scenario) {

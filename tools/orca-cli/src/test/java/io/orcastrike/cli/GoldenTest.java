@@ -100,7 +100,7 @@ class GoldenTest {
             .warnings(List.of("a file could not be written"))
             .explanation("why\n  because")
             .files(List.of(Path.of("out/result.json")))
-            .next("orca run shop.jar --seed 42")
+            .repeatCommand("orca run shop.jar --seed 42")
             .text()
             .replace(System.lineSeparator(), "\n"));
   }

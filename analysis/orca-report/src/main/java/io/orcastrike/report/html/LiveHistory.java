@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.internal.IntervalData;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,6 +56,6 @@ final class LiveHistory {
   /** Returns a point with packed distributions, which are needed again only for merging. */
   private static ChartPoint moment(Interval whole) {
     ChartPoint moment = ChartPoint.of(whole);
-    return new ChartPoint(whole.packed(), moment.percentiles(), moment.heat());
+    return new ChartPoint(IntervalData.packed(whole), moment.percentiles(), moment.heat());
   }
 }

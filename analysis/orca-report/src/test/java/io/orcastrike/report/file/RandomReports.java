@@ -300,6 +300,7 @@ final class RandomReports {
         .status(whole())
         .cause(text())
         .causeCount(whole())
+        .part(whole())
         .build();
   }
 

@@ -295,9 +295,9 @@ public final class Leader {
         case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
         case Effect.Refused refused -> {
           reports.refused(refused.drone(), refused.reason());
-          sinks.refused(refused.drone(), refused.reason());
+          sinks.refused(runId, refused.drone(), refused.reason());
         }
-        case Effect.Waiting waiting -> sinks.waiting(waiting.reason());
+        case Effect.Waiting waiting -> sinks.waiting(runId, waiting.reason());
         case Effect.Go go -> begin(machine, go);
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));

@@ -96,12 +96,12 @@ public final class RunSinks {
     return refusals.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", refusals));
   }
 
-  void refused(String drone, String reason) {
-    all.forEach(feed -> feed.refused(drone, reason));
+  void refused(String runId, String drone, String reason) {
+    all.forEach(feed -> feed.refused(runId, drone, reason));
   }
 
-  void waiting(String reason) {
-    all.forEach(feed -> feed.waiting(reason));
+  void waiting(String runId, String reason) {
+    all.forEach(feed -> feed.waiting(runId, reason));
   }
 
   void started(RunInfo info) {

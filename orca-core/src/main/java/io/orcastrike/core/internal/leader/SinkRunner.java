@@ -76,13 +76,13 @@ final class SinkRunner {
     this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);
   }
 
-  void refused(String drone, String reason) {
-    calls.add(new Call("refusal", false, () -> sink.refused(drone, reason)));
+  void refused(String runId, String drone, String reason) {
+    calls.add(new Call("refusal", false, () -> sink.refused(runId, drone, reason)));
   }
 
-  void waiting(String reason) {
+  void waiting(String runId, String reason) {
     if (calls.size() < MAX_WAITING) {
-      calls.add(new Call("wait for drones", false, () -> sink.waiting(reason)));
+      calls.add(new Call("wait for drones", false, () -> sink.waiting(runId, reason)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.internal.IntervalData;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,7 +29,7 @@ final class Timeline {
 
   /** Adds a second. Call once for each, in order. */
   void add(Interval second) {
-    recent.addLast(second.packed());
+    recent.addLast(IntervalData.packed(second));
     if (recent.size() > RECENT_SECONDS) {
       recent.removeFirst();
     }
@@ -43,7 +44,7 @@ final class Timeline {
 
   /** Returns all intervals. */
   List<Interval> intervals() {
-    return intervals.stream().map(Interval::packed).toList();
+    return intervals.stream().map(IntervalData::packed).toList();
   }
 
   /** Returns the higher of the numbers of users at the start and the end of a second's interval. */
@@ -69,7 +70,7 @@ final class Timeline {
     if (next.fromSecond() / grain == last.fromSecond() / grain) {
       intervals.add(last.join(next));
     } else {
-      intervals.add(last.packed());
+      intervals.add(IntervalData.packed(last));
       intervals.add(next);
     }
   }

@@ -37,8 +37,8 @@ record Causes(Measurements run) {
 
   private static final Comparator<Fault> MOST_FIRST =
       Comparator.comparingLong((Fault each) -> -each.count().orElse(0))
-          .thenComparing(Fault::workload)
-          .thenComparing(Fault::scenario);
+          .thenComparing(each -> each.workload().orElse(""))
+          .thenComparing(each -> each.scenario().orElse(""));
 
   /** Returns the faults behind a threshold that failed, the most frequent first. */
   List<Fault> of(Threshold threshold, MetricReader reader, ThresholdResult result) {
@@ -82,8 +82,8 @@ record Causes(Measurements run) {
 
   private static Fault tooSlow(ThresholdResult result, Duration time) {
     return fault(Kind.TOO_SLOW)
-        .scenario(result.scenario().orElse(""))
-        .step(result.step().orElse(""))
+        .scenario(result.scenario())
+        .step(result.step())
         .time(time)
         .since(result.firstFailedAt())
         .build();
@@ -112,7 +112,7 @@ record Causes(Measurements run) {
     IterationTotals load = run.totals(workload);
     return fault(Kind.ARRIVALS_DROPPED, load.dropped().total(), load.planned())
         .workload(workload.workload().name())
-        .causeCount(load.dropped().limit())
+        .part(load.dropped().limit())
         .build();
   }
 
@@ -159,8 +159,8 @@ record Causes(Measurements run) {
     Kind kind = of.scope() == Selector.Scope.ITERATIONS ? Kind.ITERATIONS_FAILED : Kind.STEP_FAILED;
     Fault unexplained =
         fault(kind, selected.failed(), selected.count())
-            .scenario(of.scenario().orElse(""))
-            .step(of.step().orElse(""))
+            .scenario(of.scenario())
+            .step(of.step())
             .build();
     return faults.isEmpty() ? Stream.of(unexplained) : faults.stream();
   }

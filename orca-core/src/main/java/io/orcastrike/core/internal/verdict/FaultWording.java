@@ -72,13 +72,13 @@ public record FaultWording(Measurements run) {
   }
 
   private Words sentence(Fault fault) {
-    String workload = "workload " + quote(fault.workload());
+    String workload = "workload " + quote(fault.workload().orElse(""));
     String counts = counts(fault);
     long count = fault.count().orElse(0);
     String share = percent(fault.share().orElse(0));
     Duration time = fault.time().orElse(Duration.ZERO);
     long since = fault.since().orElse(Duration.ZERO).toSeconds();
-    String subject = fault.subject();
+    String subject = fault.subject().orElse("");
     String drone = run.drones().size() == 1 ? "Orca" : subject;
     return switch (fault.kind()) {
       case STEP_FAILED ->
@@ -101,7 +101,9 @@ public record FaultWording(Measurements run) {
               Kind.TARGET,
               "check \"%s\"%s failed %s times",
               subject,
-              run.measured().children().size() > 1 ? " of " + quote(fault.scenario()) : "",
+              run.measured().children().size() > 1
+                  ? " of " + quote(fault.scenario().orElse(""))
+                  : "",
               counts);
       case RARE_CHECKS_FAILED ->
           say(
@@ -191,7 +193,7 @@ public record FaultWording(Measurements run) {
       case SCENARIO_NOT_RUN ->
           say(Kind.TEST, "%s of %s never ran%s", place(fault), workload, afterWarmUp(fault))
               .advising("raise its weight or the load");
-      case NO_STEPS -> say(Kind.TEST, NO_STEPS, fault.scenario()).advising(ADD_STEPS);
+      case NO_STEPS -> say(Kind.TEST, NO_STEPS, fault.scenario().orElse("")).advising(ADD_STEPS);
       case TOO_MANY_NAMES ->
           say(
                   Kind.TEST,
@@ -207,7 +209,7 @@ public record FaultWording(Measurements run) {
                       run.drones().size() == 1
                           ? ""
                           : ", %s of them on %s"
-                              .formatted(count(fault.causeCount().orElseThrow()), subject)));
+                              .formatted(count(fault.part().orElseThrow()), subject)));
       case DRONE_FROZEN ->
           tooBusy("%s stood still for %s, or %s of the time".formatted(drone, time(time), share));
       case USERS_DELAYED ->
@@ -219,8 +221,8 @@ public record FaultWording(Measurements run) {
                   Kind.DRONE,
                   "the machine that generated the load was busy, so the p95 of \"%s\" (%s) may be"
                       + " up to %s too high",
-                  fault.scenario(),
-                  time(run.measured().scenario(fault.scenario()).p95().orElseThrow()),
+                  fault.scenario().orElse(""),
+                  time(run.measured().scenario(fault.scenario().orElse("")).p95().orElseThrow()),
                   time(time))
               .advising("for exact times, give Orca more free CPU");
       case CPU_LIMITED ->
@@ -241,7 +243,7 @@ public record FaultWording(Measurements run) {
       case TARGET_PAUSED_BY_DUMPS ->
           say(Kind.PROBE, "Orca's thread dumps paused the target for %s of the time", share);
       case DRONE_SHORTAGE -> {
-        Shortage shortage = Shortage.valueOf(fault.cause());
+        Shortage shortage = Shortage.valueOf(fault.names().getFirst());
         yield say(
                 Kind.DRONE,
                 "%s %s %s",
@@ -296,11 +298,11 @@ public record FaultWording(Measurements run) {
     String advice =
         (isBounded ? "raise the maximum duration, or set" : "raise")
             + " grace(...) to let them finish";
+    String scenario = fault.scenario().orElse("");
     boolean loops =
         run.whole().unfinished().stream()
-            .anyMatch(each -> each.scenario().equals(fault.scenario()) && each.looping() > 0);
-    if (run.whole().connections().stream()
-        .anyMatch(each -> each.scenario().equals(fault.scenario()))) {
+            .anyMatch(each -> each.scenario().equals(scenario) && each.looping() > 0);
+    if (run.whole().connections().stream().anyMatch(each -> each.scenario().equals(scenario))) {
       advice =
           "call hold() on a socket or stream to stay connected until the load ends, or " + advice;
     } else if (!workload.hasArrivals() && !loops) {
@@ -337,7 +339,7 @@ public record FaultWording(Measurements run) {
   }
 
   private Words dropped(Fault fault) {
-    long atLimit = fault.causeCount().orElseThrow();
+    long atLimit = fault.part().orElseThrow();
     long late = fault.count().orElseThrow() - atLimit;
     String full = "because too many earlier ones were still running";
     String why =
@@ -349,7 +351,7 @@ public record FaultWording(Measurements run) {
             Kind.LOAD,
             "%s arrivals of workload \"%s\"%s were not started, %s",
             counts(fault),
-            fault.workload(),
+            fault.workload().orElseThrow(),
             afterWarmUp(fault),
             why);
     if (atLimit == 0) {
@@ -366,15 +368,14 @@ public record FaultWording(Measurements run) {
   /** Names a step, with its scenario if another has a step of that name. */
   private String place(Fault fault) {
     if (fault.step().isEmpty()) {
-      return fault.scenario().isEmpty() ? "the run" : "scenario " + quote(fault.scenario());
+      return fault.scenario().map(name -> "scenario " + quote(name)).orElse("the run");
     }
+    String step = fault.step().get();
     long scenarios =
-        run.measured().children().stream()
-            .filter(each -> each.step(fault.step()).count() > 0)
-            .count();
+        run.measured().children().stream().filter(each -> each.step(step).count() > 0).count();
     return scenarios <= 1 || fault.scenario().isEmpty()
-        ? quote(fault.step())
-        : "step \"%s\" of \"%s\"".formatted(fault.step(), fault.scenario());
+        ? quote(step)
+        : "step \"%s\" of \"%s\"".formatted(step, fault.scenario().orElse(""));
   }
 
   private static String cause(Fault fault) {
@@ -388,7 +389,7 @@ public record FaultWording(Measurements run) {
     String cause =
         fault.status().isPresent()
             ? " with status " + fault.status().getAsLong()
-            : ": " + fault.cause();
+            : ": " + fault.cause().orElseThrow();
     return fault.causeCount().equals(fault.count())
         ? cause
         : often + (fault.status().isPresent() ? "" : " with") + cause;
@@ -400,14 +401,14 @@ public record FaultWording(Measurements run) {
                     key ->
                         key.warmUp()
                             && (key.isRequest() || key.isIteration())
-                            && key.workload().equals(fault.workload()))
+                            && key.workload().equals(fault.workload().orElseThrow()))
             > 0
         ? " after the warm-up"
         : "";
   }
 
   private Schedule schedule(Fault fault) {
-    return run.plan().schedule(fault.workload());
+    return run.plan().schedule(fault.workload().orElseThrow());
   }
 
   private static String counts(Fault fault) {

@@ -154,7 +154,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return Optional.of(
         fault(Kind.DRONES_LATE, lost, planned)
             .subject(run.names().get(byDrone.indexOf(most)))
-            .causeCount(most)
+            .part(most)
             .build());
   }
 
@@ -169,7 +169,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       long times = drone.last().shortages().getOrDefault(shortage, 0L);
       if (isTooMuch(times, planned) && (shortage != Shortage.NAME || othersResolve)) {
         faults.add(
-            fault(Kind.DRONE_SHORTAGE).subject(name).count(times).cause(shortage.name()).build());
+            fault(Kind.DRONE_SHORTAGE)
+                .subject(name)
+                .count(times)
+                .names(List.of(shortage.name()))
+                .build());
       }
     }
     if (drone.last().excess() > 0) {

@@ -152,7 +152,7 @@ class RunSinksTest {
           }
 
           @Override
-          public void refused(String drone, String reason) throws IOException {
+          public void refused(String runId, String drone, String reason) throws IOException {
             throw new IOException("request " + calls.incrementAndGet() + " timed out");
           }
 
@@ -161,7 +161,7 @@ class RunSinksTest {
         };
     RunSinks feeds = new RunSinks(List.of(failing), Optional.empty());
     for (int i = 0; i < 50; i++) {
-      feeds.refused("drone", "busy");
+      feeds.refused("run", "drone", "busy");
     }
 
     assertThat(feeds.end(PASSED).warnings())

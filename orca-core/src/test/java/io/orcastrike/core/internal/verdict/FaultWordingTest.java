@@ -62,13 +62,19 @@ class FaultWordingTest {
               case CONNECTIONS_ENDED -> "websocket";
               default -> "north";
             })
-        .names(kind == Fault.Kind.FEW_USERS_FAILED ? List.of("3", "7") : List.of("north"))
+        .names(
+            switch (kind) {
+              case FEW_USERS_FAILED -> List.of("3", "7");
+              case DRONE_SHORTAGE -> List.of("FILES");
+              default -> List.of("north");
+            })
         .share(0.6)
         .time(Duration.ofSeconds(6))
         .earlierTime(Duration.ofMillis(20))
         .since(Duration.ofSeconds(10))
-        .cause(kind == Fault.Kind.DRONE_SHORTAGE ? "FILES" : "connection reset")
+        .cause("connection reset")
         .causeCount(9)
+        .part(9)
         .build();
   }
 }

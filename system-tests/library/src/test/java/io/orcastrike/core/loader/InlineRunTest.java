@@ -153,7 +153,7 @@ class InlineRunTest {
     }
 
     @Override
-    public void refused(String drone, String reason) {
+    public void refused(String runId, String drone, String reason) {
       lines.add(drone + ": " + reason);
     }
 
@@ -166,7 +166,7 @@ class InlineRunTest {
     InlineBundle bundle = Packed.shop(folder, 1);
     drones.add(Orca.drone(InlineRunTest::nothing, swarm).clock(clock).name("a").start());
     Swarm patient = swarm.quorumWithin(Duration.ofHours(1));
-    RunReport report = Orca.test(bundle).on(patient).clock(clock).swarmSize(1).start().await();
+    RunReport report = Orca.test(bundle).on(patient.size(1)).clock(clock).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons().toString()).contains("a refused: this drone has no test");
   }

@@ -170,8 +170,8 @@ final class Runner {
               .warnings(files.warnings())
               .explanation(explanation)
               .files(files.written(report.info().runId()))
-              .next(report.info().command().orElse(""))
-              .suggestion(next);
+              .repeatCommand(report.info().command().orElse(""))
+              .nextStep(next);
       if (output.quiet) {
         console.printSummary(summary.brief());
       } else if (isBrief && files.warnings().isEmpty()) {

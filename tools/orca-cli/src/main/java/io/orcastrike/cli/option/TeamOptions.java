@@ -66,17 +66,18 @@ public final class TeamOptions {
           "orca lead --help");
     }
     try {
-      builder.drones(quorum).maxDrones(maxDrones);
+      builder.drones(quorum, maxDrones == 0 ? quorum : maxDrones);
     } catch (IllegalArgumentException e) {
       throw LoadOptions.invalidOption(
           "--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
+    Swarm sized = swarmSize == 0 ? swarm : swarm.size(swarmSize);
     try {
-      builder.on(quorumWithin == null ? swarm : swarm.quorumWithin(quorumWithin));
+      builder.on(quorumWithin == null ? sized : sized.quorumWithin(quorumWithin));
     } catch (IllegalArgumentException e) {
       throw LoadOptions.invalidOption("--quorum-within: " + e.getMessage(), "orca lead --help");
     }
-    builder.swarmSize(swarmSize).onLoss(losses);
+    builder.onLoss(losses);
     builder.sink(new QuorumPrinter(console.screen()));
   }
 

@@ -12,13 +12,13 @@ public record QuorumPrinter(Screen screen) implements ResultSink {
   }
 
   @Override
-  public void refused(String drone, String reason) {
+  public void refused(String runId, String drone, String reason) {
     String oneLine = reason.replaceAll("\\R *", "; ");
     screen.line(TerminalText.harmless("drone %s refused: %s".formatted(drone, oneLine)));
   }
 
   @Override
-  public void waiting(String reason) {
+  public void waiting(String runId, String reason) {
     screen.line(TerminalText.harmless("still waiting: " + reason));
   }
 

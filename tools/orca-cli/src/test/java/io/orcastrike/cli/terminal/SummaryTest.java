@@ -214,7 +214,7 @@ class SummaryTest {
         .warnings(List.of("a file could not be written"))
         .explanation("why\n  because")
         .files(List.of(Path.of("out/result.json")))
-        .next("orca run shop.jar --seed 42")
+        .repeatCommand("orca run shop.jar --seed 42")
         .text();
   }
 }

@@ -120,7 +120,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
                     .anyMatch(
                         it ->
                             it.kind() == Fault.Kind.PACE_MISSED
-                                && searched().contains(it.workload())))
+                                && it.workload().filter(searched()::contains).isPresent()))
         .map(Notice::text)
         .findFirst();
   }

@@ -95,7 +95,7 @@ record Headline(String text, Optional<Notice> quoted) {
 
   /** Says in a few words what a fault is, if its sentence can be long. */
   private static Optional<String> gist(Fault fault) {
-    String name = '"' + (fault.step().isEmpty() ? fault.scenario() : fault.step()) + '"';
+    String name = '"' + fault.step().or(fault::scenario).orElse("") + '"';
     return Optional.ofNullable(
         switch (fault.kind()) {
           case STEP_FAILED, ITERATIONS_FAILED ->
@@ -114,7 +114,7 @@ record Headline(String text, Optional<Notice> quoted) {
               "%s of the load of \"%s\" could not be sent"
                   .formatted(
                       Formats.percent((double) fault.count().orElse(0) / fault.total().orElse(0)),
-                      fault.workload());
+                      fault.workload().orElse(""));
           case PACE_MISSED, ROWS_USED_UP -> "the load was lower than planned";
           default -> null;
         });

@@ -313,7 +313,7 @@ class AnswerTest {
         TextSummary.of(failingAndSlow().warmUp(run(scenario("buy", request("home", 1)))).build())
             .truncate(true)
             .outcomeLast(true)
-            .next("orca run Shop.java --seed 42")
+            .repeatCommand("orca run Shop.java --seed 42")
             .files(List.of(Path.of("out/result.json"), Path.of("out/report.html")))
             .text()
             .lines()

@@ -1,0 +1,64 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+
+/**
+ * A sink that passes every method of {@link ResultSink} on to another, including those that later
+ * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink}, it must
+ * also implement that interface, or it receives no intervals.
+ */
+public abstract class ForwardingSink implements ResultSink {
+  private final ResultSink sink;
+
+  /** Creates a wrapper of a sink. */
+  protected ForwardingSink(ResultSink sink) {
+    this.sink = sink;
+  }
+
+  @Override
+  public String name() {
+    return sink.name();
+  }
+
+  @Override
+  public boolean keepsRunState() {
+    return sink.keepsRunState();
+  }
+
+  @Override
+  public void refused(String runId, String drone, String reason) throws Exception {
+    sink.refused(runId, drone, reason);
+  }
+
+  @Override
+  public void waiting(String runId, String reason) throws Exception {
+    sink.waiting(runId, reason);
+  }
+
+  @Override
+  public void started(RunInfo info) throws Exception {
+    sink.started(info);
+  }
+
+  @Override
+  public void progressed(Progress progress) throws Exception {
+    sink.progressed(progress);
+  }
+
+  @Override
+  public void ended(RunReport report) throws Exception {
+    sink.ended(report);
+  }
+
+  @Override
+  public boolean isResultUnsaved() {
+    return sink.isResultUnsaved();
+  }
+
+  @Override
+  public void close() throws Exception {
+    sink.close();
+  }
+}

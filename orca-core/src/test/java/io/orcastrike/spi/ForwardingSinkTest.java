@@ -1,0 +1,32 @@
+package io.orcastrike.spi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ForwardingSinkTest {
+  @Test
+  void forwardsEveryMethodOfASink() throws Exception {
+    List<Method> calls = new ArrayList<>();
+    Object sink =
+        Proxy.newProxyInstance(
+            ResultSink.class.getClassLoader(),
+            new Class<?>[] {ResultSink.class},
+            (proxy, method, arguments) -> {
+              calls.add(method);
+              return method.getReturnType() == boolean.class ? true : "sink";
+            });
+    ResultSink wrapper = new ForwardingSink((ResultSink) sink) {};
+
+    Method[] methods = ResultSink.class.getMethods();
+    for (Method method : methods) {
+      method.invoke(wrapper, new Object[method.getParameterCount()]);
+    }
+
+    assertThat(calls).containsExactly(methods);
+  }
+}
