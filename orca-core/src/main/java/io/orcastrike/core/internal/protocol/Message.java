@@ -78,7 +78,7 @@ public sealed interface Message {
    * Leader to one drone: the run can start, and has this test.
    *
    * @param rowCounts how many rows {@code setUp} made, by feeder
-   * @param rowsDigest the SHA-256 of the message with those rows, or null if there are none
+   * @param rowsDigest the SHA-256 of the message with those rows; empty if there are none
    * @param nonce of the status that it answers, from which the drone knows its age
    */
   @RecordBuilder
@@ -88,7 +88,7 @@ public sealed interface Message {
       Map<String, String> parameters,
       Map<String, String> values,
       Map<String, Integer> rowCounts,
-      @JsonSetter(nulls = Nulls.SET) @Nullable String rowsDigest,
+      String rowsDigest,
       EncodedOverrides overrides,
       int min,
       int max,

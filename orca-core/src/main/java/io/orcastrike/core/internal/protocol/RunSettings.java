@@ -71,7 +71,7 @@ public record RunSettings(
    * @param values what the test's {@code setUp} returned
    */
   public Message.Invitation invitation(Map<String, String> values, SetUpRows rows) {
-    String digest = rows.isEmpty() ? null : Sha256.hex(rows.content());
+    String digest = rows.isEmpty() ? "" : Sha256.hex(rows.content());
     return new Message.Invitation(
         test,
         lock,

@@ -31,7 +31,7 @@ class CodecTest {
 
   /** Of all fields, only these may be null. */
   private static final Set<String> MAY_BE_NULL =
-      Set.of("/message/go", "/message/snapshot", "/message/last", "/message/rowsDigest");
+      Set.of("/message/go", "/message/snapshot", "/message/last");
 
   private final Codec codec = new Codec();
   private final ObjectMapper json = new ObjectMapper();
