@@ -142,6 +142,7 @@ class ManyTestsTest {
     String test = jar(number).toString();
     Message.Invitation invitation =
         InvitationBuilder.builder()
+            .rowsDigest("")
             .test(test)
             .lock(jars.find(test).lock())
             .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))

@@ -187,6 +187,7 @@ class SteadyRunTest {
                 List.of("a b")))) {
       Message.Invitation invitation =
           InvitationBuilder.builder()
+              .rowsDigest("")
               .test("test")
               .overrides(EncodedOverrides.of(overrides))
               .min(1)

@@ -169,7 +169,8 @@ public final class Preparation {
   /** Comes before loading the test, so that all drones ask at once and one message serves them. */
   private SetUpRows rows(Map<String, byte[]> received)
       throws IOException, InterruptedException, RefusedException {
-    String digest = invitation.rowsDigest(); if (digest.isEmpty()) {
+    String digest = invitation.rowsDigest();
+    if (digest.isEmpty()) {
       return SetUpRows.NONE;
     }
     if (settings.localRows().isPresent()) {

@@ -32,6 +32,7 @@ public final class CodecWarmUp {
         new Message.RollCall(""),
         new Message.Status("", "", DroneInfo.State.IDLE, "", "", 0, 0, false, 0),
         InvitationBuilder.builder()
+            .rowsDigest("")
             .test("")
             .parameters(Map.of("", ""))
             .overrides(new EncodedOverrides(0, 1, 1, 0, 0, 0, 0, 0, List.of(), List.of()))

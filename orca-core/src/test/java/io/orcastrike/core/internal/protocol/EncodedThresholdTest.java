@@ -82,6 +82,7 @@ class EncodedThresholdTest {
     Codec codec = new Codec();
     Message message =
         InvitationBuilder.builder()
+            .rowsDigest("")
             .test("")
             .overrides(
                 new EncodedOverrides(

@@ -44,6 +44,7 @@ public final class Times {
 
   static Message.Invitation invitation(int min, int max) {
     return InvitationBuilder.builder()
+        .rowsDigest("")
         .test("shop")
         .parameters(Map.of("rate", "5"))
         .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))

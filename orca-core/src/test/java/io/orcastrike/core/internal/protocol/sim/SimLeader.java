@@ -70,6 +70,7 @@ final class SimLeader extends Participant {
   private LeaderSettings role() {
     Message.Invitation invitation =
         InvitationBuilder.builder()
+            .rowsDigest("")
             .test("test")
             .overrides(EncodedOverrides.of(new PlanOverrides(1, 1, Optional.empty())))
             .min(spec.min())
