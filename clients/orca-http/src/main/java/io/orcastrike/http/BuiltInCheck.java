@@ -62,6 +62,12 @@ record BuiltInCheck(
         .orElse("was status " + response.status());
   }
 
+  /** Quotes a string without escaping it, so that a secret in it can be masked. */
+  static String json(Response response, String pointer) {
+    String quote = response.rawJson(pointer).orElse("").startsWith("\"") ? "\"" : "";
+    return was(response.json(pointer).map(value -> quote + value + quote));
+  }
+
   static String notFound(Response response) {
     return String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length);
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.http.internal.encoding.AddressPattern;
+import io.orcastrike.http.internal.json.Json;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -127,15 +128,21 @@ public interface HttpCheck {
   }
 
   /**
-   * Checks the value at a JSON pointer. Strings are compared unquoted, anything else as JSON.
-   * Invalid JSON fails the check.
+   * Checks the value at a JSON pointer. The expected value is converted to JSON, so {@code 1}
+   * differs from {@code "1"}, a list matches an array, and a map or a record matches an object.
+   * Numbers are compared by value, and the order of properties is ignored. A missing value, null or
+   * invalid JSON fails the check.
    */
   static HttpCheck json(String pointer, Object expected) {
     return new BuiltInCheck(
         "json " + pointer,
-        String.valueOf(expected),
-        response -> response.json(pointer).equals(Optional.of(String.valueOf(expected))),
-        response -> BuiltInCheck.was(response.json(pointer)));
+        expected instanceof CharSequence ? "\"" + expected + "\"" : String.valueOf(expected),
+        response ->
+            response
+                .rawJson(pointer)
+                .filter(found -> Json.isEqual(found, Json.of(expected, response.codec::write)))
+                .isPresent(),
+        response -> BuiltInCheck.json(response, pointer));
   }
 
   /** Returns a custom check. It fails if it reads the body as JSON and the JSON is invalid. */

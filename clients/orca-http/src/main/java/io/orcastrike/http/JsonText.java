@@ -2,7 +2,6 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
@@ -21,7 +20,6 @@ public abstract class JsonText {
   final JsonCodec codec;
 
   /** Creates a text whose objects the given codec reads. */
-  @Experimental
   protected JsonText(JsonCodec codec) {
     this.codec = codec;
   }
@@ -70,7 +68,7 @@ public abstract class JsonText {
    *     not fit the type
    */
   public final <T> T json(String pointer, Class<T> type) {
-    String json = requiredJson(pointer);
+    String json = rawJson(pointer).orElseThrow(() -> noJsonAt(pointer));
     T value;
     try {
       value = codec.read(json, type);
@@ -108,13 +106,10 @@ public abstract class JsonText {
         .toList();
   }
 
-  private String requiredJson(String pointer) {
+  /** Returns the value at a pointer as JSON, even if it is a string. */
+  final Optional<String> rawJson(String pointer) {
     try {
-      String json = Json.jsonAt(utf8(), pointer);
-      if (json == null) {
-        throw noJsonAt(pointer);
-      }
-      return json;
+      return Optional.ofNullable(Json.jsonAt(utf8(), pointer));
     } catch (JsonException e) {
       throw new InvalidJsonException(JsonException.reason(e), this);
     }

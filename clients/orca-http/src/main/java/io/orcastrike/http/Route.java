@@ -45,14 +45,15 @@ final class Route {
     this.origin = isUrl ? RequestAddress.of(written.substring(0, end)).origin() : settings.origin();
     this.isOwn = origin.equals(settings.origin());
     String rest = written.substring(end);
+    boolean isBaseUrl = written.isEmpty() || written.startsWith("?");
     if (isUrl && !rest.startsWith("/")) {
       rest = "/" + rest;
-    } else if (rest.isEmpty() || rest.startsWith("?")) {
+    } else if (isBaseUrl) {
       rest = settings.path() + rest;
     }
     String base = settings.basePath();
-    this.basePath = isUrl || startsWithSegments(rest, base) ? "" : base;
-    boolean isBelowBase = isOwn && rest.startsWith(base + "/");
+    this.basePath = isUrl || isBaseUrl ? "" : base;
+    boolean isBelowBase = isOwn && basePath.isEmpty() && rest.startsWith(base + "/");
     String shown = isBelowBase ? rest.substring(base.length()) : isUrl ? written : rest;
     // A URL usually comes from a response, so its query and parameters may hold a session.
     this.name = method + " " + (isUrl ? new RequestAddress(origin, shown).plainPath() : shown);
@@ -73,11 +74,6 @@ final class Route {
   /** Tells whether this method sends a content length even without a body. */
   static boolean hasLength(String method) {
     return method.equals("POST") || method.equals("PUT") || method.equals("PATCH");
-  }
-
-  private static boolean startsWithSegments(String path, String prefix) {
-    return path.startsWith(prefix)
-        && (path.length() == prefix.length() || "/?;".indexOf(path.charAt(prefix.length())) >= 0);
   }
 
   private static int endOfOrigin(String url) {

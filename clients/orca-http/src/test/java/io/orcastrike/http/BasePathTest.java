@@ -39,10 +39,9 @@ class BasePathTest {
     "/shop, ?a=1, /shop?a=1, GET /shop?a=1",
     "/shop, /, /shop/, GET /",
     "/shop, /items, /shop/items, GET /items",
-    "/shop, /shop/thanks, /shop/thanks, GET /thanks",
-    "/shop, /shop?done, /shop?done, GET /shop?done",
+    "/shop, /shop/thanks, /shop/shop/thanks, GET /shop/thanks",
+    "/shop, /shop?done, /shop/shop?done, GET /shop?done",
     "/shop, /shopping, /shop/shopping, GET /shopping",
-    "/shop, /shop/shop/x, /shop/shop/x, GET /shop/x",
     "/shop, /thanks#top, /shop/thanks, GET /thanks",
     "'', /a b?tag=green tea<ü, /a%20b?tag=green%20tea%3C%C3%BC, GET /a b?tag=green tea<ü"
   })

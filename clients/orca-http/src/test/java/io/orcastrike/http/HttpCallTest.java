@@ -528,7 +528,7 @@ class HttpCallTest {
     user.request()
         .check(
             HttpCheck.json("/total", 42),
-            HttpCheck.json("/a", "[1]"),
+            HttpCheck.json("/a", List.of(1)),
             HttpCheck.json("/total", 43),
             HttpCheck.that("open", response -> response.json("/open").isPresent()))
         .get("/json");
@@ -539,6 +539,20 @@ class HttpCallTest {
         .message()
         .startsWith("required: json /total, expected 42, invalid JSON body: Unexpected character");
     assertThat(it.failedChecks()).hasSize(4);
+  }
+
+  @Test
+  void comparesJsonByTypeAndValue() throws Exception {
+    record Item(String id, double price) {}
+    String body = "{\"price\": 1.50, \"id\": \"1\"}";
+    target.on("/json", exchange -> Target.answer(exchange, 200, body));
+    Response response = user.get("/json");
+
+    assertThat(HttpCheck.json("/id", "1").passes(response)).isTrue();
+    assertThat(HttpCheck.json("", new Item("1", 1.5)).passes(response)).isTrue();
+    assertThat(HttpCheck.json("/price", "1.50").passes(response)).isFalse();
+    assertThat(HttpCheck.json("/id", 1).passes(response)).isFalse();
+    assertThat(HttpCheck.json("/id", 1).found(response)).isEqualTo("expected 1, was \"1\"");
   }
 
   private static byte[] gzip(String text) throws IOException {

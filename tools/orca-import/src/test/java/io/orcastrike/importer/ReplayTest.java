@@ -204,7 +204,7 @@ class ReplayTest {
             """);
 
     assertThat(source)
-        .contains("step(\"note.create\")", "step(\"remove\")", "json(\"/deleted\", \"1\")")
+        .contains("step(\"note.create\")", "step(\"remove\")", "json(\"/deleted\", 1)")
         .contains("redirectedTo(\"/index.php?do=list&last\")", "arrivalRate(perSecond(rate))")
         .containsOnlyOnce("\"/job\"")
         .containsOnlyOnce("\"/file\"")

@@ -97,7 +97,7 @@ class TestFromRecordingTest {
             ".require(redirectedTo(\"/done/{id}?saved\"))",
             ".require(status(200), notRedirected(), pageLacks(\"[name='n']\"))",
             ".press(\"Go\")",
-            ".require(status(200), notRedirected(), json(\"/ok\", \"true\"), NO_JSON_ERRORS)",
+            ".require(status(200), notRedirected(), json(\"/ok\", true), NO_JSON_ERRORS)",
             ".require(status(409))");
   }
 

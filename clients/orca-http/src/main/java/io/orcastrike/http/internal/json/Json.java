@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import io.orcastrike.api.Secret;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.ByteArrayOutputStream;
@@ -12,11 +13,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes JSON as a token stream, without building a tree or loading a mapper. */
+/** Reads and writes JSON as a token stream, without loading a mapper. */
 public final class Json {
   static final JsonFactory FACTORY = new JsonFactory();
 
@@ -61,6 +65,39 @@ public final class Json {
     } catch (IOException e) { // bytes that are in no Unicode encoding
       throw new JsonException("", "invalid JSON body: " + e.getMessage());
     }
+  }
+
+  /** Compares two JSON values, whatever the order of properties and the notation of numbers. */
+  public static boolean isEqual(String one, byte[] other) {
+    try (JsonParser first = FACTORY.createParser(one);
+        JsonParser second = FACTORY.createParser(other)) {
+      return value(first, first.nextToken()).equals(value(second, second.nextToken()));
+    } catch (IOException | NumberFormatException | ArithmeticException e) {
+      return false; // such as an exponent that is out of range
+    }
+  }
+
+  /** The parser limits the depth. */
+  private static Object value(JsonParser in, JsonToken token) throws IOException {
+    return switch (token) {
+      case START_OBJECT -> {
+        Map<String, Object> properties = new HashMap<>();
+        while (!in.nextValue().isStructEnd()) {
+          properties.put(in.currentName(), value(in, in.currentToken()));
+        }
+        yield properties;
+      }
+      case START_ARRAY -> {
+        List<Object> elements = new ArrayList<>();
+        while (!in.nextValue().isStructEnd()) {
+          elements.add(value(in, in.currentToken()));
+        }
+        yield elements;
+      }
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getDecimalValue().stripTrailingZeros();
+      case VALUE_STRING -> in.getText();
+      default -> token;
+    };
   }
 
   private static JsonPointer pointer(String text) {

@@ -14,6 +14,9 @@ public enum Symbol implements Expression.Name {
   RESPONSE("response"),
   CALL("call"),
 
+  // Literals
+  TRUE("true"),
+
   // Types
   BASE64("Base64", "java.util.Base64"),
   CALL_OPERATOR("UnaryOperator<HttpCall>", "java.util.function.UnaryOperator"),

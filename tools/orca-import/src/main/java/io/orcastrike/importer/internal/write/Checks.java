@@ -146,12 +146,18 @@ final class Checks {
     for (String key : List.of("ok", "success", "status", "result")) {
       String value = root.path(key).asText();
       if (value.matches("(?i)true|ok|success")) {
-        checks.add(Symbol.JSON.with(text("/" + key), text(value)));
+        checks.add(
+            Symbol.JSON.with(
+                text("/" + key), root.path(key).isBoolean() ? Symbol.TRUE : text(value)));
       }
     }
     for (Map.Entry<String, JsonNode> field : root.properties()) {
-      if (field.getKey().matches(COUNTS) && field.getValue().asText().matches("[1-9]\\d?")) {
-        checks.add(Symbol.JSON.with(text("/" + field.getKey()), text(field.getValue().asText())));
+      JsonNode count = field.getValue();
+      if (field.getKey().matches(COUNTS) && count.asText().matches("[1-9]\\d?")) {
+        checks.add(
+            Symbol.JSON.with(
+                text("/" + field.getKey()),
+                count.isNumber() ? Expression.number(count.asLong()) : text(count.asText())));
       }
     }
     if (root.has("data") && !root.has("errors")) {
