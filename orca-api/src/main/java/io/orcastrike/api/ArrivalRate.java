@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Profiles.ArrivalRateData;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.List;
@@ -8,26 +9,11 @@ import java.util.List;
  * The open model: iterations start at a given rate, regardless of response times.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
- *
- * @param start the rate at the start
- * @param stages the stages of the curve, in order
- * @param spacing how arrivals are spaced in time
- * @param maxInFlight iterations that may run at once in the whole swarm; 0 means no limit of the
- *     plan's own
- * @param whenFull what happens to an arrival when that limit is reached
- * @param bounds the workload's time limits
  */
-public record ArrivalRate(
-    Rate start,
-    @Experimental List<Stage> stages,
-    Spacing spacing,
-    int maxInFlight,
-    WhenFull whenFull,
-    @Experimental Bounds bounds)
-    implements LoadProfile {
+public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData {
 
   /** How arrivals are spaced in time. */
-  public enum Spacing {
+  enum Spacing {
     /** Arrivals follow the rate exactly, so a constant rate spaces them evenly. */
     EVEN,
     /** Arrivals come at random times, like independent users, and match the rate on average. */
@@ -35,38 +21,28 @@ public record ArrivalRate(
   }
 
   /** What happens to an arrival when the limit on iterations in flight is reached. */
-  public enum WhenFull {
+  enum WhenFull {
     /** It is not started, and counted as dropped. */
     DROP,
     /** It waits, and its response time counts from when it was due. */
     QUEUE
   }
 
-  /** Copies the stages. */
-  @Experimental
-  public ArrivalRate {
-    stages = List.copyOf(stages);
-  }
-
-  static ArrivalRate startingAt(Rate start) {
-    return new ArrivalRate(start, List.of(), Spacing.EVEN, 0, WhenFull.DROP, Bounds.DEFAULT);
-  }
-
   /** Ramps linearly to the target rate. */
   @CheckReturnValue
-  public ArrivalRate rampTo(Rate target, Duration duration) {
+  default ArrivalRate rampTo(Rate target, Duration duration) {
     return then(new Stage(target.perSecond(), duration));
   }
 
   /** Holds the current rate. */
   @CheckReturnValue
-  public ArrivalRate hold(Duration duration) {
+  default ArrivalRate hold(Duration duration) {
     return then(new Stage(rateReached(), duration));
   }
 
   /** Jumps to a rate, keeps it for a time, and jumps back. */
   @CheckReturnValue
-  public ArrivalRate spike(Rate peak, Duration duration) {
+  default ArrivalRate spike(Rate peak, Duration duration) {
     return then(
         new Stage(peak.perSecond(), Duration.ZERO),
         new Stage(peak.perSecond(), duration),
@@ -79,7 +55,7 @@ public record ArrivalRate(
    * @throws IllegalArgumentException if the count is below 1
    */
   @CheckReturnValue
-  public ArrivalRate steps(int count, Rate increment, Duration each) {
+  default ArrivalRate steps(int count, Rate increment, Duration each) {
     if (count < 1) {
       throw new IllegalArgumentException("steps must be >= 1, was " + count);
     }
@@ -95,8 +71,9 @@ public record ArrivalRate(
 
   /** Spaces arrivals randomly, keeping the same average rate. */
   @CheckReturnValue
-  public ArrivalRate poisson() {
-    return new ArrivalRate(start, stages, Spacing.POISSON, maxInFlight, whenFull, bounds);
+  default ArrivalRate poisson() {
+    return new ArrivalRateData(
+        start(), stages(), Spacing.POISSON, maxInFlight(), whenFull(), bounds());
   }
 
   /**
@@ -107,43 +84,73 @@ public record ArrivalRate(
    * sent.
    */
   @CheckReturnValue
-  public ArrivalRate maxInFlight(int limit, WhenFull whenFull) {
-    return new ArrivalRate(start, stages, spacing, limit, whenFull, bounds);
+  default ArrivalRate maxInFlight(int limit, WhenFull whenFull) {
+    return new ArrivalRateData(start(), stages(), spacing(), limit, whenFull, bounds());
   }
 
   @Override
   @CheckReturnValue
-  public ArrivalRate maxDuration(Duration maximum) {
-    return with(bounds.withMaxDuration(maximum));
+  default ArrivalRate maxDuration(Duration maximum) {
+    return with(Profiles.withMaxDuration(bounds(), maximum));
   }
 
   @Override
   @CheckReturnValue
-  public ArrivalRate grace(Duration grace) {
-    return with(bounds.withGrace(grace));
+  default ArrivalRate grace(Duration grace) {
+    return with(Profiles.withGrace(bounds(), grace));
   }
 
   @Override
   @CheckReturnValue
-  public ArrivalRate warmUp(Duration warmUp) {
-    return with(bounds.withWarmUp(warmUp));
+  default ArrivalRate warmUp(Duration warmUp) {
+    return with(Profiles.withWarmUp(bounds(), warmUp));
   }
 
   @Override
-  public Duration duration() {
-    return Stage.duration(stages, bounds);
+  @CheckReturnValue
+  default ArrivalRate times(double factor) {
+    return new ArrivalRateData(
+        start().times(factor),
+        Stage.map(stages(), rate -> rate * factor),
+        spacing(),
+        maxInFlight(),
+        whenFull(),
+        bounds());
+  }
+
+  /** Returns the rate at the start. */
+  Rate start();
+
+  /** Returns the stages of the curve, in order. */
+  List<Stage> stages();
+
+  /** Returns how arrivals are spaced in time. */
+  Spacing spacing();
+
+  /**
+   * Returns the iterations that may run at once in the whole swarm; 0 means no limit of the plan's
+   * own.
+   */
+  int maxInFlight();
+
+  /** Returns what happens to an arrival when that limit is reached. */
+  WhenFull whenFull();
+
+  @Override
+  default Duration duration() {
+    return Stage.duration(stages(), bounds());
   }
 
   private double rateReached() {
-    return Stage.reached(start.perSecond(), stages);
+    return Stage.reached(start().perSecond(), stages());
   }
 
   private ArrivalRate then(Stage... more) {
-    return new ArrivalRate(
-        start, Stage.append(stages, more), spacing, maxInFlight, whenFull, bounds);
+    return new ArrivalRateData(
+        start(), Stage.append(stages(), more), spacing(), maxInFlight(), whenFull(), bounds());
   }
 
   private ArrivalRate with(Bounds changed) {
-    return new ArrivalRate(start, stages, spacing, maxInFlight, whenFull, changed);
+    return new ArrivalRateData(start(), stages(), spacing(), maxInFlight(), whenFull(), changed);
   }
 }

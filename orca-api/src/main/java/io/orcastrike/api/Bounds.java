@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Profiles.BoundsData;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -7,28 +8,17 @@ import java.util.Optional;
  * The time limits of a workload.
  *
  * <p>Immutable.
- *
- * @param maxDuration when the load ends at the latest; if empty, it ends with its profile
- * @param grace how long iterations that still run at the end of the load may take to finish; if
- *     empty, as {@link LoadProfile#grace} says
- * @param warmUp the initial period, which is reported but not evaluated
  */
-@Experimental
-public record Bounds(Optional<Duration> maxDuration, Optional<Duration> grace, Duration warmUp) {
+public sealed interface Bounds permits BoundsData {
+  /** Returns when the load ends at the latest; if empty, it ends with its profile. */
+  Optional<Duration> maxDuration();
 
-  /** No warm-up, the usual grace period, and the profile's own duration. */
-  public static final Bounds DEFAULT =
-      new Bounds(Optional.empty(), Optional.empty(), Duration.ZERO);
+  /**
+   * Returns how long iterations that still run at the end of the load may take to finish; if empty,
+   * as {@link LoadProfile#grace} says.
+   */
+  Optional<Duration> grace();
 
-  Bounds withMaxDuration(Duration value) {
-    return new Bounds(Optional.of(value), grace, warmUp);
-  }
-
-  Bounds withGrace(Duration value) {
-    return new Bounds(maxDuration, Optional.of(value), warmUp);
-  }
-
-  Bounds withWarmUp(Duration value) {
-    return new Bounds(maxDuration, grace, value);
-  }
+  /** Returns the initial period, which is reported but not evaluated. */
+  Duration warmUp();
 }

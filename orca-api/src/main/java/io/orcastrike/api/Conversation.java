@@ -15,7 +15,6 @@ import java.io.IOException;
  *
  * @param <M> the type of the messages
  */
-@Experimental
 public interface Conversation<M> extends AutoCloseable {
   /** Starts a timed wait for a message, with the given step name. */
   @CheckReturnValue

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
  *
  * @see Metric#perIteration(Cost)
  */
-@Experimental
 public enum Cost {
   /** The statements that a database ran, without utility statements. Needs the PostgreSQL probe. */
   DATABASE_STATEMENTS("databaseStatements"),

@@ -2,6 +2,8 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * How much load a workload generates over time: iterations that arrive regardless of response times
@@ -14,21 +16,28 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
 
   /** Returns an open model that starts at the given rate. Add stages to give it a duration. */
   static ArrivalRate arrivalRate(Rate start) {
-    return ArrivalRate.startingAt(start);
+    return new Profiles.ArrivalRateData(
+        start,
+        List.of(),
+        ArrivalRate.Spacing.EVEN,
+        0,
+        ArrivalRate.WhenFull.DROP,
+        Profiles.DEFAULT_BOUNDS);
   }
 
   /** Returns a closed model that starts with this many users. Add stages to give it a duration. */
   static Users users(int start) {
-    return Users.startingWith(start);
+    return new Profiles.UsersData(
+        start, List.of(), Duration.ZERO, Optional.empty(), false, Profiles.DEFAULT_BOUNDS);
   }
 
   /** Returns a fixed number of iterations, run by one user; {@link Iterations#users} adds more. */
   static Iterations iterations(long total) {
-    return new Iterations(total, 1, Duration.ZERO, Duration.ZERO, false, Bounds.DEFAULT);
+    return new Profiles.IterationsData(
+        total, 1, Duration.ZERO, Duration.ZERO, false, Profiles.DEFAULT_BOUNDS);
   }
 
   /** Returns the workload's time limits. */
-  @Experimental
   Bounds bounds();
 
   /** Returns the longest time that the load can last. */
@@ -60,4 +69,11 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
    */
   @CheckReturnValue
   LoadProfile warmUp(Duration warmUp);
+
+  /**
+   * Returns a copy whose rates, users and iterations are multiplied by a factor. Users and
+   * iterations are rounded up. Times and {@link ArrivalRate#maxInFlight()} stay the same.
+   */
+  @CheckReturnValue
+  LoadProfile times(double factor);
 }

@@ -102,7 +102,6 @@ public sealed interface Metric permits AbstractMetric {
    * Returns the share of {@linkplain Conversation sockets and streams} that were lost, 0 to 1. Only
    * available for the whole run.
    */
-  @Experimental
   static OfScenarios lostConnections() {
     return new OfScenarios(Definition.of(Kind.LOST_CONNECTIONS, "lostConnections"));
   }
@@ -143,7 +142,6 @@ public sealed interface Metric permits AbstractMetric {
    * a queue that keeps growing shows as a factor above 2. Times below 500 ms count as 500 ms. How
    * the factor is computed may change. Only available for the whole run.
    */
-  @Experimental
   static OfScenarios slowdown() {
     return new OfScenarios(Definition.of(Kind.SLOWDOWN, "slowdown"));
   }
@@ -185,14 +183,12 @@ public sealed interface Metric permits AbstractMetric {
    *
    * @param metric with or without labels, such as {@code hikaricp_connections_pending}
    */
-  @Experimental
   static WithBothLimits targetMax(String metric) {
     return new WithBothLimits(
         Definition.of(Kind.TARGET, "targetMax").with(Statistic.Max.MAX).named(metric));
   }
 
   /** Returns the mean of a metric of the system under test; otherwise as {@link #targetMax}. */
-  @Experimental
   static WithBothLimits targetMean(String metric) {
     return new WithBothLimits(
         Definition.of(Kind.TARGET, "targetMean").with(Statistic.Mean.MEAN).named(metric));
@@ -203,7 +199,6 @@ public sealed interface Metric permits AbstractMetric {
    * watched processes. It is rounded to a tenth, or to as many decimals as the bound has. Only
    * available for the whole run.
    */
-  @Experimental
   static WithMaximum perIteration(Cost cost) {
     return perIteration(cost.id());
   }
@@ -214,7 +209,6 @@ public sealed interface Metric permits AbstractMetric {
    *
    * @param counter such as {@code cache_gets_total{result="miss"}}; matching series are added up
    */
-  @Experimental
   static WithMaximum perIteration(String counter) {
     return new WithMaximum(Definition.of(Kind.COST, "perIteration").named(counter));
   }
@@ -257,7 +251,6 @@ public sealed interface Metric permits AbstractMetric {
   Selector selector();
 
   /** Returns which figure of many values it is, if it is one. */
-  @Experimental
   Optional<Statistic> statistic();
 
   /**
@@ -266,7 +259,6 @@ public sealed interface Metric permits AbstractMetric {
    * @param bound in the {@linkplain Kind#unit unit} of the metric
    * @throws IllegalArgumentException if the metric has no limit in that direction
    */
-  @Experimental
   @CheckReturnValue
   Threshold compare(Threshold.Comparison comparison, double bound);
 
@@ -333,7 +325,6 @@ public sealed interface Metric permits AbstractMetric {
     }
 
     /** Tells whether failures are included. */
-    @Experimental
     public boolean includesFailures() {
       return definition.failuresToo();
     }

@@ -123,13 +123,11 @@ public final class Parameters {
   }
 
   /** Returns every value given, sorted by name; secrets are not among them. */
-  @Experimental
   public Map<String, String> given() {
     return new TreeMap<>(values);
   }
 
   /** Returns the names asked for so far, sorted; secrets are not among them. */
-  @Experimental
   public Set<String> asked() {
     return new TreeSet<>(asked);
   }

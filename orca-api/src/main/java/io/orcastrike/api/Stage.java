@@ -3,6 +3,7 @@ package io.orcastrike.api;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * A linear segment of a load profile, from the previous stage's level to a target. A duration of
@@ -13,14 +14,19 @@ import java.util.List;
  * @param target arrivals per second or users, at the end of the stage
  * @param duration how long the stage takes
  */
-@Experimental
 public record Stage(double target, Duration duration) {
   private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
 
   static List<Stage> append(List<Stage> stages, Stage... more) {
     List<Stage> all = new ArrayList<>(stages);
     all.addAll(List.of(more));
-    return all;
+    return List.copyOf(all);
+  }
+
+  static List<Stage> map(List<Stage> stages, DoubleUnaryOperator target) {
+    return stages.stream()
+        .map(each -> new Stage(target.applyAsDouble(each.target()), each.duration()))
+        .toList();
   }
 
   /** Returns the target that the last stage reaches. */

@@ -7,7 +7,6 @@ import io.orcastrike.api.internal.Formats;
  *
  * <p>Immutable.
  */
-@Experimental
 public sealed interface Statistic {
 
   /**
@@ -15,7 +14,6 @@ public sealed interface Statistic {
    *
    * @param percent above 0, at most 100
    */
-  @Experimental
   record Percentile(double percent) implements Statistic {
     @Override
     public String toString() {
@@ -24,7 +22,6 @@ public sealed interface Statistic {
   }
 
   /** The arithmetic mean. */
-  @Experimental
   enum Mean implements Statistic {
     /** The only value. */
     MEAN;
@@ -36,7 +33,6 @@ public sealed interface Statistic {
   }
 
   /** The largest value. */
-  @Experimental
   enum Max implements Statistic {
     /** The only value. */
     MAX;

@@ -88,8 +88,7 @@ public final class Threshold {
     }
 
     /** Tells whether a period, {@code over} and {@code abort} are available. */
-    @Experimental
-    public boolean hasWindows() {
+    boolean hasWindows() {
       return switch (this) {
         case LATENCY,
             THROUGHPUT,
@@ -317,7 +316,6 @@ public final class Threshold {
   }
 
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
-  @Experimental
   public String limitText() {
     return boundText()
         + (from().isZero() ? "" : " from " + Formats.duration(from()))

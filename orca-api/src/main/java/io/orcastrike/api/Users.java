@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Profiles.UsersData;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.List;
@@ -19,22 +20,8 @@ import java.util.Optional;
  * period}.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
- *
- * @param start users at the start
- * @param stages the stages of the curve, in order
- * @param pacing the shortest time from one start of a user to its next; zero means no pacing
- * @param pause the pause after each iteration, if any
- * @param hasSessionPerIteration whether each iteration starts without the state of earlier ones
- * @param bounds the workload's time limits
  */
-public record Users(
-    int start,
-    @Experimental List<Stage> stages,
-    Duration pacing,
-    @Experimental Optional<Pause> pause,
-    boolean hasSessionPerIteration,
-    @Experimental Bounds bounds)
-    implements LoadProfile {
+public sealed interface Users extends LoadProfile permits UsersData {
 
   /**
    * The range of the pause after each iteration.
@@ -42,29 +29,18 @@ public record Users(
    * @param min the shortest pause
    * @param max the longest pause
    */
-  @Experimental
-  public record Pause(Duration min, Duration max) {}
-
-  /** Copies the stages. */
-  @Experimental
-  public Users {
-    stages = List.copyOf(stages);
-  }
-
-  static Users startingWith(int start) {
-    return new Users(start, List.of(), Duration.ZERO, Optional.empty(), false, Bounds.DEFAULT);
-  }
+  record Pause(Duration min, Duration max) {}
 
   /** Ramps linearly to the target number of users. */
   @CheckReturnValue
-  public Users rampTo(int target, Duration duration) {
+  default Users rampTo(int target, Duration duration) {
     return then(new Stage(target, duration));
   }
 
   /** Holds the current number of users. */
   @CheckReturnValue
-  public Users hold(Duration duration) {
-    return then(new Stage(Stage.reached(start, stages), duration));
+  default Users hold(Duration duration) {
+    return then(new Stage(Stage.reached(start(), stages()), duration));
   }
 
   /**
@@ -74,8 +50,8 @@ public record Users(
    * that rate gets a warning.
    */
   @CheckReturnValue
-  public Users pacing(Duration pacing) {
-    return new Users(start, stages, pacing, pause, hasSessionPerIteration, bounds);
+  default Users pacing(Duration pacing) {
+    return new UsersData(start(), stages(), pacing, pause(), hasSessionPerIteration(), bounds());
   }
 
   /**
@@ -85,9 +61,14 @@ public record Users(
    * #pacing}.
    */
   @CheckReturnValue
-  public Users pauseBetween(Duration min, Duration max) {
-    return new Users(
-        start, stages, pacing, Optional.of(new Pause(min, max)), hasSessionPerIteration, bounds);
+  default Users pauseBetween(Duration min, Duration max) {
+    return new UsersData(
+        start(),
+        stages(),
+        pacing(),
+        Optional.of(new Pause(min, max)),
+        hasSessionPerIteration(),
+        bounds());
   }
 
   /**
@@ -95,44 +76,76 @@ public record Users(
    * state} is closed and forgotten, including its cookies, its cache and its own connections.
    */
   @CheckReturnValue
-  public Users newSessionPerIteration() {
-    return new Users(start, stages, pacing, pause, true, bounds);
+  default Users newSessionPerIteration() {
+    return new UsersData(start(), stages(), pacing(), pause(), true, bounds());
   }
 
   @Override
   @CheckReturnValue
-  public Users maxDuration(Duration maximum) {
-    return with(bounds.withMaxDuration(maximum));
+  default Users maxDuration(Duration maximum) {
+    return with(Profiles.withMaxDuration(bounds(), maximum));
   }
 
   @Override
   @CheckReturnValue
-  public Users grace(Duration grace) {
-    return with(bounds.withGrace(grace));
+  default Users grace(Duration grace) {
+    return with(Profiles.withGrace(bounds(), grace));
   }
 
   @Override
   @CheckReturnValue
-  public Users warmUp(Duration warmUp) {
-    return with(bounds.withWarmUp(warmUp));
+  default Users warmUp(Duration warmUp) {
+    return with(Profiles.withWarmUp(bounds(), warmUp));
   }
 
   @Override
-  public Duration duration() {
-    return Stage.duration(stages, bounds);
+  @CheckReturnValue
+  default Users times(double factor) {
+    return new UsersData(
+        (int) Profiles.roundUp(start() * factor),
+        Stage.map(stages(), users -> Profiles.roundUp(users * factor)),
+        pacing(),
+        pause(),
+        hasSessionPerIteration(),
+        bounds());
+  }
+
+  /** Returns the users at the start. */
+  int start();
+
+  /** Returns the stages of the curve, in order. */
+  List<Stage> stages();
+
+  /** Returns the shortest time from one start of a user to its next; zero means no pacing. */
+  Duration pacing();
+
+  /** Returns the pause after each iteration, if any. */
+  Optional<Pause> pause();
+
+  /** Tells whether each iteration starts without the state of earlier ones. */
+  boolean hasSessionPerIteration();
+
+  @Override
+  default Duration duration() {
+    return Stage.duration(stages(), bounds());
   }
 
   /** Returns the peak number of concurrent users. */
-  public int maxUsers() {
-    return (int) Math.ceil(stages.stream().mapToDouble(Stage::target).reduce(start, Math::max));
+  default int maxUsers() {
+    return (int) Math.ceil(stages().stream().mapToDouble(Stage::target).reduce(start(), Math::max));
   }
 
   private Users then(Stage stage) {
-    return new Users(
-        start, Stage.append(stages, stage), pacing, pause, hasSessionPerIteration, bounds);
+    return new UsersData(
+        start(),
+        Stage.append(stages(), stage),
+        pacing(),
+        pause(),
+        hasSessionPerIteration(),
+        bounds());
   }
 
   private Users with(Bounds changed) {
-    return new Users(start, stages, pacing, pause, hasSessionPerIteration, changed);
+    return new UsersData(start(), stages(), pacing(), pause(), hasSessionPerIteration(), changed);
   }
 }

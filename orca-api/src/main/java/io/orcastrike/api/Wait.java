@@ -17,7 +17,6 @@ import java.util.function.Predicate;
  *
  * @param <M> the type of the messages
  */
-@Experimental
 public interface Wait<M> {
   /**
    * Replaces the default timeout. It counts from the start of the step.
@@ -49,7 +48,6 @@ public interface Wait<M> {
    *
    * @param <M> the type of the messages
    */
-  @Experimental
   @FunctionalInterface
   interface Condition<M> {
     /** Tells whether this is the awaited message. An exception fails the step. */

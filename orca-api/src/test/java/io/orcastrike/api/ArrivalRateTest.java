@@ -81,13 +81,13 @@ class ArrivalRateTest {
   void defaultsToEvenSpacingNoLimitAndDropping() {
     assertThat(arrivalRate(perSecond(1)).hold(MINUTE))
         .isEqualTo(
-            new ArrivalRate(
+            new Profiles.ArrivalRateData(
                 perSecond(1),
                 List.of(stage(1, MINUTE)),
                 Spacing.EVEN,
                 0,
                 WhenFull.DROP,
-                new Bounds(Optional.empty(), Optional.empty(), ZERO)));
+                new Profiles.BoundsData(Optional.empty(), Optional.empty(), ZERO)));
   }
 
   @Test
@@ -114,7 +114,9 @@ class ArrivalRateTest {
     assertThat(oneOrder.maxInFlight()).isEqualTo(7);
     assertThat(oneOrder.whenFull()).isEqualTo(WhenFull.QUEUE);
     assertThat(oneOrder.bounds())
-        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
+        .isEqualTo(
+            new Profiles.BoundsData(
+                Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
   }
 
   @Test

@@ -36,13 +36,14 @@ class IterationsTest {
 
     assertThat(profile)
         .isEqualTo(
-            new Iterations(
+            new Profiles.IterationsData(
                 100,
                 8,
                 ofSeconds(4),
                 ofSeconds(3),
                 true,
-                new Bounds(Optional.of(ofMinutes(30)), Optional.of(ofSeconds(2)), ofSeconds(1))));
+                new Profiles.BoundsData(
+                    Optional.of(ofMinutes(30)), Optional.of(ofSeconds(2)), ofSeconds(1))));
     assertThat(profile.duration()).isEqualTo(ofMinutes(30));
   }
 }

@@ -52,12 +52,20 @@ class UsersTest {
     assertThat(oneOrder.pacing()).isEqualTo(ofSeconds(4));
     assertThat(oneOrder.duration()).isEqualTo(ofSeconds(3));
     assertThat(oneOrder.bounds())
-        .isEqualTo(new Bounds(Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
+        .isEqualTo(
+            new Profiles.BoundsData(
+                Optional.of(ofSeconds(3)), Optional.of(ofSeconds(2)), ofSeconds(1)));
   }
 
   @Test
   void hasNoPacingByDefault() {
     assertThat(users(1).hold(MINUTE).pacing()).isEqualTo(ZERO);
-    assertThat(users(1).hold(MINUTE).bounds()).isEqualTo(Bounds.DEFAULT);
+    assertThat(users(1).hold(MINUTE).bounds()).isEqualTo(Profiles.DEFAULT_BOUNDS);
+  }
+
+  @Test
+  void multipliesUsersRoundingUpAndKeepsSettings() {
+    assertThat(users(1).rampTo(30, MINUTE).pacing(MINUTE).grace(MINUTE).times(0.1))
+        .isEqualTo(users(1).rampTo(3, MINUTE).pacing(MINUTE).grace(MINUTE));
   }
 }

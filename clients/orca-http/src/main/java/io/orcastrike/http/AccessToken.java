@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.time.Duration;
  *
  * <p>Safe for use by many threads.
  */
-@Experimental
 public final class AccessToken {
   private final Http http;
   private final TokenState state;

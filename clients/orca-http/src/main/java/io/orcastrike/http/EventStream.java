@@ -1,7 +1,6 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Conversation;
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
@@ -32,7 +31,6 @@ import java.util.NoSuchElementException;
  *
  * <p>Used by one thread at a time.
  */
-@Experimental
 public final class EventStream implements Conversation<EventStream.Event> {
   private final EventSource source;
 
@@ -41,7 +39,6 @@ public final class EventStream implements Conversation<EventStream.Event> {
    *
    * <p>Immutable.
    */
-  @Experimental
   public static final class Event extends JsonText {
     private final String type;
     private final String data;

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.util.Optional;
  *
  * <p>Immutable.
  */
-@Experimental
 public final class Grant {
   private static final Duration MAX_LIFETIME = Duration.ofDays(365);
   private static final String DEFAULT_SECONDS = "60";

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.Traffic;
@@ -86,7 +85,7 @@ public final class Http implements AutoCloseable {
    * Starts building a client.
    *
    * @param url such as {@code https://shop.example} or {@code http://127.0.0.1:8080/api}; its path
-   *     is prepended to each request's path, unless that already begins with it
+   *     is prepended to each request's path, but not to an absolute URL
    */
   public static HttpBuilder to(String url) {
     return new HttpBuilder(url);
@@ -127,7 +126,6 @@ public final class Http implements AutoCloseable {
    * @throws IOException if the stream was lost unnoticed; the next call opens a new one
    * @throws Exception what the opener threw
    */
-  @Experimental
   public EventStream keep(Iteration iteration, String name, Callable<EventStream> opener)
       throws Exception {
     EventStream stream =
@@ -145,7 +143,6 @@ public final class Http implements AutoCloseable {
    * @param client the client id
    * @param secret the client secret, or empty if there is none
    */
-  @Experimental
   public OAuth oauth(String url, String client, String secret) {
     String endpoint =
         url.startsWith("/")
@@ -155,7 +152,6 @@ public final class Http implements AutoCloseable {
   }
 
   /** Like {@link #oauth(String, String, String)}, with a {@link Secret}. */
-  @Experimental
   public OAuth oauth(String url, String client, Secret secret) {
     return oauth(url, client, secret.reveal());
   }
@@ -170,7 +166,6 @@ public final class Http implements AutoCloseable {
    *
    * @param name tells the client's tokens apart; the first 1,000 are kept
    */
-  @Experimental
   public AccessToken token(String name, Login login) {
     return new AccessToken(this, tokens.shared(name), login);
   }
@@ -180,7 +175,6 @@ public final class Http implements AutoCloseable {
    * each iteration that needs the token. The login may then use that iteration, for example for a
    * feeder's row.
    */
-  @Experimental
   public AccessToken token(Iteration iteration, String name, Login login) {
     return new AccessToken(this, tokens.ofUser(iteration, name), login);
   }

@@ -1,7 +1,6 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
@@ -146,7 +145,6 @@ public final class HttpBuilder {
    * again for each retry and redirect, until a redirect leaves the target. Its time counts in the
    * call. Several hooks run in the order in which they were added.
    */
-  @Experimental
   public HttpBuilder beforeRequest(RequestHook hook) {
     hooks.add(hook);
     return this;
@@ -260,7 +258,6 @@ public final class HttpBuilder {
    * {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain #open(DroneContext)
    * opened on a drone} has marks.
    */
-  @Experimental
   public HttpBuilder requireNoLeaks() {
     checksLeaks = true;
     return this;

@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
@@ -164,7 +163,6 @@ public final class HttpCall {
    * login. After a 401 that the call does not accept, it is sent once more with a new token, as
    * {@link AccessToken} describes.
    */
-  @Experimental
   public HttpCall bearer(AccessToken token) {
     this.token = token;
     return this;
@@ -429,9 +427,8 @@ public final class HttpCall {
    * Sends the call and waits for the response, redirects included, as one step.
    *
    * @param path an absolute URL, or a path, which may be empty. The path of the client's URL is put
-   *     before a path that does not already begin with it. Each {@code {placeholder}} is replaced
-   *     by a percent-encoded value. As in browsers, spaces and other illegal characters are
-   *     encoded, and a fragment is not sent
+   *     before every path. Each {@code {placeholder}} is replaced by a percent-encoded value. As in
+   *     browsers, spaces and other illegal characters are encoded, and a fragment is not sent
    * @throws HttpStatusException if the status is 400 or more and not accepted
    * @throws IOException if there was no response, or none in time
    * @see HttpBuilder#continueOnFailure
@@ -449,7 +446,6 @@ public final class HttpCall {
    * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
    *     accepts it
    */
-  @Experimental
   public EventStream events(String method, String path, Object... values)
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
@@ -464,7 +460,6 @@ public final class HttpCall {
    *
    * @param wait 1 ms to 1 day; long enough for the request to reach the server
    */
-  @Experimental
   public HttpCall lateHeaders(Duration wait) {
     lateHeaders = WaitTimes.requireTime("wait", wait);
     return this;

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.CheckReturnValue;
@@ -176,7 +175,6 @@ public final class HttpUser {
    *
    * @throws UsageException if the session is unmeasured, or its client does not check for leaks
    */
-  @Experimental
   public String mark() {
     return marks()
         .orElseThrow(
@@ -195,7 +193,6 @@ public final class HttpUser {
    *
    * @param account any text that identifies the account; errors may show it
    */
-  @Experimental
   public HttpUser actAs(String account) {
     Marks.account(iteration).set(Optional.of(account));
     return this;

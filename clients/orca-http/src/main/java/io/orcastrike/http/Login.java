@@ -1,13 +1,11 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import java.util.Optional;
 
 /**
  * A test's own way to get an {@link AccessToken}. It runs on the thread of an iteration that needs
  * the token, and never twice at once for one token.
  */
-@Experimental
 @FunctionalInterface
 public interface Login {
   /**

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
@@ -30,7 +29,6 @@ import java.util.TreeMap;
  *
  * <p>Immutable: each setting returns a copy.
  */
-@Experimental
 public final class OAuth {
   private final Http http;
   private final RequestAddress endpoint;

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  *
  * <p>Used by one thread, until the hook returns.
  */
-@Experimental
 public final class OutgoingRequest {
   private final WireRequest request;
   private final RequestAddress address;

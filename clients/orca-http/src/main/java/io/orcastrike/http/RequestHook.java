@@ -1,12 +1,10 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Experimental;
 
 /**
  * Code that runs {@linkplain HttpBuilder#beforeRequest before each request}, on many threads at
  * once.
  */
-@Experimental
 @FunctionalInterface
 public interface RequestHook {
   /**

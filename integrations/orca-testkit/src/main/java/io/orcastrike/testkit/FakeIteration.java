@@ -58,7 +58,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
    * Sets how long the load lasts from the first {@link io.orcastrike.api.Conversation#hold}; one
    * second by default.
    */
-  @Experimental
   public FakeIteration withHold(Duration duration) {
     standalone.holdFor(duration);
     return this;
@@ -68,7 +67,6 @@ public final class FakeIteration implements Iteration, AutoCloseable {
    * Ends the load now, and with it every hold and every loop that asks {@link #isActive}. Any
    * thread may call it.
    */
-  @Experimental
   public void endLoad() {
     standalone.endLoad();
   }
@@ -149,19 +147,16 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   /** Returns the protocols of the sockets and streams that were opened, in order. */
-  @Experimental
   public List<String> openedConnections() {
     return connections(State.OPENED).map(Connection::protocol).toList();
   }
 
   /** Returns the reasons of the connections that the server ended normally, in order. */
-  @Experimental
   public List<String> endedConnections() {
     return connections(State.ENDED).map(Connection::reason).toList();
   }
 
   /** Returns the reasons of the connections that were lost, in order. */
-  @Experimental
   public List<String> lostConnections() {
     return connections(State.LOST).map(Connection::reason).toList();
   }

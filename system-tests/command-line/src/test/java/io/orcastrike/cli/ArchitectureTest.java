@@ -385,7 +385,7 @@ class ArchitectureTest {
                 type.getConstructors().stream()
                     .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
         .extracting(JavaClass::getSimpleName)
-        .containsOnly("Rate", "Row", "Target");
+        .containsOnly("Pause", "Percentile", "Rate", "Row", "Stage", "Target");
   }
 
   @Test

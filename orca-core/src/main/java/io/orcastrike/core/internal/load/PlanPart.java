@@ -1,14 +1,9 @@
 package io.orcastrike.core.internal.load;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.InvalidPlanException;
-import io.orcastrike.api.Iterations;
-import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Stage;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import java.time.Duration;
@@ -18,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +64,7 @@ public final class PlanPart {
         workloads.add(
             new Workload(
                 workload.name(),
-                share == 1 ? workload.profile() : reduced(workload.profile(), share),
+                share == 1 ? workload.profile() : workload.profile().times(share),
                 mix,
                 predecessor(workload),
                 startsEarlier(workload) ? Duration.ZERO : workload.delay()));
@@ -188,45 +182,5 @@ public final class PlanPart {
 
   private static double weight(List<WeightedScenario> mix) {
     return mix.stream().mapToInt(WeightedScenario::weight).sum();
-  }
-
-  private static LoadProfile reduced(LoadProfile profile, double share) {
-    return switch (profile) {
-      case ArrivalRate it ->
-          new ArrivalRate(
-              it.start().times(share),
-              stages(it.stages(), rate -> rate * share),
-              it.spacing(),
-              it.maxInFlight(),
-              it.whenFull(),
-              it.bounds());
-      case Users it ->
-          new Users(
-              (int) roundUp(it.start() * share),
-              stages(it.stages(), users -> roundUp(users * share)),
-              it.pacing(),
-              it.pause(),
-              it.hasSessionPerIteration(),
-              it.bounds());
-      case Iterations it ->
-          new Iterations(
-              (long) roundUp(it.total() * share),
-              (int) roundUp(it.users() * share),
-              it.rampUp(),
-              it.pacing(),
-              it.hasSessionPerIteration(),
-              it.bounds());
-    };
-  }
-
-  private static List<Stage> stages(List<Stage> stages, DoubleUnaryOperator target) {
-    return stages.stream()
-        .map(each -> new Stage(target.applyAsDouble(each.target()), each.duration()))
-        .toList();
-  }
-
-  /** Rounds up, ignoring floating-point error, so that a small share still leaves one. */
-  private static double roundUp(double count) {
-    return Math.ceil(count * (1 - 1e-15));
   }
 }

@@ -148,14 +148,9 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
     Duration ramp = cycle.isZero() ? time : cycle.multipliedBy(Math.max(0, time.dividedBy(cycle)));
     Users start =
         ramp.isZero() ? LoadProfile.users(count) : LoadProfile.users(0).rampTo(count, ramp);
-    Users curve = start.hold(duration().minus(ramp));
-    return new Users(
-        curve.start(),
-        curve.stages(),
-        planned.pacing(),
-        planned.pause(),
-        planned.hasSessionPerIteration(),
-        curve.bounds());
+    Users curve = start.hold(duration().minus(ramp)).pacing(planned.pacing());
+    Users steady = planned.pause().map(it -> curve.pauseBetween(it.min(), it.max())).orElse(curve);
+    return planned.hasSessionPerIteration() ? steady.newSessionPerIteration() : steady;
   }
 
   private ArrivalRate arrivals(ArrivalRate planned, double rate) {

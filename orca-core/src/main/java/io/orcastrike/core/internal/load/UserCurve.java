@@ -6,7 +6,6 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Stage;
 import io.orcastrike.api.Users;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,17 +40,13 @@ public final class UserCurve {
   }
 
   private static Users usersOf(Iterations fixed) {
-    List<Stage> stages =
-        List.of(
-            new Stage(fixed.users(), fixed.rampUp()), new Stage(fixed.users(), fixed.duration()));
-    return new Users(
-            1,
-            stages,
-            fixed.pacing(),
-            Optional.empty(),
-            fixed.hasSessionPerIteration(),
-            fixed.bounds())
-        .maxDuration(fixed.duration());
+    Users users =
+        LoadProfile.users(1)
+            .rampTo(fixed.users(), fixed.rampUp())
+            .hold(fixed.duration())
+            .pacing(fixed.pacing())
+            .maxDuration(fixed.duration());
+    return fixed.hasSessionPerIteration() ? users.newSessionPerIteration() : users;
   }
 
   /**
