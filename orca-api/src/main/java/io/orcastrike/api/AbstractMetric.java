@@ -63,8 +63,7 @@ abstract sealed class AbstractMetric implements Metric
     return definition.name.or(definition.of::step);
   }
 
-  @Override
-  public Selector selector() {
+  Selector selector() {
     return definition.of;
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Inspection.Source;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
 import java.util.Set;
@@ -32,54 +33,6 @@ public final class Feeder<T> {
     UNTIL_USED_UP,
     /** A random row each time, based on the run's seed. */
     RANDOM
-  }
-
-  /**
-   * Where rows come from.
-   *
-   * @param <T> the row type
-   */
-  @Experimental
-  public sealed interface Source<T> {
-
-    /**
-     * A resource beside the test's classes, read as UTF-8.
-     *
-     * @param columns the names of the fields; empty if a header line has them
-     */
-    @Experimental
-    record Csv(String resource, char separator, List<String> columns) implements Source<Row> {
-      /** Rejects separators that have another meaning in CSV. */
-      public Csv {
-        columns = List.copyOf(columns);
-        if ("\"\r\n".indexOf(separator) >= 0 || Character.isSurrogate(separator)) {
-          throw new IllegalArgumentException(
-              "CSV separator must not be a quote, a line break or a surrogate (%s)"
-                  .formatted(resource));
-        }
-      }
-    }
-
-    /** A resource beside the test's classes, a JSON array of objects, read as UTF-8. */
-    @Experimental
-    record JsonArray(String resource) implements Source<Row> {}
-
-    /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
-    @Experimental
-    record JsonLines(String resource) implements Source<Row> {}
-
-    /** Rows that the leader takes from the test after {@code setUp}, and sends to the drones. */
-    @Experimental
-    record FromSetUp(Supplier<List<Row>> rows) implements Source<Row> {}
-
-    /** Rows that the test supplies itself, identical on every drone. */
-    @Experimental
-    record Rows<T>(List<T> rows) implements Source<T> {
-      /** Copies the rows. */
-      public Rows {
-        rows = List.copyOf(rows);
-      }
-    }
   }
 
   private final String name;
@@ -221,9 +174,7 @@ public final class Feeder<T> {
     return name;
   }
 
-  /** Returns where rows come from. */
-  @Experimental
-  public Source<T> source() {
+  Source<T> source() {
     return source;
   }
 

@@ -246,10 +246,6 @@ public sealed interface Metric permits AbstractMetric {
    */
   Optional<String> subject();
 
-  /** Returns how it was narrowed; {@link Selector#ALL} if it was not. */
-  @Experimental
-  Selector selector();
-
   /** Returns which figure of many values it is, if it is one. */
   Optional<Statistic> statistic();
 

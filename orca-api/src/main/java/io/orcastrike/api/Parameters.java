@@ -132,9 +132,7 @@ public final class Parameters {
     return new TreeSet<>(asked);
   }
 
-  /** Returns the secrets asked for so far, so that they can be masked. */
-  @Experimental
-  public Set<Secret> revealed() {
+  Set<Secret> revealed() {
     return revealed.get();
   }
 

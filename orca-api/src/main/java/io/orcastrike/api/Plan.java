@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Inspection.NamedCheck;
+import io.orcastrike.api.Inspection.Verification;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ public final class Plan {
   private final List<Threshold> thresholds;
 
   private final List<Verification> verifications;
-  private final List<FinalCheck> finalChecks;
+  private final List<NamedCheck> finalChecks;
 
   private Plan(Builder builder) {
     this.name = builder.name;
@@ -28,26 +30,6 @@ public final class Plan {
     this.thresholds = List.copyOf(builder.thresholds);
     this.verifications = List.copyOf(builder.verifications);
     this.finalChecks = List.copyOf(builder.finalChecks);
-  }
-
-  /**
-   * How a ledger is verified; see {@link Builder#verify}.
-   *
-   * @param deadline how long a write may take to appear once reading has begun
-   */
-  @Experimental
-  public record Verification(Ledger ledger, Duration deadline, Ledger.Reader reader) {}
-
-  /** An assertion about the system under test after the load; see {@link Builder#finalCheck}. */
-  @Experimental
-  public record FinalCheck(String name, Body body) {
-    /** The code of a final check. */
-    @Experimental
-    @FunctionalInterface
-    public interface Body {
-      /** Throws an {@link AssertionError} if the invariant is violated. */
-      void check(FinishedRun run) throws Exception;
-    }
   }
 
   /** Begins a plan. */
@@ -65,9 +47,7 @@ public final class Plan {
     return targets;
   }
 
-  /** Returns the workloads, in the order they were added; at least one. */
-  @Experimental
-  public List<Workload> workloads() {
+  List<Workload> workloads() {
     return workloads;
   }
 
@@ -76,21 +56,15 @@ public final class Plan {
     return thresholds;
   }
 
-  /** Returns how the ledgers are verified, in the order they were added. */
-  @Experimental
-  public List<Verification> verifications() {
+  List<Verification> verifications() {
     return verifications;
   }
 
-  /** Returns the ledgers' names, in the same order. */
-  @Experimental
-  public List<String> ledgers() {
+  List<String> ledgers() {
     return verifications.stream().map(each -> each.ledger().name()).toList();
   }
 
-  /** Returns the final checks, in the order they were added. */
-  @Experimental
-  public List<FinalCheck> finalChecks() {
+  List<NamedCheck> finalChecks() {
     return finalChecks;
   }
 
@@ -134,7 +108,7 @@ public final class Plan {
     private final List<Workload> workloads = new ArrayList<>();
     private final List<Threshold> thresholds = new ArrayList<>();
     private final List<Verification> verifications = new ArrayList<>();
-    private final List<FinalCheck> finalChecks = new ArrayList<>();
+    private final List<NamedCheck> finalChecks = new ArrayList<>();
     private final List<String> orderErrors = new ArrayList<>();
 
     private Builder(String name) {
@@ -271,8 +245,8 @@ public final class Plan {
      * more than 10 minutes, makes it inconclusive.
      */
     @Experimental
-    public Builder finalCheck(String name, FinalCheck.Body body) {
-      finalChecks.add(new FinalCheck(name, body));
+    public Builder finalCheck(String name, FinalCheck body) {
+      finalChecks.add(new NamedCheck(name, body));
       return this;
     }
 

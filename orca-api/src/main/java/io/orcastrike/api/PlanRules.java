@@ -72,7 +72,7 @@ final class PlanRules {
   private static void checkVerification(Plan plan, Mistakes mistakes) {
     mistakes.checkRange("number of ledgers", plan.verifications().size(), 0, MAX_LEDGERS, "");
     Set<String> ledgers = new HashSet<>();
-    for (Plan.Verification verification : plan.verifications()) {
+    for (Inspection.Verification verification : plan.verifications()) {
       String name = verification.ledger().name();
       mistakes.checkName("ledger", name);
       mistakes.rule(ledgers.add(name), "duplicate ledger name \"%s\"".formatted(name));
@@ -80,7 +80,7 @@ final class PlanRules {
       checkTime("settling time", verification.ledger().settlingTime(), mistakes.at("ledger", name));
     }
     Set<String> checks = new HashSet<>();
-    for (Plan.FinalCheck check : plan.finalChecks()) {
+    for (Inspection.NamedCheck check : plan.finalChecks()) {
       mistakes.checkName("final check", check.name());
       mistakes.rule(
           checks.add(check.name()), "duplicate final check name \"%s\"".formatted(check.name()));
@@ -115,7 +115,7 @@ final class PlanRules {
     for (Feeder<?> feeder : scenario.feeders()) {
       mistakes.rule(declared.add(feeder), "%s is declared twice".formatted(feeder));
       mistakes.rule(
-          !(feeder.source() instanceof Feeder.Source.Rows<?> made && made.rows().isEmpty()),
+          !(feeder.source() instanceof Inspection.Source.Rows<?> made && made.rows().isEmpty()),
           "%s has no rows".formatted(feeder));
       String once =
           switch (feeder.order()) {
@@ -152,8 +152,8 @@ final class PlanRules {
 
   /** Drones find the rows from {@code setUp} by their feeder's name. */
   private static boolean haveConflictingNames(Feeder<?> one, Feeder<?> other) {
-    return one.source() instanceof Feeder.Source.FromSetUp first
-        && other.source() instanceof Feeder.Source.FromSetUp second
+    return one.source() instanceof Inspection.Source.FromSetUp first
+        && other.source() instanceof Inspection.Source.FromSetUp second
         && one.name().equals(other.name())
         && !first.equals(second);
   }

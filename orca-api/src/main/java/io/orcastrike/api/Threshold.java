@@ -120,28 +120,6 @@ public final class Threshold {
         default -> !comparison.isMinimum();
       };
     }
-
-    /** Tells whether a failure suggests that the target was too slow. */
-    @Experimental
-    public boolean measuresSpeed() {
-      return switch (this) {
-        case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
-        case ERROR_RATE,
-            COUNT,
-            SHARE,
-            INTERRUPTED,
-            LOST_CONNECTIONS,
-            CHECK_RATE,
-            COUNTER,
-            DISTRIBUTION,
-            TARGET,
-            COST,
-            LEDGER,
-            FINAL_CHECK,
-            OTHER ->
-            false;
-      };
-    }
   }
 
   /** The unit of a bound. */

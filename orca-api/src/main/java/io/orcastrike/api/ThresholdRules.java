@@ -59,7 +59,7 @@ final class ThresholdRules {
   private void checkMetric() {
     Metric metric = threshold.metric();
     metric.statistic().ifPresent(this::checkStatistic);
-    metric.selector().scenario().ifPresent(this::checkScenario);
+    Inspection.selector(metric).scenario().ifPresent(this::checkScenario);
     metric.subject().ifPresent(this::checkSubject);
     switch (metric.kind()) {
       case COUNT, LEDGER -> checkNotNegative("a count");

@@ -118,7 +118,7 @@ class ThresholdTest {
   void evaluatesWholeRunByDefault() {
     Threshold threshold = p95().below(ofMillis(800));
 
-    assertThat(threshold.metric().selector()).isEqualTo(Selector.ALL);
+    assertThat(Inspection.selector(threshold.metric())).isEqualTo(Selector.ALL);
     assertThat(threshold.from()).isZero();
     assertThat(threshold.until()).isEmpty();
     assertThat(threshold.over()).isEmpty();
@@ -133,7 +133,8 @@ class ThresholdTest {
         .isEqualTo(p95().includingFailures().step("pay").scenario("buy"))
         .hasSameHashCodeAs(p95().includingFailures().step("pay").scenario("buy"))
         .isNotEqualTo(p95().scenario("buy").step("pay"));
-    assertThat(metric.selector()).isEqualTo(new Selector(Optional.of("buy"), Optional.of("pay")));
+    assertThat(Inspection.selector(metric))
+        .isEqualTo(new Selector(Optional.of("buy"), Optional.of("pay")));
     assertThat(metric.subject()).contains("pay");
   }
 

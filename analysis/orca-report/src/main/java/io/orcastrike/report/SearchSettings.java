@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -73,7 +74,7 @@ record SearchSettings(
 
   private static Optional<String> takenForDistribution(Threshold threshold, Plan plan) {
     return threshold.metric().kind() == Threshold.Kind.DISTRIBUTION
-        ? plan.workloads().stream()
+        ? Inspection.workloads(plan).stream()
             .flatMap(workload -> workload.scenarios().stream())
             .map(scenario -> scenario.name())
             .filter(threshold.metric().subject().orElseThrow()::equals)
@@ -163,7 +164,7 @@ record SearchSettings(
     List<String> warnings = new ArrayList<>();
     if (search.unit() == LoadUnit.ARRIVALS_PER_SECOND) {
       overshoot().ifPresent(warnings::add);
-      for (Workload workload : plan.workloads()) {
+      for (Workload workload : Inspection.workloads(plan)) {
         if (workload.profile() instanceof Users users) {
           warnings.add(
               "only the arrival rate is searched: every trial also has the %s of workload \"%s\""

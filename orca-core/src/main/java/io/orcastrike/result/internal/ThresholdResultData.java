@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
@@ -58,11 +59,11 @@ public record ThresholdResultData(
         .expression(threshold + (origin == Origin.DEFAULT ? " by default" : ""))
         .metric(metric.toString())
         .limit(threshold.limitText())
-        .words(Optional.of(MetricWords.of(threshold, metric.selector())))
+        .words(Optional.of(MetricWords.of(threshold, Inspection.selector(metric))))
         .kind(metric.kind())
         .subject(metric.subject().orElse(""))
-        .scenario(metric.selector().scenario())
-        .step(metric.selector().step())
+        .scenario(Inspection.selector(metric).scenario())
+        .step(Inspection.selector(metric).step())
         .origin(origin)
         .comparison(threshold.comparison())
         .bound(threshold.bound())

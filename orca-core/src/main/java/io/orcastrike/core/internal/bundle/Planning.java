@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.bundle;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
@@ -48,7 +49,7 @@ public final class Planning {
 
   private static List<String> names(Plan plan) {
     List<String> names = new ArrayList<>(List.of(plan.name()));
-    for (Workload workload : plan.workloads()) {
+    for (Workload workload : Inspection.workloads(plan)) {
       names.add(workload.name());
       for (WeightedScenario scenario : workload.scenarios()) {
         names.add(scenario.name());
@@ -56,8 +57,8 @@ public final class Planning {
       }
     }
     plan.thresholds().forEach(threshold -> threshold.metric().subject().ifPresent(names::add));
-    names.addAll(plan.ledgers());
-    plan.finalChecks().forEach(check -> names.add(check.name()));
+    names.addAll(Inspection.ledgers(plan));
+    Inspection.finalChecks(plan).forEach(check -> names.add(check.name()));
     return names;
   }
 }

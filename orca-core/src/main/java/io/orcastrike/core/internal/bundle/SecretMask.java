@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
@@ -85,7 +86,7 @@ public final class SecretMask implements UnaryOperator<String> {
 
   public SecretMask(Parameters parameters) {
     this(
-        parameters::revealed,
+        () -> Inspection.revealed(parameters),
         parameters.given().values().stream()
             .flatMap(value -> Addresses.credentials(value).stream()));
   }

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.leader;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.result.Stats;
@@ -21,9 +22,9 @@ final class PlanNames {
   private final List<String> ledgers;
 
   PlanNames(Plan plan) {
-    this.ledgers = plan.ledgers();
+    this.ledgers = Inspection.ledgers(plan);
     this.scenarios =
-        plan.workloads().stream()
+        Inspection.workloads(plan).stream()
             .collect(
                 toMap(
                     workload -> workload.name(),

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
@@ -16,7 +17,7 @@ record PlanOrder(List<Place> places, Comparator<SeriesKey> withinScenario) {
 
   static PlanOrder of(Plan plan, Comparator<SeriesKey> withinScenario) {
     List<Place> places = new ArrayList<>();
-    for (Workload workload : plan.workloads()) {
+    for (Workload workload : Inspection.workloads(plan)) {
       for (WeightedScenario scenario : workload.scenarios()) {
         places.add(new Place(workload.name(), scenario.name()));
       }

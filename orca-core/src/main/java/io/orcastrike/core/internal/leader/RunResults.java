@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.load.Partition;
@@ -89,7 +90,7 @@ public final class RunResults {
     this.costs = new CostHistory(target, plan.get().measuredFrom());
     this.writes =
         new WriteHistory(
-            plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());
+            Inspection.ledgers(plan.get().plan()), names.size(), Runtime.getRuntime().maxMemory());
     this.aggregation = new RunAggregator(names.size(), plan.get().thresholdNames(), this::covered);
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.FinishedRun;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.ledger.LedgerReading;
@@ -42,7 +43,7 @@ public final class Verifier {
   private final IntPredicate isComplete;
 
   /** A ledger that has been read, and the time of the clock at which it has settled. */
-  private record Settling(Plan.Verification ledger, LedgerResult before, long until) {}
+  private record Settling(Inspection.Verification ledger, LedgerResult before, long until) {}
 
   /**
    * Creates the verifier of a run.
@@ -60,7 +61,7 @@ public final class Verifier {
 
   /** Tells whether a plan has anything to verify. */
   static boolean isNeeded(Plan plan) {
-    return !plan.verifications().isEmpty() || !plan.finalChecks().isEmpty();
+    return !Inspection.verifications(plan).isEmpty() || !Inspection.finalChecks(plan).isEmpty();
   }
 
   /**
@@ -79,7 +80,7 @@ public final class Verifier {
       throws InterruptedException {
     Map<String, LedgerResult> ledgers = new LinkedHashMap<>();
     List<Settling> settling = new ArrayList<>();
-    for (Plan.Verification each : plan.verifications()) {
+    for (Inspection.Verification each : Inspection.verifications(plan)) {
       LedgerResult result = read(each, 0, clock, stopped);
       ledgers.put(result.name(), result);
       Duration time = each.ledger().settlingTime();
@@ -101,7 +102,7 @@ public final class Verifier {
   /** Reads the ledgers without letting them settle, and runs the final checks. */
   public Verified verifyWithoutSettling(Clock clock) throws InterruptedException {
     List<LedgerResult> ledgers = new ArrayList<>();
-    for (Plan.Verification each : plan.verifications()) {
+    for (Inspection.Verification each : Inspection.verifications(plan)) {
       ledgers.add(read(each, 0, clock, () -> false));
     }
     return new Verified(ledgers, checks(() -> false));
@@ -154,7 +155,7 @@ public final class Verifier {
    * @param knownLost how many writes are not worth waiting for
    */
   private LedgerResult read(
-      Plan.Verification ledger, long knownLost, Clock clock, BooleanSupplier stopped)
+      Inspection.Verification ledger, long knownLost, Clock clock, BooleanSupplier stopped)
       throws InterruptedException {
     long deadline = clock.nanos() + ledger.deadline().toNanos();
     Duration timeout =
@@ -180,19 +181,19 @@ public final class Verifier {
     return reading(ledger).failure(calls, NOT_RUN);
   }
 
-  private LedgerReading reading(Plan.Verification ledger) {
+  private LedgerReading reading(Inspection.Verification ledger) {
     return history.reading(ledger.ledger().name(), ids, isComplete, test.mask());
   }
 
   private List<Verified.FinalCheck> checks(BooleanSupplier stopped) throws InterruptedException {
     List<Verified.FinalCheck> checks = new ArrayList<>();
-    for (Plan.FinalCheck each : plan.finalChecks()) {
+    for (Inspection.NamedCheck each : Inspection.finalChecks(plan)) {
       checks.add(check(each, stopped));
     }
     return checks;
   }
 
-  private Verified.FinalCheck check(Plan.FinalCheck check, BooleanSupplier stopped)
+  private Verified.FinalCheck check(Inspection.NamedCheck check, BooleanSupplier stopped)
       throws InterruptedException {
     if (stopped.getAsBoolean()) {
       return new Verified.FinalCheck(check.name(), State.INCONCLUSIVE, NOT_RUN);

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.ledger;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.bundle.Sha256;
@@ -38,7 +39,9 @@ public final class WriteIds {
 
   /** Returns the ids of a run of a plan. */
   public static WriteIds of(String runId, Plan plan) {
-    return of(runId, plan.verifications().stream().map(Plan.Verification::ledger).toList());
+    return of(
+        runId,
+        Inspection.verifications(plan).stream().map(Inspection.Verification::ledger).toList());
   }
 
   /** Returns the ids of a run with these ledgers, in the order of the plan. */

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class FeederFiles {
   private static final WeakReference<FileRows> NOTHING = new WeakReference<>(null);
 
   /** So that a leader and its drones in one process share one copy. */
-  private static final Map<Feeder.Source<Row>, WeakReference<FileRows>> READ = new HashMap<>();
+  private static final Map<Inspection.Source<Row>, WeakReference<FileRows>> READ = new HashMap<>();
 
   private FeederFiles() {}
 
@@ -42,19 +43,19 @@ public final class FeederFiles {
    */
   public static List<?> rows(Feeder<?> feeder, ClassLoader tests) {
     List<?> rows =
-        switch (feeder.source()) {
-          case Feeder.Source.Csv csv ->
+        switch (Inspection.source(feeder)) {
+          case Inspection.Source.Csv csv ->
               read(
                   csv,
                   csv.resource(),
                   tests,
                   (text, name) -> CsvReader.rows(text, name, csv.separator(), csv.columns()));
-          case Feeder.Source.JsonArray json ->
+          case Inspection.Source.JsonArray json ->
               read(json, json.resource(), tests, JsonRows::ofArray);
-          case Feeder.Source.JsonLines json ->
+          case Inspection.Source.JsonLines json ->
               read(json, json.resource(), tests, JsonRows::ofLines);
-          case Feeder.Source.Rows<?> list -> list.rows();
-          case Feeder.Source.FromSetUp made -> made.rows().get();
+          case Inspection.Source.Rows<?> list -> list.rows();
+          case Inspection.Source.FromSetUp made -> made.rows().get();
         };
     if (rows == null || rows.isEmpty()) {
       throw new IllegalArgumentException(feeder + " has no rows");
@@ -77,7 +78,7 @@ public final class FeederFiles {
 
   /** Reads one file at a time. Callers that read the same content share the rows. */
   private static List<Row> read(
-      Feeder.Source<Row> source,
+      Inspection.Source<Row> source,
       String resource,
       ClassLoader tests,
       BiFunction<byte[], String, FileRows> reader) {

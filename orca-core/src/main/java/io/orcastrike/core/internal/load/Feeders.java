@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.Workload;
 import java.util.IdentityHashMap;
@@ -108,7 +109,7 @@ final class Feeders {
     if (of == null) {
       return "";
     }
-    if (feeder.source() instanceof Feeder.Source.FromSetUp) {
+    if (Inspection.source(feeder) instanceof Inspection.Source.FromSetUp) {
       return of.all.size() + " rows from setUp"; // their digest is checked when they arrive
     }
     int content =

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.load;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -53,7 +54,7 @@ public record PlanOverrides(
       return plan;
     }
     List<Workload> workloads = new ArrayList<>();
-    for (Workload each : plan.workloads()) {
+    for (Workload each : Inspection.workloads(plan)) {
       LoadProfile profile = steady.map(load -> load.of(each, plan)).orElseGet(each::profile);
       workloads.add(
           new Workload(each.name(), profile, each.scenarios(), each.after(), each.delay()));

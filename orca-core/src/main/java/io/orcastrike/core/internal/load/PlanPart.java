@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.load;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
@@ -54,7 +55,7 @@ public final class PlanPart {
     this.only = List.copyOf(only);
     checkNames();
     List<Workload> workloads = new ArrayList<>();
-    for (Workload workload : whole.workloads()) {
+    for (Workload workload : Inspection.workloads(whole)) {
       List<WeightedScenario> mix = selected(workload);
       running(workload).stream()
           .filter(each -> !mix.contains(each))
@@ -71,7 +72,7 @@ public final class PlanPart {
       }
     }
     this.plan =
-        workloads.equals(whole.workloads())
+        workloads.equals(Inspection.workloads(whole))
             ? whole
             : with(
                 workloads,
@@ -117,16 +118,15 @@ public final class PlanPart {
       }
     }
     thresholds.forEach(copy::threshold);
-    whole
-        .verifications()
+    Inspection.verifications(whole)
         .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
-    whole.finalChecks().forEach(each -> copy.finalCheck(each.name(), each.body()));
+    Inspection.finalChecks(whole).forEach(each -> copy.finalCheck(each.name(), each.body()));
     return copy.build();
   }
 
   private void checkNames() {
     Set<String> known = new LinkedHashSet<>();
-    for (Workload workload : whole.workloads()) {
+    for (Workload workload : Inspection.workloads(whole)) {
       known.add(workload.name());
       running(workload).forEach(each -> known.add(each.name()));
     }
@@ -150,7 +150,7 @@ public final class PlanPart {
 
   /** Returns the nearest selected workload among those that run before this one in turn. */
   private Optional<String> predecessor(Workload workload) {
-    return whole.workloads().stream()
+    return Inspection.workloads(whole).stream()
         .filter(each -> workload.after().equals(Optional.of(each.name())))
         .findFirst()
         .flatMap(each -> selected(each).isEmpty() ? predecessor(each) : workload.after());
@@ -161,7 +161,7 @@ public final class PlanPart {
   }
 
   private boolean coversOmitted(Metric metric) {
-    return omitted.stream().anyMatch(name -> metric.selector().covers(name));
+    return omitted.stream().anyMatch(name -> Inspection.selector(metric).covers(name));
   }
 
   private boolean applies(Threshold threshold, List<Workload> workloads) {
@@ -171,7 +171,7 @@ public final class PlanPart {
             && coversOmitted(threshold.metric());
     boolean missesItsPeriod =
         (threshold.from().isPositive() || threshold.until().isPresent())
-            && whole.workloads().stream().anyMatch(this::startsEarlier);
+            && Inspection.workloads(whole).stream().anyMatch(this::startsEarlier);
     try {
       with(workloads, List.of(threshold));
     } catch (InvalidPlanException e) {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.WeightedScenario;
@@ -67,7 +68,7 @@ public final class RunPlan {
     Plan overridden = overrides.of(part);
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;
-    for (Workload workload : overridden.workloads()) {
+    for (Workload workload : Inspection.workloads(overridden)) {
       schedules.add(Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests)));
       users += schedules.getLast().users();
     }
@@ -307,7 +308,7 @@ public final class RunPlan {
     for (Threshold threshold : plan.thresholds()) {
       lines.add("threshold " + threshold);
     }
-    for (Plan.Verification each : plan.verifications()) {
+    for (Inspection.Verification each : Inspection.verifications(plan)) {
       lines.add(
           "ledger " + each.ledger().name() + (each.ledger().usesUuids() ? " with UUIDs" : ""));
     }

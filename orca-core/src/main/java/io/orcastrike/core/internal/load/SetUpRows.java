@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Row;
 import io.orcastrike.spi.Transport;
@@ -57,7 +58,8 @@ public final class SetUpRows {
           feeders(running).containsKey(feeder.name())
               ? FeederFiles.rows(feeder, tests)
               : Objects.requireNonNullElse(
-                  ((Feeder.Source.FromSetUp) feeder.source()).rows().get(), List.of());
+                  ((Inspection.Source.FromSetUp) Inspection.source(feeder)).rows().get(),
+                  List.of());
       int count = 0;
       for (Object row : rows) {
         count++;
@@ -80,10 +82,10 @@ public final class SetUpRows {
 
   private static SortedMap<String, Feeder<?>> feeders(Plan plan) {
     SortedMap<String, Feeder<?>> byName = new TreeMap<>();
-    plan.workloads().stream()
+    Inspection.workloads(plan).stream()
         .flatMap(workload -> workload.scenarios().stream())
         .flatMap(scenario -> scenario.feeders().stream())
-        .filter(feeder -> feeder.source() instanceof Feeder.Source.FromSetUp)
+        .filter(feeder -> Inspection.source(feeder) instanceof Inspection.Source.FromSetUp)
         .forEach(feeder -> byName.put(feeder.name(), feeder));
     return byName;
   }
@@ -135,7 +137,7 @@ public final class SetUpRows {
 
   /** Returns the rows of any feeder: these if it is from {@code setUp}, and otherwise its own. */
   public List<?> rows(Feeder<?> feeder, ClassLoader tests) {
-    if (!(feeder.source() instanceof Feeder.Source.FromSetUp)) {
+    if (!(Inspection.source(feeder) instanceof Inspection.Source.FromSetUp)) {
       return FeederFiles.rows(feeder, tests);
     }
     List<Row> rows = byFeeder.get(feeder.name());

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
@@ -60,7 +61,7 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
    * @throws IllegalArgumentException if there are none, or a workload starts later than the run
    */
   public static List<Workload> varied(Plan plan) {
-    for (Workload workload : plan.workloads()) {
+    for (Workload workload : Inspection.workloads(plan)) {
       if (workload.startsLater()) {
         throw new IllegalArgumentException(
             ("cannot hold a steady load: workload \"%s\" has startAfter(...); leave it out with a"
@@ -70,7 +71,9 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
     }
     for (Class<?> model : List.of(ArrivalRate.class, Users.class)) {
       List<Workload> found =
-          plan.workloads().stream().filter(each -> model.isInstance(each.profile())).toList();
+          Inspection.workloads(plan).stream()
+              .filter(each -> model.isInstance(each.profile()))
+              .toList();
       if (!found.isEmpty()) {
         return found;
       }

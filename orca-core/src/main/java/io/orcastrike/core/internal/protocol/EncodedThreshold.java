@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Selector;
@@ -44,8 +45,8 @@ public record EncodedThreshold(
         .anomaly(metric instanceof Metric.OfLedger of ? List.of(of.anomaly()) : List.of())
         .percent(statistic instanceof Statistic.Percentile(double at) ? List.of(at) : List.of())
         .isMax(statistic == Statistic.Max.MAX)
-        .scenario(metric.selector().scenario().stream().toList())
-        .scope(metric.selector().scope())
+        .scenario(Inspection.selector(metric).scenario().stream().toList())
+        .scope(Inspection.selector(metric).scope())
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())

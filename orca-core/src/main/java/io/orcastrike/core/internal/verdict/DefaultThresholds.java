@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
@@ -95,11 +96,11 @@ final class DefaultThresholds {
     this.plan = plan;
     this.evaluators = evaluators;
 
-    plan.workloads().stream()
+    Inspection.workloads(plan).stream()
         .flatMap(workload -> scenarios(workload).stream())
         .distinct()
         .forEach(this::addScenario);
-    plan.workloads().forEach(this::addWorkload);
+    Inspection.workloads(plan).forEach(this::addWorkload);
   }
 
   private void addScenario(String name) {
@@ -111,7 +112,7 @@ final class DefaultThresholds {
     add(Metric.slowdown().scenario(name).atMost(MAX_SLOWDOWN), its, ON_TIME);
     if (!limits(errors::equals) && !limits(errors.iterations()::equals)) {
       Metric.ErrorRate whole = errors.iterations();
-      add(whole.below(1), new ShareReader.Errors(whole.selector(), true), its, Set.of());
+      add(whole.below(1), new ShareReader.Errors(Inspection.selector(whole), true), its, Set.of());
     }
   }
 
@@ -136,7 +137,7 @@ final class DefaultThresholds {
       Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
       if (!limits(cutOff::equals) && !limits(Metric.interrupted()::equals)) {
         MetricReader reader =
-            new ShareReader.Interrupted(cutOff.selector(), workload.name()::equals);
+            new ShareReader.Interrupted(Inspection.selector(cutOff), workload.name()::equals);
         add(cutOff.atMost(maxCutOff), reader, its, Set.of());
       }
     }
@@ -162,7 +163,8 @@ final class DefaultThresholds {
     rules.add(
         new Rule(
             threshold,
-            new ThresholdTracker(threshold, Origin.DEFAULT, threshold.metric().selector(), reader),
+            new ThresholdTracker(
+                threshold, Origin.DEFAULT, Inspection.selector(threshold.metric()), reader),
             scenarios,
             softenedBy));
   }
@@ -230,10 +232,11 @@ final class DefaultThresholds {
         switch (metric.kind()) {
           case DROPPED, FAILED_TIME -> key -> key.workload().equals(subject);
           case CHECK_RATE -> key -> run.whole().check(key.scenario(), subject).isPresent();
-          default -> key -> metric.selector().covers(key.scenario());
+          default -> key -> Inspection.selector(metric).covers(key.scenario());
         };
     long iterations = run.whole().count(key -> key.isIteration() && covered.test(key));
-    List<String> workloads = Selection.names(Selection.workloads(run.plan(), metric.selector()));
+    List<String> workloads =
+        Selection.names(Selection.workloads(run.plan(), Inspection.selector(metric)));
     IterationTotals all = run.whole().totals(workloads::contains, true);
     return iterations == 0 || all.ended() < all.started()
         ? ThresholdTracker.MIN_CASES
@@ -263,7 +266,7 @@ final class DefaultThresholds {
       return scenarios(run.plan().schedule(metric.subject().orElseThrow()).workload())
           .contains(scenario);
     }
-    Selector of = metric.selector();
+    Selector of = Inspection.selector(metric);
     return of.covers(scenario)
         && of.step()
             .map(step -> run.measured().scenario(scenario).step(step).count() > 0)

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Stats;
@@ -52,7 +53,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   }
 
   private Optional<String> scenario() {
-    return threshold.metric().selector().scenario();
+    return Inspection.selector(threshold.metric()).scenario();
   }
 
   private ThresholdTracker tracker(String name) {
@@ -86,7 +87,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             .flatMap(each -> each.faults().stream())
             .distinct()
             .toList());
-    worst.words(Optional.of(MetricWords.of(threshold, threshold.metric().selector())));
+    worst.words(Optional.of(MetricWords.of(threshold, Inspection.selector(threshold.metric()))));
     if (state != State.PASSED) {
       worst.firstBreach(
           trackers.values().stream().flatMapToLong(each -> each.firstFailed().stream()).min());

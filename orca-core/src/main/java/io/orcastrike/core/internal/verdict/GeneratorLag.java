@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.Schedule;
@@ -277,7 +278,7 @@ record GeneratorLag(Second second, Duration maxLag) {
     if (dropped == 0 || workload.hasDefaultLimit()) {
       return (double) dropped;
     }
-    Selector iterations = Metric.count().iterations().selector();
+    Selector iterations = Inspection.selector(Metric.count().iterations());
     Distribution micros = second.counts().times(SeriesKey::isIteration);
     DelayHistory.Delay delay = during(longest(second.whole(), iterations));
     double longer =

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.client.Traffic;
@@ -83,7 +84,7 @@ public final class RecordedNames {
             name ->
                 switch (metric.kind()) {
                   case LATENCY, ERROR_RATE, THROUGHPUT, COUNT ->
-                      unknown(metric, name, steps(metric.selector()));
+                      unknown(metric, name, steps(Inspection.selector(metric)));
                   case CHECK_RATE -> unknown(metric, name, checks);
                   case SHARE -> unknown(metric, name, shares);
                   case DISTRIBUTION -> unknown(metric, name, distributions);

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.result.internal.FaultData.fault;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Second;
@@ -76,7 +77,7 @@ final class Slowdowns {
   /** Returns the evaluator of a threshold on the slowdown. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin) {
     return (run, missing) ->
-        worst(threshold.metric().selector())
+        worst(Inspection.selector(threshold.metric()))
             .map(worst -> judge(worst, threshold, origin))
             .orElseGet(
                 () -> Judgement.of(threshold, origin, State.NO_DATA, Remark.Plain.NOT_MEASURED));

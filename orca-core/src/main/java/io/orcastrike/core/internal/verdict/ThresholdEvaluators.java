@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Plan;
@@ -22,7 +23,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
   /** Returns, for each anomaly of each ledger, the plan's thresholds or else the default. */
   List<LedgerEvaluator> ofLedgers() {
     List<LedgerEvaluator> all = new ArrayList<>();
-    for (Plan.Verification verification : plan.verifications()) {
+    for (Inspection.Verification verification : Inspection.verifications(plan)) {
       for (Anomaly anomaly : Anomaly.values()) {
         Metric.OfLedger metric = anomaly.of(verification.ledger().name());
         List<Threshold> planned =
@@ -40,7 +41,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
 
   ThresholdEvaluator of(Threshold threshold, Origin origin) {
     Metric metric = threshold.metric();
-    if (metric.selector().scope() == Selector.Scope.EACH_REQUEST) {
+    if (Inspection.selector(metric).scope() == Selector.Scope.EACH_REQUEST) {
       return new EachRequestEvaluator(threshold);
     }
     return switch (metric.kind()) {
@@ -49,7 +50,10 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
       case SLOWDOWN -> slowdowns.evaluator(threshold, origin);
       default ->
           new ThresholdTracker(
-              threshold, origin, metric.selector(), reader(threshold, metric.selector()));
+              threshold,
+              origin,
+              Inspection.selector(metric),
+              reader(threshold, Inspection.selector(metric)));
     };
   }
 

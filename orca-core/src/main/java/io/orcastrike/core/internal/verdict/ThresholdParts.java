@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -36,7 +37,9 @@ public final class ThresholdParts {
   public ThresholdParts(List<Threshold> thresholds) {
     for (Threshold threshold : thresholds) {
       if (threshold.metric() instanceof Metric.Latency latency && parts.size() < MAX_PARTS) {
-        Selector part = new Selector(latency.selector().scenario(), latency.selector().step());
+        Selector part =
+            new Selector(
+                Inspection.selector(latency).scenario(), Inspection.selector(latency).step());
         if (!part.equals(Selector.ALL)) {
           parts.add(part);
         }
@@ -62,7 +65,10 @@ public final class ThresholdParts {
    */
   public Set<Selector> failed(List<ThresholdResult> results) {
     return results.stream()
-        .filter(each -> each.state() == ThresholdResult.State.FAILED && each.kind().measuresSpeed())
+        .filter(
+            each ->
+                each.state() == ThresholdResult.State.FAILED
+                    && Inspection.measuresSpeed(each.kind()))
         .map(this::part)
         .collect(toCollection(LinkedHashSet::new));
   }

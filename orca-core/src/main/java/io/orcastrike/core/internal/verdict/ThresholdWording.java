@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import static io.orcastrike.api.internal.Formats.count;
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Selector;
@@ -305,7 +306,7 @@ public record ThresholdWording(Measurements run) {
   /** Says why a default is only a warning, and gives the line that would fail the run. */
   private String advice(Threshold threshold) {
     Metric metric = threshold.metric();
-    Selector of = metric.selector();
+    Selector of = Inspection.selector(metric);
     String function =
         switch (metric.kind()) {
           case ERROR_RATE -> "errorRate()";

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.result.internal.FaultData.fault;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
@@ -286,7 +287,7 @@ record Warnings(Measurements run) {
   /** Returns a warning for each scenario that did not run after the warm-up. */
   List<Fault> neverRan() {
     List<Fault> warnings = new ArrayList<>();
-    for (Workload workload : run.plan().plan().workloads()) {
+    for (Workload workload : Inspection.workloads(run.plan().plan())) {
       for (WeightedScenario scenario : workload.scenarios()) {
         Predicate<SeriesKey> its =
             key -> key.workload().equals(workload.name()) && key.scenario().equals(scenario.name());

@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
@@ -32,7 +33,7 @@ class PlanPartTest {
   }
 
   private static LoadProfile load(LoadProfile profile, String... only) {
-    return part(shop(profile), only).plan().workloads().getFirst().profile();
+    return Inspection.workloads(part(shop(profile), only).plan()).getFirst().profile();
   }
 
   @Test
@@ -56,8 +57,8 @@ class PlanPartTest {
     Threshold off = Metric.p95().scenario("off").below(TIME);
     PlanPart part = part(shop(iterations(10)).threshold(off).threshold(Metric.count().atLeast(10)));
 
-    assertThat(part.plan().workloads().getFirst().scenarios()).hasSize(2);
-    assertThat(part.plan().workloads().getFirst().profile()).isEqualTo(iterations(10));
+    assertThat(Inspection.workloads(part.plan()).getFirst().scenarios()).hasSize(2);
+    assertThat(Inspection.workloads(part.plan()).getFirst().profile()).isEqualTo(iterations(10));
     assertThat(part.omittedThresholds()).containsExactly(off);
   }
 
@@ -76,8 +77,9 @@ class PlanPartTest {
     plan.load("b", iterations(1)).startAfter("shoppers").scenario("s", it -> {});
     plan.load("c", iterations(1)).startAfter("b").startAfter(TIME).scenario("s", it -> {});
 
-    assertThat(part(plan, "c").plan().workloads().getFirst().startsLater()).isFalse();
-    assertThat(part(plan, "c", "buy").plan().workloads().getLast().after()).contains("shoppers");
+    assertThat(Inspection.workloads(part(plan, "c").plan()).getFirst().startsLater()).isFalse();
+    assertThat(Inspection.workloads(part(plan, "c", "buy").plan()).getLast().after())
+        .contains("shoppers");
     assertThat(part(plan, "c").omittedThresholds()).containsExactly(early, late);
     assertThat(part(plan, "buy").omittedThresholds()).containsExactly(late);
   }

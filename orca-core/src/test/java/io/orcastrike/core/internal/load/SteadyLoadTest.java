@@ -13,6 +13,7 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.ArrivalRate.Spacing;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
@@ -74,8 +75,8 @@ class SteadyLoadTest {
     assertThat(robots.spacing()).isEqualTo(Spacing.EVEN);
     assertThat(robots.maxInFlight()).isEqualTo(50);
     assertThat(robots.whenFull()).isEqualTo(WhenFull.QUEUE);
-    assertThat(run.plan().workloads().get(0).scenarios())
-        .isEqualTo(PLAN.workloads().get(0).scenarios());
+    assertThat(Inspection.workloads(run.plan()).get(0).scenarios())
+        .isEqualTo(Inspection.workloads(PLAN).get(0).scenarios());
     assertThat(run.plan().name()).isEqualTo("shop");
     assertThat(run.plan().thresholds()).isEqualTo(PLAN.thresholds());
   }
@@ -108,7 +109,7 @@ class SteadyLoadTest {
     RunPlan run = RunPlan.of(PLAN, overrides(Optional.empty(), other), getClass().getClassLoader());
     assertThat(run.plan().thresholds()).containsExactly(other);
     assertThat(run.canonical()).contains("threshold errorRate(scenario crawl) < 10%");
-    assertThat(profile(run, 0)).isEqualTo(PLAN.workloads().get(0).profile());
+    assertThat(profile(run, 0)).isEqualTo(Inspection.workloads(PLAN).get(0).profile());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -198,7 +199,7 @@ final class ScriptedRun {
   RunReport report(UnaryOperator<RunEndBuilder> change) {
     results.aggregation().close();
     Map<String, IterationTotals> totals = new HashMap<>();
-    for (Workload workload : plan.workloads()) {
+    for (Workload workload : Inspection.workloads(plan)) {
       totals.put(
           workload.name(), results.aggregation().whole().totals(workload.name()::equals, true));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
@@ -19,7 +20,7 @@ class ShopPlanTest {
 
   @Test
   void rampsForFiveSecondsAndHoldsForFifteen() {
-    Workload shoppers = plan(Map.of()).workloads().get(0);
+    Workload shoppers = Inspection.workloads(plan(Map.of())).get(0);
 
     assertThat(((ArrivalRate) shoppers.profile()).stages())
         .containsExactly(
@@ -31,10 +32,10 @@ class ShopPlanTest {
   void endsBothWorkloadsTogether() {
     Plan plan = plan(Map.of("duration", "1m"));
 
-    assertThat(plan.workloads())
+    assertThat(Inspection.workloads(plan))
         .extracting(Workload::name)
         .containsExactly("shoppers", "back office");
-    assertThat(plan.workloads())
+    assertThat(Inspection.workloads(plan))
         .extracting(workload -> workload.profile().duration())
         .containsOnly(Duration.ofMinutes(1));
   }
@@ -50,8 +51,8 @@ class ShopPlanTest {
   @Test
   void isIdenticalAcrossInstances() {
     assertThat(plan(Map.of()).thresholds()).isEqualTo(plan(Map.of()).thresholds());
-    assertThat(plan(Map.of()).workloads().get(0).profile())
-        .isEqualTo(plan(Map.of()).workloads().get(0).profile());
+    assertThat(Inspection.workloads(plan(Map.of())).get(0).profile())
+        .isEqualTo(Inspection.workloads(plan(Map.of())).get(0).profile());
   }
 
   @Test

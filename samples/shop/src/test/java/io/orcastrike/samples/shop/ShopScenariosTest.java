@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Row;
 import io.orcastrike.testkit.FakeDrone;
@@ -86,7 +87,7 @@ class ShopScenariosTest {
 
   @Test
   void feedsAccountsFromItsClassPath() throws IOException {
-    String resource = ((Feeder.Source.Csv) accounts().source()).resource();
+    String resource = ((Inspection.Source.Csv) Inspection.source(accounts())).resource();
 
     try (var file = ShopTest.class.getClassLoader().getResourceAsStream(resource)) {
       assertThat(file).isNotNull();
@@ -130,7 +131,7 @@ class ShopScenariosTest {
 
   @SuppressWarnings("unchecked") // a file's rows are of this type
   private Feeder<Row> accounts() {
-    var checkout = test.plan(parameters).workloads().get(0).scenarios().get(1);
+    var checkout = Inspection.workloads(test.plan(parameters)).get(0).scenarios().get(1);
     return (Feeder<Row>) checkout.feeders().get(0);
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.cli.command;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
@@ -245,9 +246,9 @@ public final class CheckCommand implements Callable<Integer> {
                   workload.planned().isPresent()
                       ? Formats.count(workload.planned().getAsLong()) + " iterations"
                       : "as many iterations as the users can run"));
-      lines.add("  " + mix(plan.workloads().get(i)));
-      if (plan.workloads().get(i).startsLater()) {
-        lines.add("  " + TerminalText.harmless(start(plan.workloads().get(i))));
+      lines.add("  " + mix(Inspection.workloads(plan).get(i)));
+      if (Inspection.workloads(plan).get(i).startsLater()) {
+        lines.add("  " + TerminalText.harmless(start(Inspection.workloads(plan).get(i))));
       }
       lines.addAll(TextChart.lines(workload, capabilities));
       workload
@@ -261,8 +262,12 @@ public final class CheckCommand implements Callable<Integer> {
         lines,
         "thresholds left out",
         part.omittedThresholds().stream().map(Object::toString).toList());
-    addList(lines, "ledgers", plan.verifications().stream().map(CheckCommand::text).toList());
-    addList(lines, "final checks", plan.finalChecks().stream().map(Plan.FinalCheck::name).toList());
+    addList(
+        lines, "ledgers", Inspection.verifications(plan).stream().map(CheckCommand::text).toList());
+    addList(
+        lines,
+        "final checks",
+        Inspection.finalChecks(plan).stream().map(Inspection.NamedCheck::name).toList());
     addList(lines, "files that travel with the test", files);
     lines.add("");
     return lines;
@@ -283,7 +288,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private static String text(Plan.Verification verification) {
+  private static String text(Inspection.Verification verification) {
     Ledger ledger = verification.ledger();
     return "%s  %s%s%s%s"
         .formatted(

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
@@ -247,7 +248,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
   /** Leaves out Orca's default limit, which says nothing about the target. */
   private double shareAtLimit(RunReport report) {
     IterationTotals totals =
-        plan.workloads().stream()
+        Inspection.workloads(plan).stream()
             .filter(each -> each.profile() instanceof ArrivalRate rate && rate.maxInFlight() > 0)
             .flatMap(each -> Stream.ofNullable(report.workloads().get(each.name())))
             .map(WorkloadResult::iterationTotals)

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
@@ -41,7 +42,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   }
 
   private DoubleStream minRate(Threshold threshold, Plan plan) {
-    Selector of = threshold.metric().selector();
+    Selector of = Inspection.selector(threshold.metric());
     if (!(threshold.metric() instanceof Metric.Latency latency)
         || !(latency.statistic().orElseThrow() instanceof Statistic.Percentile(double percent))
         || percent >= 100) {
@@ -60,7 +61,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
 
   /** Returns the share of the selected scenarios among the arrivals of a plan. */
   private static double share(Selector of, Plan plan) {
-    return plan.workloads().stream()
+    return Inspection.workloads(plan).stream()
         .filter(workload -> workload.profile() instanceof ArrivalRate)
         .mapToDouble(workload -> SteadyLoad.share(workload, plan) * weight(workload, of))
         .sum();
@@ -99,7 +100,7 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
     if (length == 0) {
       return time;
     }
-    if (latency.selector().scope() != Selector.Scope.ITERATIONS) {
+    if (Inspection.selector(latency).scope() != Selector.Scope.ITERATIONS) {
       return time / journey.requests();
     }
     return time < length ? time * time / (2 * length) : time - length / 2;

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
@@ -30,15 +31,15 @@ public record ChartedLimit(ThresholdResult result, Metric.Latency metric) {
 
   /** Tells whether it applies to all requests, together or name by name. */
   public boolean coversAllRequests() {
-    return metric.selector().scenario().isEmpty()
+    return Inspection.selector(metric).scenario().isEmpty()
         && Set.of(Selector.Scope.REQUESTS, Selector.Scope.EACH_REQUEST)
-            .contains(metric.selector().scope());
+            .contains(Inspection.selector(metric).scope());
   }
 
   /** Returns the figures that it applies to. */
   public Stats select(Stats run) {
     Stats within = result.scenario().map(run::scenario).orElse(run);
-    return metric.selector().scope() == Selector.Scope.ITERATIONS
+    return Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS
         ? within.iterations()
         : result.step().map(within::step).orElse(within);
   }

@@ -6,6 +6,7 @@ import static io.orcastrike.api.Threshold.Kind.FAILED_TIME;
 import static io.orcastrike.api.Threshold.Kind.LATENCY;
 import static io.orcastrike.api.Threshold.Kind.SLOWDOWN;
 
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.ErrorGroup;
@@ -105,7 +106,7 @@ record Advice(RunReport report) {
     }
     // Errors alone make a throughput or failedTime fail, and say nothing about speed.
     Set<Threshold.Kind> slow = Set.of(LATENCY, SLOWDOWN, DROPPED);
-    if (timedOut || hasFailed(steps.isEmpty() ? Threshold.Kind::measuresSpeed : slow::contains)) {
+    if (timedOut || hasFailed(steps.isEmpty() ? Inspection::measuresSpeed : slow::contains)) {
       steps.add(
           !new Answer(report).causes().isEmpty()
               ? "Start with the cause above. The report's findings have the evidence."

@@ -1,0 +1,130 @@
+package io.orcastrike.api;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Reads back what a test has built, for the engine and other tools. A load test does not need it.
+ */
+@Experimental
+public final class Inspection {
+  private Inspection() {}
+
+  /** Returns the workloads, in the order they were added; at least one. */
+  public static List<Workload> workloads(Plan plan) {
+    return plan.workloads();
+  }
+
+  /** Returns how the ledgers are verified, in the order they were added. */
+  public static List<Verification> verifications(Plan plan) {
+    return plan.verifications();
+  }
+
+  /** Returns the ledgers' names, in the same order. */
+  public static List<String> ledgers(Plan plan) {
+    return plan.ledgers();
+  }
+
+  /** Returns the final checks, in the order they were added. */
+  public static List<NamedCheck> finalChecks(Plan plan) {
+    return plan.finalChecks();
+  }
+
+  /** Returns where rows come from. */
+  public static <T> Source<T> source(Feeder<T> feeder) {
+    return feeder.source();
+  }
+
+  /** Returns the secrets asked for so far, so that they can be masked. */
+  public static Set<Secret> revealed(Parameters parameters) {
+    return parameters.revealed();
+  }
+
+  /** Returns how a metric was narrowed; {@link Selector#ALL} if it was not. */
+  public static Selector selector(Metric metric) {
+    return ((AbstractMetric) metric).selector();
+  }
+
+  /** Tells whether a failure suggests that the target was too slow. */
+  public static boolean measuresSpeed(Threshold.Kind kind) {
+    return switch (kind) {
+      case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
+      case ERROR_RATE,
+          COUNT,
+          SHARE,
+          INTERRUPTED,
+          LOST_CONNECTIONS,
+          CHECK_RATE,
+          COUNTER,
+          DISTRIBUTION,
+          TARGET,
+          COST,
+          LEDGER,
+          FINAL_CHECK,
+          OTHER ->
+          false;
+    };
+  }
+
+  /**
+   * How a ledger is verified; see {@link Plan.Builder#verify}.
+   *
+   * @param deadline how long a write may take to appear once reading has begun
+   */
+  @Experimental
+  public record Verification(Ledger ledger, Duration deadline, Ledger.Reader reader) {}
+
+  /** A final check and its name. */
+  @Experimental
+  public record NamedCheck(String name, FinalCheck body) {}
+
+  /**
+   * Where rows come from.
+   *
+   * @param <T> the row type
+   */
+  @Experimental
+  public sealed interface Source<T> {
+
+    /**
+     * A resource beside the test's classes, read as UTF-8.
+     *
+     * @param columns the names of the fields; empty if a header line has them
+     */
+    @Experimental
+    record Csv(String resource, char separator, List<String> columns) implements Source<Row> {
+      /** Rejects separators that have another meaning in CSV. */
+      public Csv {
+        columns = List.copyOf(columns);
+        if ("\"\r\n".indexOf(separator) >= 0 || Character.isSurrogate(separator)) {
+          throw new IllegalArgumentException(
+              "CSV separator must not be a quote, a line break or a surrogate (%s)"
+                  .formatted(resource));
+        }
+      }
+    }
+
+    /** A resource beside the test's classes, a JSON array of objects, read as UTF-8. */
+    @Experimental
+    record JsonArray(String resource) implements Source<Row> {}
+
+    /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
+    @Experimental
+    record JsonLines(String resource) implements Source<Row> {}
+
+    /** Rows that the leader takes from the test after {@code setUp}, and sends to the drones. */
+    @Experimental
+    record FromSetUp(Supplier<List<Row>> rows) implements Source<Row> {}
+
+    /** Rows that the test supplies itself, identical on every drone. */
+    @Experimental
+    record Rows<T>(List<T> rows) implements Source<T> {
+      /** Copies the rows. */
+      public Rows {
+        rows = List.copyOf(rows);
+      }
+    }
+  }
+}
