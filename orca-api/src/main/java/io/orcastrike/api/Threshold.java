@@ -88,8 +88,7 @@ public final class Threshold {
     }
 
     /** Tells whether a period, {@code over} and {@code abort} are available. */
-    @Experimental
-    public boolean hasWindows() {
+    boolean hasWindows() {
       return switch (this) {
         case LATENCY,
             THROUGHPUT,
@@ -119,28 +118,6 @@ public final class Threshold {
         case THROUGHPUT, COUNT, COUNTER, DISTRIBUTION, SHARE, TARGET -> true;
         case CHECK_RATE -> comparison.isMinimum();
         default -> !comparison.isMinimum();
-      };
-    }
-
-    /** Tells whether a failure suggests that the target was too slow. */
-    @Experimental
-    public boolean measuresSpeed() {
-      return switch (this) {
-        case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
-        case ERROR_RATE,
-            COUNT,
-            SHARE,
-            INTERRUPTED,
-            LOST_CONNECTIONS,
-            CHECK_RATE,
-            COUNTER,
-            DISTRIBUTION,
-            TARGET,
-            COST,
-            LEDGER,
-            FINAL_CHECK,
-            OTHER ->
-            false;
       };
     }
   }
@@ -317,7 +294,6 @@ public final class Threshold {
   }
 
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
-  @Experimental
   public String limitText() {
     return boundText()
         + (from().isZero() ? "" : " from " + Formats.duration(from()))

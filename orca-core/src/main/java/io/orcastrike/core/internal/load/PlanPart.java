@@ -1,14 +1,10 @@
 package io.orcastrike.core.internal.load;
 
-import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.InvalidPlanException;
-import io.orcastrike.api.Iterations;
-import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Stage;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import java.time.Duration;
@@ -18,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +55,7 @@ public final class PlanPart {
     this.only = List.copyOf(only);
     checkNames();
     List<Workload> workloads = new ArrayList<>();
-    for (Workload workload : whole.workloads()) {
+    for (Workload workload : Inspection.workloads(whole)) {
       List<WeightedScenario> mix = selected(workload);
       running(workload).stream()
           .filter(each -> !mix.contains(each))
@@ -70,14 +65,14 @@ public final class PlanPart {
         workloads.add(
             new Workload(
                 workload.name(),
-                share == 1 ? workload.profile() : reduced(workload.profile(), share),
+                share == 1 ? workload.profile() : workload.profile().times(share),
                 mix,
                 predecessor(workload),
                 startsEarlier(workload) ? Duration.ZERO : workload.delay()));
       }
     }
     this.plan =
-        workloads.equals(whole.workloads())
+        workloads.equals(Inspection.workloads(whole))
             ? whole
             : with(
                 workloads,
@@ -123,16 +118,15 @@ public final class PlanPart {
       }
     }
     thresholds.forEach(copy::threshold);
-    whole
-        .verifications()
+    Inspection.verifications(whole)
         .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
-    whole.finalChecks().forEach(each -> copy.finalCheck(each.name(), each.body()));
+    Inspection.finalChecks(whole).forEach(each -> copy.finalCheck(each.name(), each.body()));
     return copy.build();
   }
 
   private void checkNames() {
     Set<String> known = new LinkedHashSet<>();
-    for (Workload workload : whole.workloads()) {
+    for (Workload workload : Inspection.workloads(whole)) {
       known.add(workload.name());
       running(workload).forEach(each -> known.add(each.name()));
     }
@@ -156,7 +150,7 @@ public final class PlanPart {
 
   /** Returns the nearest selected workload among those that run before this one in turn. */
   private Optional<String> predecessor(Workload workload) {
-    return whole.workloads().stream()
+    return Inspection.workloads(whole).stream()
         .filter(each -> workload.after().equals(Optional.of(each.name())))
         .findFirst()
         .flatMap(each -> selected(each).isEmpty() ? predecessor(each) : workload.after());
@@ -167,7 +161,7 @@ public final class PlanPart {
   }
 
   private boolean coversOmitted(Metric metric) {
-    return omitted.stream().anyMatch(name -> metric.selector().covers(name));
+    return omitted.stream().anyMatch(name -> Inspection.selector(metric).covers(name));
   }
 
   private boolean applies(Threshold threshold, List<Workload> workloads) {
@@ -177,7 +171,7 @@ public final class PlanPart {
             && coversOmitted(threshold.metric());
     boolean missesItsPeriod =
         (threshold.from().isPositive() || threshold.until().isPresent())
-            && whole.workloads().stream().anyMatch(this::startsEarlier);
+            && Inspection.workloads(whole).stream().anyMatch(this::startsEarlier);
     try {
       with(workloads, List.of(threshold));
     } catch (InvalidPlanException e) {
@@ -188,45 +182,5 @@ public final class PlanPart {
 
   private static double weight(List<WeightedScenario> mix) {
     return mix.stream().mapToInt(WeightedScenario::weight).sum();
-  }
-
-  private static LoadProfile reduced(LoadProfile profile, double share) {
-    return switch (profile) {
-      case ArrivalRate it ->
-          new ArrivalRate(
-              it.start().times(share),
-              stages(it.stages(), rate -> rate * share),
-              it.spacing(),
-              it.maxInFlight(),
-              it.whenFull(),
-              it.bounds());
-      case Users it ->
-          new Users(
-              (int) roundUp(it.start() * share),
-              stages(it.stages(), users -> roundUp(users * share)),
-              it.pacing(),
-              it.pause(),
-              it.hasSessionPerIteration(),
-              it.bounds());
-      case Iterations it ->
-          new Iterations(
-              (long) roundUp(it.total() * share),
-              (int) roundUp(it.users() * share),
-              it.rampUp(),
-              it.pacing(),
-              it.hasSessionPerIteration(),
-              it.bounds());
-    };
-  }
-
-  private static List<Stage> stages(List<Stage> stages, DoubleUnaryOperator target) {
-    return stages.stream()
-        .map(each -> new Stage(target.applyAsDouble(each.target()), each.duration()))
-        .toList();
-  }
-
-  /** Rounds up, ignoring floating-point error, so that a small share still leaves one. */
-  private static double roundUp(double count) {
-    return Math.ceil(count * (1 - 1e-15));
   }
 }
