@@ -13,7 +13,7 @@
   <artifactId>orca-es-sink</artifactId>
 
   <name>Orca Elasticsearch Sink</name>
-  <description>Results of runs in Elasticsearch, and dashboards for Kibana and Grafana</description>
+  <description>Results of runs in Elasticsearch, and dashboards for Kibana</description>
 
   <properties>
     <module.name>io.orcastrike.elasticsearch</module.name>

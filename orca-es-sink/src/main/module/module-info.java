@@ -1,4 +1,4 @@
-/** Results of runs in Elasticsearch, and dashboards for Kibana and Grafana. */
+/** Results of runs in Elasticsearch, and dashboards for Kibana. */
 @SuppressWarnings("requires-automatic") // Elasticsearch's clients have no names of their own
 module io.orcastrike.elasticsearch {
   requires transitive io.orcastrike.core;

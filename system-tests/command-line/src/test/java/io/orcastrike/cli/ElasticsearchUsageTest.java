@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Command lines about Elasticsearch, Kibana and Grafana, where no Elasticsearch is needed. */
+/** Command lines about Elasticsearch and Kibana, where no Elasticsearch is needed. */
 @Timeout(60)
 public class ElasticsearchUsageTest {
   private static final String SECRET = "s3cret";
@@ -125,11 +125,6 @@ public class ElasticsearchUsageTest {
     }
     assertThat(types).contains("index-pattern").hasSize((int) console.out().lines().count());
     assertThat(types).filteredOn("dashboard"::equals).hasSize(5);
-
-    console = console.again();
-    assertThat(console.run("kibana", "grafana")).isZero();
-    JsonNode dashboard = new ObjectMapper().readTree(console.out());
-    assertThat(dashboard.path("panels").size()).isGreaterThan(10);
   }
 
   @Test

@@ -148,8 +148,7 @@ final class Cli {
         () ->
             new CommandLine(new KibanaCommand())
                 .addSubcommand(new KibanaCommand.Install(console))
-                .addSubcommand(new KibanaCommand.Export(console))
-                .addSubcommand(new KibanaCommand.Grafana(console)));
+                .addSubcommand(new KibanaCommand.Export(console)));
     commands.put(
         "sink",
         () ->

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The dashboards, as the files that Kibana 8.9 and Grafana 10, or newer ones, import. To change
+ * The dashboards, as the file that Kibana 8.9 or newer imports. To change
  * one, import it, edit it there, export it, and put the export in place of the file; the ids must
  * stay, so that an import replaces the dashboards of an earlier version.
  *
@@ -20,15 +20,7 @@ public final class DashboardFiles {
 
   /** Returns Kibana's data views and dashboards: one saved object in each line (NDJSON). */
   public static String kibana() {
-    return read("kibana.ndjson");
-  }
-
-  /** Returns Grafana's dashboard; it asks for the Elasticsearch data source when it is imported. */
-  public static String grafana() {
-    return read("grafana.json");
-  }
-
-  private static String read(String name) {
+    String name = "kibana.ndjson";
     try (InputStream file = DashboardFiles.class.getResourceAsStream(name)) {
       if (file == null) {
         throw new IllegalStateException("missing resource: " + name);

@@ -1,4 +1,4 @@
-/** Dashboards for Kibana and Grafana, which are files beside these classes, and their import. */
+/** Dashboards for Kibana, which are in a file beside these classes, and their import. */
 @NullMarked
 package io.orcastrike.elasticsearch.internal.kibana;
 

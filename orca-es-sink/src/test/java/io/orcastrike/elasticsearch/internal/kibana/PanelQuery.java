@@ -12,12 +12,9 @@ import java.util.function.Predicate;
  */
 public record PanelQuery(String dashboard, String panel, String index, JsonNode body) {
 
-  /** Returns the queries of all panels that have one, of Kibana and of Grafana. */
+  /** Returns the queries of all panels that have one. */
   public static List<PanelQuery> all() {
-    List<PanelQuery> all =
-        new ArrayList<>(KibanaQueries.of(ImportFile.of(DashboardFiles.kibana())));
-    all.addAll(GrafanaQueries.of(ImportFile.read(DashboardFiles.grafana())));
-    return all;
+    return KibanaQueries.of(ImportFile.of(DashboardFiles.kibana()));
   }
 
   /** Returns whether it can be answered only where histograms are a type of fields. */

@@ -104,12 +104,6 @@ class PanelValuesTest {
         .isCloseTo(p95, NEAR);
     assertThat(PanelAnswer.of(OVERVIEW, "Requests per second").sums("b1", "m0"))
         .isEqualTo(counts(one -> one.kind().equals("request"), Series::scenario));
-    assertThat(PanelAnswer.of("Grafana", "Requests and errors A").greatest("1"))
-        .isCloseTo(requests, NEAR);
-    assertThat(PanelAnswer.of("Grafana", "Requests and errors B").greatest("1"))
-        .isCloseTo(errors, NEAR);
-    assertThat(PanelAnswer.of("Grafana", "Request latency, worst interval B").greatest("1"))
-        .isCloseTo(p95, NEAR);
   }
 
   @Test
@@ -183,23 +177,6 @@ class PanelValuesTest {
     assertThat(PanelAnswer.of(ERRORS, "Events").json().findValuesAsText("action"))
         .containsOnlyOnce("error", "run-started", "run-ended")
         .doesNotContain("error-total");
-  }
-
-  @Test
-  void grafanaShowsSameValues() {
-    assertThat(total("Iterations started A")).isEqualTo(report.iterationTotals().started());
-    assertThat(total("Iterations failed A")).isEqualTo(report.iterationTotals().failed());
-    assertThat(PanelAnswer.of("Grafana", "Request p95, worst interval A").greatest("1"))
-        .isCloseTo(
-            worst(interval -> interval.requestTimesMicros().percentile(95).orElse(0) / 1e3), NEAR);
-    assertThat(PanelAnswer.of("Grafana", "Runs A").sums("101", "1"))
-        .isEqualTo(Map.of("failed", (double) report.iterationTotals().started()));
-  }
-
-  private static double total(String panel) {
-    return PanelAnswer.of("Grafana", panel).sums("100", "1").values().stream()
-        .mapToDouble(value -> value)
-        .sum();
   }
 
   /** Of a server that has the type; the one that this build brings takes the request only. */

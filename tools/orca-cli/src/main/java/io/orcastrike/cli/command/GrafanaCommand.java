@@ -11,8 +11,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     header = "Prints a Grafana dashboard for Prometheus.",
     description =
-        "It shows the metrics that --otlp pushes, not those that --prometheus serves. For results"
-            + " in Elasticsearch, use orca kibana grafana.",
+        "It shows the metrics that --otlp pushes, not those that --prometheus serves.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {"", "  orca grafana > orca.json", "", "orca grafana"})
 public final class GrafanaCommand implements Callable<Integer> {

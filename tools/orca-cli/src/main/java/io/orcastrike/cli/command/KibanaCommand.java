@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
       "",
       "  orca kibana install http://localhost:5601",
       "  orca kibana export > orca.ndjson",
-      "  orca kibana grafana > orca.json",
       "",
       "orca kibana COMMAND [OPTIONS]"
     })
@@ -96,27 +95,6 @@ public final class KibanaCommand {
     @Override
     public Integer call() {
       console.print(DashboardFiles.kibana());
-      return 0;
-    }
-  }
-
-  /** {@code orca kibana grafana}. */
-  @Command(
-      name = "grafana",
-      mixinStandardHelpOptions = true,
-      header = "Prints an equivalent Grafana dashboard.",
-      synopsisHeading = "Examples:%n",
-      customSynopsis = {"", "  orca kibana grafana > orca.json", "", "orca kibana grafana"})
-  public static final class Grafana implements Callable<Integer> {
-    private final Console console;
-
-    public Grafana(Console console) {
-      this.console = console;
-    }
-
-    @Override
-    public Integer call() {
-      console.print(DashboardFiles.grafana());
       return 0;
     }
   }
