@@ -43,7 +43,10 @@ final class Collector {
     return timeout.compareTo(max) <= 0 ? this : new Collector(url, headers, gzip, max);
   }
 
-  /** Sends one request, with up to two retries, and waits no longer than the timeout. */
+  /**
+   * Sends one request, with up to two retries, and waits no longer than the timeout. Each request
+   * has its own exporter, because an exporter's timeout is fixed and it cannot cancel one export.
+   */
   void send(List<MetricData> metrics) throws IOException, InterruptedException {
     ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     StatusRecorder recorder = new StatusRecorder();

@@ -30,6 +30,16 @@ record HowTo(String text) {
     return blocks;
   }
 
+  /** Returns the text from some words to the end of their line, in a block without a language. */
+  String lineFrom(String words) {
+    return blocks("").stream()
+        .flatMap(String::lines)
+        .filter(line -> line.contains(words))
+        .map(line -> line.substring(line.indexOf(words)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no block contains: " + words));
+  }
+
   /** Returns the words of each line that begins with a command of Orca's. */
   List<List<String>> commands(String beginning) {
     return blocks("").stream()

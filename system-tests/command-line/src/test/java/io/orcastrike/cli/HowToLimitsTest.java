@@ -36,13 +36,12 @@ class HowToLimitsTest {
       Map<String, String> options = Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
       SwarmProcess drone = swarm.start(options, command.toArray(String[]::new));
       drone.awaitText("waiting for runs");
-      assertThat(drone.err()).contains(page.blocks("").get(1).lines().toList().get(1));
+      assertThat(drone.err()).contains(page.lineFrom("may send load to"));
 
       swarm.leads(SwarmTarget.JAR);
       swarm.leadRefused(1, "d1 refused: this drone may not run");
       swarm.leads(SOURCE, "--param", "url=https://shop.acme.com", "--scale", "20");
-      String shown = page.blocks("").get(2);
-      swarm.leadRefused(1, shown.substring(shown.indexOf("d1 refused")).strip());
+      swarm.leadRefused(1, page.lineFrom("d1 refused"));
       swarm.leads("Undeclared.java");
       Files.writeString(folder.resolve("Undeclared.java"), Sources.once("Undeclared"));
       swarm.leadRefused(1, "declares no targets, but the drone restricts them");

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Selector;
@@ -7,11 +9,10 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Threshold} as messages and journals hold it. A list has one element, or none for what a
- * threshold does not have.
+ * A {@link Threshold} as messages and journals hold it. What a threshold does not have is null.
  *
  * <p>Immutable.
  *
@@ -21,18 +22,18 @@ import java.util.List;
 @RecordBuilder
 public record EncodedThreshold(
     Threshold.Kind kind,
-    List<String> subject,
-    List<Anomaly> anomaly,
-    List<Double> percent,
+    @JsonSetter(nulls = Nulls.SET) @Nullable String subject,
+    @JsonSetter(nulls = Nulls.SET) @Nullable Anomaly anomaly,
+    @JsonSetter(nulls = Nulls.SET) @Nullable Double percent,
     boolean isMax,
-    List<String> scenario,
+    @JsonSetter(nulls = Nulls.SET) @Nullable String scenario,
     Selector.Scope scope,
     boolean includesFailures,
     Threshold.Comparison comparison,
     double bound,
     Duration from,
-    List<Duration> until,
-    List<Duration> over,
+    @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
+    @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
     boolean aborts) {
   /** Encodes a threshold. */
   public static EncodedThreshold of(Threshold threshold) {
@@ -40,18 +41,18 @@ public record EncodedThreshold(
     Statistic statistic = metric.statistic().orElse(Statistic.Mean.MEAN);
     return EncodedThresholdBuilder.builder()
         .kind(metric.kind())
-        .subject(metric.subject().stream().toList())
-        .anomaly(metric instanceof Metric.OfLedger of ? List.of(of.anomaly()) : List.of())
-        .percent(statistic instanceof Statistic.Percentile(double at) ? List.of(at) : List.of())
+        .subject(metric.subject().orElse(null))
+        .anomaly(metric instanceof Metric.OfLedger of ? of.anomaly() : null)
+        .percent(statistic instanceof Statistic.Percentile(double at) ? at : null)
         .isMax(statistic == Statistic.Max.MAX)
-        .scenario(metric.selector().scenario().stream().toList())
+        .scenario(metric.selector().scenario().orElse(null))
         .scope(metric.selector().scope())
         .includesFailures(metric instanceof Metric.Latency time && time.includesFailures())
         .comparison(threshold.comparison())
         .bound(threshold.bound())
         .from(threshold.from())
-        .until(threshold.until().stream().toList())
-        .over(threshold.over().stream().toList())
+        .until(threshold.until().orElse(null))
+        .over(threshold.over().orElse(null))
         .aborts(threshold.aborts())
         .build();
   }
@@ -63,8 +64,8 @@ public record EncodedThreshold(
    */
   Threshold decode() {
     Threshold threshold = metric().compare(comparison, bound).from(from);
-    threshold = until.isEmpty() ? threshold : threshold.until(until.getFirst());
-    threshold = over.isEmpty() ? threshold : threshold.over(over.getFirst());
+    threshold = until == null ? threshold : threshold.until(until);
+    threshold = over == null ? threshold : threshold.over(over);
     return aborts ? threshold.abort() : threshold;
   }
 
@@ -77,51 +78,51 @@ public record EncodedThreshold(
       case SLOWDOWN -> narrowed(Metric.slowdown());
       case INTERRUPTED -> narrowed(Metric.interrupted());
       case LOST_CONNECTIONS -> narrowed(Metric.lostConnections());
-      case DROPPED -> subject.isEmpty() ? Metric.dropped() : Metric.dropped(only(subject));
-      case FAILED_TIME -> Metric.failedTime(only(subject));
-      case CHECK_RATE -> Metric.checkRate(only(subject));
-      case COUNTER -> Metric.counter(only(subject));
-      case SHARE -> Metric.share(only(subject));
-      case DISTRIBUTION -> distribution(only(subject));
-      case TARGET -> isMax ? Metric.targetMax(only(subject)) : Metric.targetMean(only(subject));
-      case COST -> Metric.perIteration(only(subject));
-      case LEDGER -> only(anomaly).of(only(subject));
+      case DROPPED -> subject == null ? Metric.dropped() : Metric.dropped(subject);
+      case FAILED_TIME -> Metric.failedTime(required(subject));
+      case CHECK_RATE -> Metric.checkRate(required(subject));
+      case COUNTER -> Metric.counter(required(subject));
+      case SHARE -> Metric.share(required(subject));
+      case DISTRIBUTION -> distribution(required(subject));
+      case TARGET -> isMax ? Metric.targetMax(required(subject)) : Metric.targetMean(required(subject));
+      case COST -> Metric.perIteration(required(subject));
+      case LEDGER -> required(anomaly).of(required(subject));
       case FINAL_CHECK, OTHER -> throw new IllegalArgumentException("not a plan's kind: " + kind);
     };
   }
 
   private Metric.Latency time() {
-    if (percent.isEmpty()) {
+    if (percent == null) {
       return isMax ? Metric.max() : Metric.mean();
     }
-    return Metric.percentile(only(percent));
+    return Metric.percentile(percent);
   }
 
   private Metric distribution(String name) {
-    if (percent.isEmpty()) {
+    if (percent == null) {
       return isMax ? Metric.maxOf(name) : Metric.meanOf(name);
     }
-    return Metric.percentileOf(name, only(percent));
+    return Metric.percentileOf(name, percent);
   }
 
   private <M extends Metric.OfRequests<M>> M narrowed(M all) {
-    M metric = scenario.isEmpty() ? all : all.scenario(only(scenario));
+    M metric = scenario == null ? all : all.scenario(scenario);
     return switch (scope) {
       case REQUESTS -> metric;
-      case STEP -> metric.step(only(subject));
+      case STEP -> metric.step(required(subject));
       case EACH_REQUEST -> metric.eachRequest();
       case ITERATIONS -> metric.iterations();
     };
   }
 
   private Metric narrowed(Metric.OfScenarios all) {
-    return scenario.isEmpty() ? all : all.scenario(only(scenario));
+    return scenario == null ? all : all.scenario(scenario);
   }
 
-  private <T> T only(List<T> value) {
-    if (value.size() != 1) {
+  private <T> T required(@Nullable T value) {
+    if (value == null) {
       throw new IllegalArgumentException("malformed threshold of kind " + kind);
     }
-    return value.getFirst();
+    return value;
   }
 }

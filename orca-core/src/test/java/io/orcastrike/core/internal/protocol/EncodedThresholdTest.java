@@ -67,9 +67,9 @@ class EncodedThresholdTest {
     List<UnaryOperator<EncodedThresholdBuilder>> mistakes =
         List.of(
             each -> each.kind(Kind.OTHER),
-            each -> each.kind(Kind.LEDGER).subject(List.of("orders")),
+            each -> each.kind(Kind.LEDGER).subject("orders"),
             each -> each.scope(Selector.Scope.STEP),
-            each -> each.scenario(List.of("a", "b")),
+            each -> each.kind(Kind.COUNTER),
             each -> each.comparison(Comparison.ABOVE));
 
     for (UnaryOperator<EncodedThresholdBuilder> mistake : mistakes) {

@@ -58,16 +58,9 @@ public final class OtlpOptions {
     return sink;
   }
 
-  /** Rejects a URL with a password before anything can print it. */
-  static final class UrlConverter implements ITypeConverter<String> {
-    @Override
-    public String convert(String text) {
-      try {
-        OtlpSink.to(text);
-        return text;
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+  static final class UrlConverter extends CheckedText {
+    UrlConverter() {
+      super(OtlpSink::to);
     }
   }
 }

@@ -158,42 +158,21 @@ public final class ProbeOptions {
     }
   }
 
-  /** Rejects a malformed URL, which may hold a password, before anything can print it. */
-  static final class DatabaseConverter implements ITypeConverter<String> {
-    @Override
-    public String convert(String url) {
-      try {
-        PostgresProbe.of(url);
-        return url;
-      } catch (IllegalArgumentException | IllegalStateException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+  static final class DatabaseConverter extends CheckedText {
+    DatabaseConverter() {
+      super(PostgresProbe::of);
     }
   }
 
-  /** Rejects an address with a password before anything can print it. */
-  static final class JvmConverter implements ITypeConverter<String> {
-    @Override
-    public String convert(String target) {
-      try {
-        JvmProbe.of(target);
-        return target;
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+  static final class JvmConverter extends CheckedText {
+    JvmConverter() {
+      super(JvmProbe::of);
     }
   }
 
-  /** Rejects a URL with a password before anything can print it. */
-  static final class UrlConverter implements ITypeConverter<String> {
-    @Override
-    public String convert(String url) {
-      try {
-        PrometheusProbe.of(url);
-        return url;
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+  static final class UrlConverter extends CheckedText {
+    UrlConverter() {
+      super(PrometheusProbe::of);
     }
   }
 }
