@@ -23,7 +23,6 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
-import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -170,7 +169,6 @@ public final class Orca {
     int swarmSize;
     LossPolicy losses = LossPolicy.STOP;
     Optional<Swarm> swarm = Optional.empty();
-    Optional<List<LockedFile>> lock = Optional.empty();
     Optional<InlineBundle> bundle = Optional.empty();
 
     Builder(TestLoader loader, String test) {
@@ -224,14 +222,6 @@ public final class Orca {
     /** Sets what happens when a drone is lost. By default the run ends. */
     public Builder onLoss(LossPolicy policy) {
       losses = policy;
-      return this;
-    }
-
-    /**
-     * Requires exactly these files, as listed in a result. The run does not start if they differ.
-     */
-    public Builder lock(List<LockedFile> files) {
-      lock = Optional.of(List.copyOf(files));
       return this;
     }
 

@@ -3,7 +3,6 @@ package io.orcastrike.core;
 import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
-import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.leader.RunFolder;
@@ -55,9 +54,6 @@ final class StartedRun implements Run {
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {
     try (TestBundle found = asked.loader.find(asked.test)) {
-      if (asked.lock.isPresent()) {
-        BundleLock.check(found, asked.lock.get(), "the lock file");
-      }
       TestLifecycle test = TestLifecycle.load(found, asked.settings(found), asked.secrets);
       try {
         return start(asked, test);

@@ -58,7 +58,7 @@ public final class ElasticsearchSink implements IntervalSink {
   @Override
   public void check() throws IOException {
     try (ElasticsearchConnection asking = ElasticsearchConnection.to(settings.server)) {
-      TemplateCheck.check(asking, settings.templates);
+      TemplateCheck.check(asking);
     } catch (IOException | RuntimeException e) {
       throw ErrorExplainer.exception(settings.server, e);
     }
@@ -66,7 +66,7 @@ public final class ElasticsearchSink implements IntervalSink {
 
   @Override
   public void started(RunInfo info) throws IOException, InterruptedException {
-    RunDocuments run = new RunDocuments(info, settings.streams, settings.service);
+    RunDocuments run = new RunDocuments(info, settings.streams);
     EventDocuments begun = new EventDocuments(run);
     events = begun;
     intervals = new IntervalDocuments(run);
@@ -84,7 +84,7 @@ public final class ElasticsearchSink implements IntervalSink {
     }
     DeadLetterFile refusals =
         new DeadLetterFile(settings.folder.map(ofRun -> ofRun.apply(info.runId())));
-    TemplateCheck readiness = new TemplateCheck(opened, settings.templates);
+    TemplateCheck readiness = new TemplateCheck(opened);
     BulkSender sender =
         new BulkSender(settings.server, opened, known, readiness, counts, refusals, settings.pause);
     BulkBuffer made = new BulkBuffer(sender);
@@ -109,7 +109,7 @@ public final class ElasticsearchSink implements IntervalSink {
 
   @Override
   public void ended(RunReport report) throws IOException, InterruptedException {
-    RunDocuments run = new RunDocuments(report.info(), settings.streams, settings.service);
+    RunDocuments run = new RunDocuments(report.info(), settings.streams);
     if (outbox == null) {
       open(report.info()); // the load never began
     }
@@ -140,10 +140,8 @@ public final class ElasticsearchSink implements IntervalSink {
   public static final class Builder {
     private final ElasticsearchAddress server;
     private DataStreams streams = new DataStreams("default");
-    private RunDocuments.Service service = new RunDocuments.Service("", "", "");
     private Optional<Function<String, Path>> folder = Optional.empty();
     private boolean required;
-    private boolean templates = true;
     private Clock clock = Clock.system();
     private BulkSender.Pause pause = backoff -> Thread.sleep(backoff.next());
 
@@ -161,18 +159,6 @@ public final class ElasticsearchSink implements IntervalSink {
       return this;
     }
 
-    /**
-     * Names the system under test.
-     *
-     * @param name empty for the plan's name
-     * @param version may be empty
-     * @param environment such as staging; may be empty
-     */
-    public Builder service(String name, String version, String environment) {
-      service = new RunDocuments.Service(name, version, environment);
-      return this;
-    }
-
     /** Sets the folder for permanently rejected documents, as a function of the run's id. */
     public Builder folder(Function<String, Path> ofRun) {
       folder = Optional.of(ofRun);
@@ -182,12 +168,6 @@ public final class ElasticsearchSink implements IntervalSink {
     /** Sets whether a run is complete only if all results are delivered. */
     public Builder required(boolean value) {
       required = value;
-      return this;
-    }
-
-    /** Uses your own index templates, so {@link ElasticsearchSetup} is not required. */
-    public Builder ownTemplates() {
-      templates = false;
       return this;
     }
 

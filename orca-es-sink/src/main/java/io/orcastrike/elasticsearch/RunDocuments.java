@@ -20,16 +20,13 @@ final class RunDocuments {
   private final DataStreams streams;
   private final DocumentBuilder common;
 
-  RunDocuments(RunInfo info, DataStreams streams, Service service) {
+  RunDocuments(RunInfo info, DataStreams streams) {
     this.info = info;
     this.streams = streams;
-    this.common = common(info, service);
+    this.common = common(info);
   }
 
-  /** The system under test, as the documents name it. */
-  record Service(String name, String version, String environment) {}
-
-  private static DocumentBuilder common(RunInfo info, Service service) {
+  private static DocumentBuilder common(RunInfo info) {
     DocumentBuilder body =
         new DocumentBuilder()
             .put(Fields.RUN, info.runId())
@@ -38,13 +35,7 @@ final class RunDocuments {
             .put(Fields.EVENT_MODULE, "orca")
             .put(Fields.AGENT_TYPE, "orca")
             .put(Fields.AGENT_VERSION, info.orcaVersion())
-            .put(Fields.SERVICE_NAME, service.name.isEmpty() ? info.plan() : service.name);
-    if (!service.version.isEmpty()) {
-      body.put(Fields.SERVICE_VERSION, service.version);
-    }
-    if (!service.environment.isEmpty()) {
-      body.put(Fields.SERVICE_ENVIRONMENT, service.environment);
-    }
+            .put(Fields.SERVICE_NAME, info.plan());
     new TreeMap<>(info.tags())
         .entrySet().stream()
             .limit(MAX_LABELS)

@@ -13,33 +13,26 @@ final class TemplateCheck {
   private final ElasticsearchConnection connection;
   private boolean isReady;
 
-  /**
-   * Creates the check.
-   *
-   * @param templates whether the templates of {@link ElasticsearchSetup} must be there
-   */
-  TemplateCheck(ElasticsearchConnection connection, boolean templates) {
+  TemplateCheck(ElasticsearchConnection connection) {
     this.connection = connection;
-    this.isReady = !templates;
   }
 
   /**
    * Checks the server once.
    *
-   * @param templates whether the templates must be there
-   * @throws IOException if they are not, or the server does not answer
+   * @throws IOException if the templates are missing, or the server does not answer
    */
-  static void check(ElasticsearchConnection connection, boolean templates) throws IOException {
+  static void check(ElasticsearchConnection connection) throws IOException {
     try {
       connection
           .client()
           .indices()
           .getIndexTemplate(request -> request.name(IndexTemplates.METRICS)); // installed last
     } catch (ElasticsearchException e) {
-      if (e.status() == 404 && templates) {
+      if (e.status() == 404) {
         throw new MissingTemplatesException();
       }
-      if (e.status() != 403 && e.status() != 404) {
+      if (e.status() != 403) {
         throw e;
       }
     }
@@ -52,7 +45,7 @@ final class TemplateCheck {
    */
   void require() throws IOException {
     if (!isReady) {
-      check(connection, true);
+      check(connection);
       isReady = true;
     }
   }

@@ -125,11 +125,7 @@ class DocumentFieldsTest {
         RunReportData.toBuilder(Deliveries.probed(SampleReports.failed()))
             .connections(List.of(new ConnectionResultData("buy", "sse", 9, 1, 4, List.of())))
             .build();
-    RunDocuments run =
-        new RunDocuments(
-            report.info(),
-            new DataStreams("test"),
-            new RunDocuments.Service("shop", "1.2", "staging"));
+    RunDocuments run = new RunDocuments(report.info(), new DataStreams("test"));
     List<Document> documents = new ArrayList<>();
     IntervalDocuments intervals = new IntervalDocuments(run);
     Deliveries.recorded(report).forEach(interval -> documents.addAll(intervals.of(interval)));

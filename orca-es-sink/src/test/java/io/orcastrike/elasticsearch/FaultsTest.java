@@ -122,15 +122,6 @@ class FaultsTest {
     assertEverythingIsThereOnce();
   }
 
-  @Test
-  void writesWithoutSetupWhenUsingCustomTemplates() throws Exception {
-    server.setUp(false);
-    sink = settings().ownTemplates().build();
-    Deliveries.deliver(sink, REPORT);
-    assertThat(problems).isEmpty();
-    assertEverythingIsThereOnce();
-  }
-
   static Stream<Arguments> itemFaults() {
     return Stream.of(
         arguments(

@@ -79,11 +79,7 @@ public record RealRun(
   }
 
   private static ElasticsearchSink sink(RestApi api, String namespace, Path folder) {
-    return ElasticsearchSink.to(api.server())
-        .namespace(namespace)
-        .service("shop", "1.2", "staging")
-        .folder(run -> folder)
-        .build();
+    return ElasticsearchSink.to(api.server()).namespace(namespace).folder(run -> folder).build();
   }
 
   /** Reports one value for the whole run. */

@@ -33,7 +33,6 @@ class RealRunAgainTest {
     ElasticsearchSink again =
         ElasticsearchSink.to(run.api().server())
             .namespace(run.namespace())
-            .service("shop", "1.2", "staging")
             .clock(new ManualClock(run.report().info().startedAt().plusSeconds(3_600)))
             .build();
     Deliveries.deliver(again, run.report(), run.recorded());

@@ -224,7 +224,7 @@ class RealRunTest {
     assertThat(run.at("/orca/duration/s").asDouble()).isEqualTo(report.elapsed().toNanos() / 1e9);
     assertThat(run.at("/orca/thresholds/failed").asInt()).isEqualTo(1);
     assertThat(run.at("/labels/team_name").asText()).isEqualTo("checkout");
-    assertThat(run.at("/service/environment").asText()).isEqualTo("staging");
+    assertThat(run.at("/service/name").asText()).isEqualTo(report.info().plan());
     List<JsonNode> ofSeries =
         all.stream().filter(one -> one.at("/orca/summary/kind").asText().equals("series")).toList();
     assertThat(ofSeries).hasSameSizeAs(Series.of(report));

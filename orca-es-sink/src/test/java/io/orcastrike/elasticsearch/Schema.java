@@ -115,7 +115,6 @@ public final class Schema {
       add(dataset, KEYWORD, Fields.STREAM_TYPE, Fields.DATASET, Fields.NAMESPACE);
       add(dataset, KEYWORD, Fields.EVENT_KIND, Fields.EVENT_MODULE, Fields.EVENT_DATASET);
       add(dataset, KEYWORD, Fields.AGENT_TYPE, Fields.AGENT_VERSION, Fields.SERVICE_NAME);
-      add(dataset, KEYWORD, Fields.SERVICE_VERSION, Fields.SERVICE_ENVIRONMENT);
       add(dataset, KEYWORD, Fields.RUN, Fields.TEST, Fields.ARTIFACT);
     }
   }

@@ -33,9 +33,7 @@ class SeriesDocumentsTest {
                   .build()
                   .measured())
           .build();
-  private final RunDocuments run =
-      new RunDocuments(
-          report.info(), new DataStreams("test"), new RunDocuments.Service("", "", ""));
+  private final RunDocuments run = new RunDocuments(report.info(), new DataStreams("test"));
 
   @Test
   void givesSeriesOfOneNameDifferentIds() {

@@ -38,12 +38,8 @@ public final class Fields {
 
   public static final String AGENT_VERSION = "agent.version";
 
-  /** What was tested: the plan's name unless another was given. */
+  /** What was tested: the plan's name. */
   public static final String SERVICE_NAME = "service.name";
-
-  public static final String SERVICE_VERSION = "service.version";
-
-  public static final String SERVICE_ENVIRONMENT = "service.environment";
 
   /** The tags of the run, each a field below this one. */
   public static final String LABELS = "labels";

@@ -147,12 +147,11 @@ public class ElasticsearchUsageTest {
     kibana.start();
     try {
       String url = "http://127.0.0.1:" + kibana.getAddress().getPort();
-      int exitCode = console.run("kibana", "install", url, "--space", "load");
+      int exitCode = console.run("kibana", "install", url + "/s/load");
       assertThat(exitCode).as(console.err()).isZero();
       assertThat(console.out())
           .contains(objects + " objects imported", "open: " + url + "/s/load/app/");
       assertThat(asked).contains("POST /s/load/api/saved_objects/_import?overwrite=true");
-      refused("space must be a space ID", "kibana", "install", url, "--space", "A/B");
     } finally {
       kibana.stop(0);
     }

@@ -65,7 +65,6 @@ class SwarmCoordinatesTest {
     Duration coldTime = beginning(leader, cold);
 
     published.close();
-    swarm.leads(published.on(leads, "--lock", "cold/result.json"));
     leader = swarm.leadWhole(1, "--param", "length=2s");
     SwarmResult warm = SwarmResult.of(leader);
     warm.assertUndisturbed(swarm.target(), drones);
@@ -73,15 +72,6 @@ class SwarmCoordinatesTest {
     assertThat(lock(warm)).isEqualTo(published.lock());
     System.out.printf(
         "published test: begun after %s, then %s%n", coldTime, beginning(leader, warm));
-
-    leads.localRepository().deploy(PublishedCalls.words("PUT"));
-    published.repository().deploy(PublishedCalls.words("PUT"));
-    swarm.newTarget();
-    SwarmProcess other = swarm.lead();
-    assertThat(other.awaitEnd()).as(other.err()).isEqualTo(2);
-    assertThat(other.err())
-        .contains("the files of com.acme:calls:1 do not match ", "org.lib:words:1 has SHA-256 ");
-    assertThat(swarm.target().arrivals()).isEmpty();
   }
 
   @Test

@@ -2,16 +2,8 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.fixtures.Await;
-import io.orcastrike.maven.Artifact;
-import io.orcastrike.maven.Machine;
-import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.redis.RedisServer;
-import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.result.LockedFile;
-import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,56 +59,8 @@ class SwarmUsageTest {
   }
 
   @Test
-  void requiresEitherTestOrLock() {
-    String rule = "specify either TEST or --lock";
-    refused(rule, "lead");
-    assertThat(console.err()).contains("try: orca lead --help");
-    refused(rule, "lead", "com.acme:shop:1", "--lock", "result.json");
-  }
-
-  @Test
-  void rejectsInvalidLockFile() throws Exception {
-    String rule = "--lock must name a result.json of a run from files or coordinates";
-    refused(rule, "lead", "--lock", "gone.json");
-    assertThat(console.err()).contains("file not found", "gone.json");
-    for (String text : List.of("", "[]", "{}", "{ nonsense")) {
-      Files.writeString(folder.resolve("other.json"), text);
-      refused(rule, "lead", "--lock", "other.json");
-      assertThat(console.err()).contains("likely cause: ", "other.json");
-    }
-    writeResult("com.acme:shop:1", List.of());
-    refused(rule, "lead", "--lock", "result.json");
-    assertThat(console.err()).contains("it does not list the test's files");
-  }
-
-  @Test
-  void rejectsPublishedTestThatDiffersFromLock() throws Exception {
-    String test = "com.acme:shop:1";
-    Machine machine = Machine.in(folder.resolve("machine"));
-    RepositoryFolder repository =
-        new RepositoryFolder(folder.resolve("repository"))
-            .deploy(Artifact.test(test, "com.acme.ShopTest"));
-    writeResult(test, List.of(new LockedFile(test, "0".repeat(64))));
-
-    refused(
-        "the files of com.acme:shop:1 do not match ",
-        "lead",
-        "--lock=result.json",
-        "--repository=acme=" + repository.url(),
-        "--settings=" + machine.settings(),
-        "--local-repository=" + machine.localRepository().root());
-
-    assertThat(console.err()).contains("com.acme:shop:1 has SHA-256 ");
-  }
-
-  @Test
-  void requiresInlineTestNextToResult() throws Exception {
-    writeResult("inline:Calls:10:" + "0".repeat(64), List.of(new LockedFile("a", "b")));
-    refused("cannot read the saved copy of the test", "lead", "--lock", "result.json");
-    assertThat(console.err()).contains(folder.resolve("private/test.jar").toString());
-    Files.writeString(Files.createDirectory(folder.resolve("private")).resolve("test.jar"), "no");
-    refused("cannot read the saved copy of the test", "lead", "--lock", "result.json");
-    assertThat(console.err()).contains("it differs from the test that was run");
+  void requiresTest() {
+    refused("TEST", "lead");
   }
 
   @Test
@@ -164,16 +108,6 @@ class SwarmUsageTest {
     arguments.addAll(List.of(options));
     assertThat(drone.run(arguments.toArray(String[]::new))).as(drone.err()).isZero();
     return drone.err();
-  }
-
-  /** Writes the result of a run of that test. */
-  private void writeResult(String test, List<LockedFile> lock) throws Exception {
-    ObjectMapper json = new ObjectMapper();
-    Path file = folder.resolve("result.json");
-    ResultJson.write(file, SampleReports.passed());
-    ObjectNode result = (ObjectNode) json.readTree(file.toFile());
-    result.withObject("/info").put("test", test).set("lock", json.valueToTree(lock));
-    json.writeValue(file.toFile(), result);
   }
 
   private void refused(String because, String... arguments) {

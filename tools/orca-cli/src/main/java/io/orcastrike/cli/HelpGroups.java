@@ -39,18 +39,17 @@ final class HelpGroups {
               "only pause-scale seed max-lag http-log request-log check-from iteration"),
           new Group(
               "Limit what a drone runs", "target max-rate max-users drone-max-duration trust"),
-          new Group("Run a drone as a service", "runs run-within finish-within unsent alive"),
+          new Group("Run a drone as a service", "runs run-within finish-within alive"),
           new Group(
               "Choose and connect drones",
               "max-drones quorum-within swarm-size on-loss sign-with namespace trust-certificates"),
           new Group("Label and print the result", "tag note trace-url json quiet fetch-within"),
           new Group(
               "Send results elsewhere",
-              "live-port prometheus otlp sink sink-required service service-version environment"
-                  + " es-namespace es-own-templates es-certificates"),
+              "live-port prometheus otlp sink sink-required es-namespace es-certificates"),
           new Group(
               "Get the test and its libraries",
-              "repository settings local-repository offline snapshots sources lock"),
+              "repository settings local-repository offline snapshots sources"),
           new Group("General", "config show-config plugins verbose help version"));
 
   private record Group(String heading, String names) {}

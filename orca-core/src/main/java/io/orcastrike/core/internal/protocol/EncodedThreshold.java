@@ -84,7 +84,8 @@ public record EncodedThreshold(
       case COUNTER -> Metric.counter(required(subject));
       case SHARE -> Metric.share(required(subject));
       case DISTRIBUTION -> distribution(required(subject));
-      case TARGET -> isMax ? Metric.targetMax(required(subject)) : Metric.targetMean(required(subject));
+      case TARGET ->
+          isMax ? Metric.targetMax(required(subject)) : Metric.targetMean(required(subject));
       case COST -> Metric.perIteration(required(subject));
       case LEDGER -> required(anomaly).of(required(subject));
       case FINAL_CHECK, OTHER -> throw new IllegalArgumentException("not a plan's kind: " + kind);

@@ -6,9 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The dashboards, as the file that Kibana 8.9 or newer imports. To change
- * one, import it, edit it there, export it, and put the export in place of the file; the ids must
- * stay, so that an import replaces the dashboards of an earlier version.
+ * The dashboards, as the file that Kibana 8.9 or newer imports. To change one, import it, edit it
+ * there, export it, and put the export in place of the file; the ids must stay, so that an import
+ * replaces the dashboards of an earlier version.
  *
  * <p>Safe for use by many threads.
  */

@@ -2,18 +2,13 @@ package io.orcastrike.elasticsearch.internal.kibana;
 
 import io.orcastrike.api.internal.Addresses;
 import java.net.URI;
-import java.util.regex.Pattern;
 
 /**
- * The URL of a Kibana server and one of its spaces.
+ * The URL of a Kibana server or of one of its spaces.
  *
  * <p>Immutable.
  */
-record KibanaAddress(URI kibana, String space) {
-  static final String DEFAULT_SPACE = "default";
-
-  private static final Pattern SPACE = Pattern.compile("[a-z0-9_-]+");
-
+record KibanaAddress(URI kibana) {
   KibanaAddress {
     String scheme = String.valueOf(kibana.getScheme());
     if (kibana.getRawUserInfo() != null) {
@@ -29,10 +24,6 @@ record KibanaAddress(URI kibana, String space) {
           "Kibana address must be http[s]://host[:port][/path], was "
               + Addresses.rejected(kibana.toString()));
     }
-    if (!SPACE.matcher(space).matches()) {
-      throw new IllegalArgumentException(
-          "space must be a space ID (a-z, 0-9, _ and -) as in /s/{space}, was " + space);
-    }
   }
 
   URI imports() {
@@ -45,6 +36,6 @@ record KibanaAddress(URI kibana, String space) {
 
   private URI at(String path) {
     String base = kibana.toString().replaceFirst("/+$", "");
-    return URI.create(base + (space.equals(DEFAULT_SPACE) ? "" : "/s/" + space) + path);
+    return URI.create(base + path);
   }
 }

@@ -53,28 +53,14 @@ public final class KibanaInstaller {
   }
 
   /**
-   * Returns an installer for Kibana's default space, without credentials.
+   * Returns an installer without credentials.
    *
-   * @param kibana its address as in a browser, with the base path if it has one
+   * @param kibana its address as in a browser, with the base path and the space if it has them
    * @throws IllegalArgumentException if the address is invalid or contains a password
    */
   public static KibanaInstaller at(URI kibana) {
     return new KibanaInstaller(
-        new KibanaAddress(kibana, KibanaAddress.DEFAULT_SPACE),
-        Optional::empty,
-        Optional.empty(),
-        TIMEOUT);
-  }
-
-  /**
-   * Returns a copy for another space.
-   *
-   * @param space its id, as in URLs
-   * @throws IllegalArgumentException if the id is invalid
-   */
-  public KibanaInstaller inSpace(String space) {
-    KibanaAddress other = new KibanaAddress(address.kibana(), space);
-    return new KibanaInstaller(other, authorization, trust, timeout);
+        new KibanaAddress(kibana), Optional::empty, Optional.empty(), TIMEOUT);
   }
 
   /**

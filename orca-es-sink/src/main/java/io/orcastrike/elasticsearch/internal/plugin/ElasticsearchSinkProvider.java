@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Provides the sink for {@code elasticsearch:} followed by an {@link ElasticsearchAddress}. It
- * reads the settings of {@link ElasticsearchAddress#with}, and {@code es-namespace}, {@code
- * es-own-templates}, {@code service}, {@code service-version} and {@code environment}.
+ * reads the settings of {@link ElasticsearchAddress#with}, and {@code es-namespace}.
  */
 public final class ElasticsearchSinkProvider implements SinkProvider {
   private static final String SCHEME = "elasticsearch";
@@ -43,19 +42,11 @@ public final class ElasticsearchSinkProvider implements SinkProvider {
 
   @Override
   public ResultSink create(String address, PluginSettings settings) {
-    ElasticsearchSink.Builder sink =
-        ElasticsearchSink.to(server(address).with(settings))
-            .service(
-                settings.text("service").orElse(""),
-                settings.text("service-version").orElse(""),
-                settings.text("environment").orElse(""));
+    ElasticsearchSink.Builder sink = ElasticsearchSink.to(server(address).with(settings));
     try {
       settings.text(NAMESPACE).ifPresent(sink::namespace);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(settings.origin(NAMESPACE) + ": " + e.getMessage(), e);
-    }
-    if (settings.text("es-own-templates").filter(Boolean::parseBoolean).isPresent()) {
-      sink.ownTemplates();
     }
     settings.runFolder().ifPresent(sink::folder);
     return sink.build();

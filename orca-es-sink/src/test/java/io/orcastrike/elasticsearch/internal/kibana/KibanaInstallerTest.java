@@ -52,9 +52,8 @@ class KibanaInstallerTest {
   @Test
   void importsIntoSpaceUnderBasePath() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
-      URI address = URI.create(kibana.address() + "/kibana/");
-      KibanaInstaller.Installed installed =
-          KibanaInstaller.at(address).inSpace("load-tests").install();
+      URI address = URI.create(kibana.address() + "/kibana/s/load-tests/");
+      KibanaInstaller.Installed installed = KibanaInstaller.at(address).install();
 
       assertThat(kibana.requests().getFirst().uri())
           .isEqualTo("/kibana/s/load-tests/api/saved_objects/_import?overwrite=true");
@@ -111,13 +110,5 @@ class KibanaInstallerTest {
         .isThrownBy(() -> KibanaInstaller.at(URI.create(address)))
         .withMessageContaining(
             "http[s]://host[:port][/path], was " + address.replaceFirst("([?#]).*", "$1***"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "a/b", "A", "a b", ".."})
-  void rejectsInvalidSpaceId(String space) {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> KibanaInstaller.at(URI.create("http://kibana")).inSpace(space))
-        .withMessageContaining("as in /s/{space}, was " + space);
   }
 }

@@ -2,7 +2,6 @@ package io.orcastrike.elasticsearch.internal.kibana;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.elasticsearch.Schema;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 

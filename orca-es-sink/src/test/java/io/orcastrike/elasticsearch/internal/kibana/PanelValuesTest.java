@@ -48,7 +48,7 @@ class PanelValuesTest {
   @Test
   void everyPanelReturnsData() {
     assertThat(PanelQuery.all())
-        .hasSizeGreaterThan(60)
+        .hasSizeGreaterThanOrEqualTo(50)
         .allSatisfy(
             query -> {
               JsonNode answer = PanelAnswer.of(query).json();

@@ -6,7 +6,6 @@ import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.OutputOptions;
-import io.orcastrike.cli.option.PercentConverter;
 import io.orcastrike.cli.option.ValidityOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
@@ -43,7 +42,6 @@ import picocli.CommandLine.Spec;
       "",
       "  orca demo                  a healthy shop",
       "  orca demo --stall 2s       a shop that stalls once, to show the effect on latency",
-      "  orca demo --errors 10%%     a shop that fails one request in ten",
       "  orca demo --pool 2         a shop with too few connections, to show a finding",
       "",
       "orca demo [OPTIONS]",
@@ -56,16 +54,6 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Option(names = "--stall", paramLabel = "TIME", description = "How long the shop stalls, once.")
   private @Nullable String stall;
-
-  @Option(names = "--latency", paramLabel = "TIME", description = "How long each request takes.")
-  private @Nullable String latency;
-
-  @Option(
-      names = "--errors",
-      paramLabel = "SHARE",
-      converter = PercentConverter.class,
-      description = "Share of requests that fail, such as 10%%.")
-  private @Nullable Double errors;
 
   @Option(
       names = "--pool",
@@ -104,8 +92,6 @@ public final class DemoCommand implements Callable<Integer> {
     setParameter(load.parameters, "duration", duration);
     Map<String, String> behaviour = new LinkedHashMap<>();
     setParameter(behaviour, "stall", stall);
-    setParameter(behaviour, "latency", latency);
-    setParameter(behaviour, "errors", errors == null ? null : errors.toString());
     if (pool != null || !behaviour.isEmpty()) {
       // Its users would fall behind their pace, which would look like a second fault.
       load.parameters.put("backOffice", "false");
@@ -126,7 +112,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
     behaviour.put("pool", Integer.toString(size));
     // Two connections then serve about 70 of the 100 shoppers per second.
-    behaviour.putIfAbsent("latency", "12ms");
+    behaviour.put("latency", "12ms");
     Behaviour limited;
     try {
       limited = Behaviour.of(Parameters.of(behaviour));

@@ -110,12 +110,6 @@ public final class DroneCommand implements Callable<Integer> {
               + " leave the run at once.")
   private Duration finishWithin = Duration.ZERO;
 
-  @Option(
-      names = "--unsent",
-      paramLabel = "DIR",
-      description = "Folder for undelivered results; orca-unsent by default.")
-  private Path unsent = Path.of("orca-unsent");
-
   @Option(names = "--request-log", paramLabel = "DIR", description = RunCommand.REQUEST_LOG)
   private @Nullable Path requestLog;
 
@@ -163,7 +157,7 @@ public final class DroneCommand implements Callable<Integer> {
               .clock(console.clock())
               .limits(limits)
               .jvmWarmUp(JvmWarmUp.CODE_AND_HEAP)
-              .folder(console.directory().resolve(unsent));
+              .folder(console.directory().resolve("orca-unsent"));
       if (name != null) {
         builder.name(name);
       }

@@ -224,7 +224,7 @@ public final class FindCommand implements Callable<Integer> {
       this.finder = finder;
       this.inline = inline;
       this.guard = guard;
-      this.otlp = output.otlp.builder(console, output.sinks);
+      this.otlp = output.otlp.builder(console);
     }
 
     @Override

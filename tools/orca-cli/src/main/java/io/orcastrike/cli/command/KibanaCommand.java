@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code orca kibana}: dashboards for the results in Elasticsearch. */
@@ -38,7 +37,7 @@ public final class KibanaCommand {
       customSynopsis = {
         "",
         "  ORCA_ES_API_KEY=… orca kibana install https://kibana:5601",
-        "  orca kibana install http://localhost:5601 --space load-tests",
+        "  orca kibana install http://localhost:5601/s/my-space",
         "",
         "orca kibana install [OPTIONS] URL",
       },
@@ -46,14 +45,8 @@ public final class KibanaCommand {
   public static final class Install implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "URL", description = "Kibana's browser URL.")
+    @Parameters(paramLabel = "URL", description = "Kibana's browser URL, with /s/ID for a space.")
     private String url = "";
-
-    @Option(
-        names = "--space",
-        paramLabel = "ID",
-        description = "The space to import into, instead of the default one.")
-    private String space = "";
 
     @Mixin private ElasticsearchOptions servers = new ElasticsearchOptions();
 
@@ -64,9 +57,7 @@ public final class KibanaCommand {
     @Override
     public Integer call() throws CliException, InterruptedException {
       try {
-        KibanaInstaller install = servers.kibana(url, console);
-        KibanaInstaller.Installed done =
-            (space.isEmpty() ? install : install.inSpace(space)).install();
+        KibanaInstaller.Installed done = servers.kibana(url, console).install();
         console.print("%s objects imported%nopen: %s%n".formatted(done.objects(), done.overview()));
         return 0;
       } catch (IllegalArgumentException e) {

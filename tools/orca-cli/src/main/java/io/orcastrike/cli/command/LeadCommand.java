@@ -48,7 +48,6 @@ import picocli.CommandLine.Spec;
       "",
       "  orca lead com.acme:shop-test:1.2 --on redis://redis:6379 --quorum 3",
       "  orca lead ShopTest.java --on redis://redis:6379 --quorum 3 --on-loss carry-on",
-      "  orca lead --lock orca-out/20261122-180000-7f3a/result.json --on redis://redis:6379",
       "",
       "orca lead [OPTIONS] TEST",
     },
@@ -69,17 +68,10 @@ public final class LeadCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "TEST",
-      arity = "0..1",
       description =
           "group:artifact:version, one .java file, or a jar; append #CLASS if it contains several"
               + " tests.")
-  private @Nullable String test;
-
-  @Option(
-      names = "--lock",
-      paramLabel = "FILE",
-      description = "Instead of TEST: run exactly the files listed in a result.json.")
-  private @Nullable Path lock;
+  private String test = "";
 
   @Option(
       names = "--fetch-within",
@@ -118,9 +110,6 @@ public final class LeadCommand implements Callable<Integer> {
       console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
       return 0;
     }
-    if ((test == null) == (lock == null)) {
-      throw LoadOptions.invalidOption("specify either TEST or --lock", "orca lead --help");
-    }
     if (fetchWithin != null && output.out == null) {
       throw LoadOptions.invalidOption("--fetch-within requires --out", "--out results");
     }
@@ -129,14 +118,10 @@ public final class LeadCommand implements Callable<Integer> {
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
-      if (!sources.isEmpty() && test != null && Coordinates.isCoordinates(test)) {
+      if (!sources.isEmpty() && Coordinates.isCoordinates(test)) {
         return leadBuild(test, swarm);
       }
-      SwarmTestArgument led =
-          lock == null
-              ? SwarmTestArgument.of(String.valueOf(test), console, maven)
-              : SwarmTestArgument.of(lock, console, maven);
-      return lead(led, swarm);
+      return lead(SwarmTestArgument.of(test, console, maven), swarm);
     }
   }
 
@@ -159,11 +144,9 @@ public final class LeadCommand implements Callable<Integer> {
   }
 
   private int lead(SwarmTestArgument led, Swarm swarm) throws CliException, InterruptedException {
-    String given = lock == null ? String.valueOf(test) : "--lock " + lock;
     Orca.Builder builder = led.run();
-    load.applyTo(builder, given);
+    load.applyTo(builder, test);
     probes.applyTo(builder, console);
-    led.lock().ifPresent(builder::lock);
     team.applyTo(builder, swarm, console);
     led.inline().ifPresent(jar -> SwarmTestArgument.listFiles(jar, console));
     team.announce(console, swarms);
@@ -171,24 +154,17 @@ public final class LeadCommand implements Callable<Integer> {
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     int exitCode =
         new Runner(console.whole(common.verbose), output, baseline)
-            .repeatableWith((lock == null ? given() : "TEST") + maven.flags())
-            .run(builder.command(this::command), given);
+            .repeatableWith(ShellQuoting.quote(test) + maven.flags())
+            .run(builder.command(this::command), test);
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);
     }
     return exitCode;
   }
 
-  /** Returns the arguments that name the test. */
-  private String given() {
-    return lock == null
-        ? ShellQuoting.quote(String.valueOf(test))
-        : "--lock " + ShellQuoting.quote(lock + "");
-  }
-
   private String command(long seed) {
     return "orca lead "
-        + given()
+        + ShellQuoting.quote(test)
         + swarms.flags()
         + maven.flags()
         + probes.flags()

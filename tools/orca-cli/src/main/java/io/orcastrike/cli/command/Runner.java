@@ -98,7 +98,7 @@ final class Runner {
       builder.sink(files.jobSummary());
     }
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
-    output.otlp.builder(console, output.sinks).ifPresent(otlp -> builder.sink(otlp.build()));
+    output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));
     Optional<LiveTerminal> live = Optional.empty();
     if (!output.quiet && console.screenCapabilities().terminal()) {
       live = Optional.of(LiveTerminal.open(console.screen(), console.screenCapabilities()));

@@ -6,9 +6,7 @@ import io.orcastrike.otlp.OtlpSink;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The export to an OpenTelemetry collector. */
 public final class OtlpOptions {
@@ -25,15 +23,12 @@ public final class OtlpOptions {
    * Returns a builder of sinks, if the option or the variables ask for an export. Without the
    * option, unusable variables only cost a warning: they may be meant for another program.
    */
-  public Optional<OtlpSink.Builder> builder(Console console, SinkOptions target)
-      throws CliException {
+  public Optional<OtlpSink.Builder> builder(Console console) throws CliException {
     Map<String, String> variables = console.environment();
     try {
-      Optional<OtlpSink.Builder> builder =
-          url == null
-              ? OtlpSink.fromEnvironment(variables)
-              : Optional.of(OtlpSink.to(url).environment(variables));
-      return builder.map(sink -> describe(sink, target));
+      return url == null
+          ? OtlpSink.fromEnvironment(variables)
+          : Optional.of(OtlpSink.to(url).environment(variables));
     } catch (IllegalArgumentException e) {
       if (url != null) {
         throw LoadOptions.invalidOption(
@@ -42,20 +37,6 @@ public final class OtlpOptions {
       console.screen().line("warning: metrics will not be exported: " + e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private static OtlpSink.Builder describe(OtlpSink.Builder sink, SinkOptions target) {
-    Map.of(
-            "service.name", target.service,
-            "service.version", target.serviceVersion,
-            "deployment.environment.name", target.environment)
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty()) {
-                sink.attribute(name, value);
-              }
-            });
-    return sink;
   }
 
   static final class UrlConverter extends CheckedText {

@@ -37,29 +37,6 @@ public final class SinkOptions {
       description = "Suffix of the data stream names; \"default\" by default.")
   String namespace = "default";
 
-  @Option(
-      names = "--es-own-templates",
-      description = "Use your own index templates, not those of orca es setup.")
-  boolean ownTemplates;
-
-  @Option(
-      names = "--service",
-      paramLabel = "NAME",
-      description = "The system under test, as service.name; the plan's name by default.")
-  String service = "";
-
-  @Option(
-      names = "--service-version",
-      paramLabel = "VERSION",
-      description = "Its version, as service.version.")
-  String serviceVersion = "";
-
-  @Option(
-      names = "--environment",
-      paramLabel = "NAME",
-      description = "Where it runs, as service.environment, e.g. staging.")
-  String environment = "";
-
   @SuppressWarnings("UnusedVariable") // providers read these options by name
   @Mixin
   private ElasticsearchOptions servers = new ElasticsearchOptions();

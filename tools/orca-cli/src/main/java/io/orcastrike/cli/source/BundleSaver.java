@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** Saves an inline test with its run's files, so that it can be run again. */
+/** Saves an inline test with its run's files, so that its result can be recovered. */
 public record BundleSaver(InlineBundle jar, Function<String, Path> folder) implements ResultSink {
 
   @Override

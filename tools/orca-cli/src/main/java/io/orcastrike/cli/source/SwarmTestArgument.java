@@ -12,10 +12,7 @@ import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
-import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.RunInfo;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.ByteArrayInputStream;
@@ -23,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param loader the leader's own
  * @param inline what the leader hands out to drones; empty: they find the test themselves
  * @param libraries fetches the libraries that an inline test does not contain
- * @param lock the files it must have; empty: whatever there is now
  */
 public record SwarmTestArgument(
-    String name,
-    TestLoader loader,
-    Optional<InlineBundle> inline,
-    LibraryResolver libraries,
-    Optional<List<LockedFile>> lock) {
+    String name, TestLoader loader, Optional<InlineBundle> inline, LibraryResolver libraries) {
   /** The file name of an inline test in its run's folder. */
   static final String STORED = "test.jar";
 
@@ -98,40 +89,7 @@ public record SwarmTestArgument(
         name,
         new TestArgument(console, maven).loader(name),
         Optional.empty(),
-        LibraryResolver.NONE,
-        Optional.empty());
-  }
-
-  /** Returns exactly what a stored result ran. */
-  public static SwarmTestArgument of(Path result, Console console, MavenOptions maven)
-      throws CliException, InterruptedException {
-    Path file = console.directory().resolve(result).toAbsolutePath();
-    RunInfo stored = read(file);
-    SwarmTestArgument test =
-        InlineAddress.parse(stored.test()).isPresent()
-            ? of(stored(stored.test(), file.resolveSibling("")), maven.loader(console).build())
-            : of(stored.test(), console, maven);
-    return new SwarmTestArgument(
-        test.name, test.loader, test.inline, test.libraries, Optional.of(stored.lock()));
-  }
-
-  private static RunInfo read(Path result) throws CliException {
-    String cause = "it does not list the test's files";
-    try {
-      RunInfo info = ResultJson.read(result).info();
-      if (!info.lock().isEmpty()) {
-        return info;
-      }
-    } catch (NoSuchFileException e) {
-      cause = "file not found";
-    } catch (IOException e) {
-      cause = String.valueOf(e.getMessage());
-    }
-    throw CliException.of(
-        "--lock must name a result.json of a run from files or coordinates",
-        result,
-        cause,
-        "--lock orca-out/<run>/result.json");
+        LibraryResolver.NONE);
   }
 
   private static SwarmTestArgument of(InlineBundle jar, MavenLoader maven) {
@@ -139,8 +97,7 @@ public record SwarmTestArgument(
         jar.address().toString(),
         InlineBundleLoader.of(jar, maven::libraries),
         Optional.of(jar),
-        maven::libraries,
-        Optional.empty());
+        maven::libraries);
   }
 
   /** Returns a loader for a past run's test. An inline test is read from the run's folder. */

@@ -49,7 +49,8 @@ class OtlpOptionsTest {
       assertThat(
               console
                   .in(folder)
-                  .run("run", "Once.java", "--out", "out", "--otlp", url, "--service", "till"))
+                  .with("OTEL_SERVICE_NAME", "till")
+                  .run("run", "Once.java", "--out", "out", "--otlp", url))
           .as(console.err())
           .isZero();
     } finally {
@@ -82,7 +83,7 @@ class OtlpOptionsTest {
     console
         .with("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4317")
         .with("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc");
-    assertThat(new OtlpOptions().builder(console.console(), new SinkOptions())).isEmpty();
+    assertThat(new OtlpOptions().builder(console.console())).isEmpty();
     assertThat(console.err()).contains("warning:", "grpc is not supported; use http/protobuf");
   }
 
@@ -91,7 +92,7 @@ class OtlpOptionsTest {
     OtlpOptions options = new OtlpOptions();
     options.url = "http://127.0.0.1:4318";
     console.with("OTEL_EXPORTER_OTLP_TIMEOUT", "soon");
-    assertThatThrownBy(() -> options.builder(console.console(), new SinkOptions()))
+    assertThatThrownBy(() -> options.builder(console.console()))
         .isInstanceOf(CliException.class)
         .hasMessageContaining("OTEL_EXPORTER_OTLP_TIMEOUT");
   }

@@ -61,7 +61,10 @@ enum Role {
       return Pattern.compile("(?m)^(\\w+)((?:\\R .+)+)")
           .matcher(new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8))
           .results()
-          .collect(Collectors.toUnmodifiableMap(entry -> valueOf(entry.group(1)), entry -> Pattern.compile(entry.group(2), Pattern.COMMENTS)));
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  entry -> valueOf(entry.group(1)),
+                  entry -> Pattern.compile(entry.group(2), Pattern.COMMENTS)));
     } catch (IOException e) {
       throw new UncheckedIOException("reading roles.txt", e);
     }
