@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
@@ -169,7 +170,7 @@ class ManyTestsTest {
         .clock(clock)
         .timing(ProtocolTiming.IN_PROCESS)
         .secrets(secret -> Optional.empty())
-        .warmUp(new DroneWarmUp(clock))
+        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
         .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE)
         .build();

@@ -45,11 +45,6 @@ public final class DroneWarmUp {
 
   private boolean collected;
 
-  /** Creates the default warm-up, {@link JvmWarmUp#CODE}. */
-  public DroneWarmUp(Clock clock) {
-    this(clock, JvmWarmUp.CODE);
-  }
-
   public DroneWarmUp(Clock clock, JvmWarmUp mode) {
     this(clock, mode, LIMIT);
   }

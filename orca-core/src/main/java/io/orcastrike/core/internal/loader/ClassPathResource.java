@@ -11,9 +11,6 @@ interface ClassPathResource {
   /** Returns the jar or folder that contains it. */
   ClassPathEntry classPathEntry();
 
-  /** Returns its name, with slashes. */
-  String name();
-
   /** Returns its URL, valid as long as the jar or folder exists. */
   URL url();
 

@@ -126,7 +126,7 @@ final class FolderClassPathEntry implements ClassPathEntry {
       missing.accept(name);
       return null;
     }
-    return new Entry(this, name, file);
+    return new Entry(this, file);
   }
 
   @Override
@@ -145,7 +145,7 @@ final class FolderClassPathEntry implements ClassPathEntry {
     // a folder is not kept open
   }
 
-  private record Entry(FolderClassPathEntry classPathEntry, String name, Path file)
+  private record Entry(FolderClassPathEntry classPathEntry, Path file)
       implements ClassPathResource {
     @Override
     public URL url() {

@@ -100,11 +100,6 @@ final class JarClassPathEntry implements ClassPathEntry {
     }
 
     @Override
-    public String name() {
-      return entry.getName();
-    }
-
-    @Override
     public URL url() {
       try {
         String escaped = new URI("file", "", "/" + entry.getRealName(), null).getRawPath();

@@ -53,11 +53,6 @@ public final class RunAggregator {
     void covered(Second second, Interval interval);
   }
 
-  /** Creates an aggregator for a team of the given size. */
-  public RunAggregator(int team) {
-    this(team, Set.of(), (second, interval) -> {});
-  }
-
   /**
    * Creates an aggregator for a team of the given size.
    *

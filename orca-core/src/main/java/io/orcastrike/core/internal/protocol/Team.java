@@ -23,10 +23,6 @@ final class Team {
     this.peers = List.copyOf(peers);
   }
 
-  List<RegisteredDrone> peers() {
-    return peers;
-  }
-
   RegisteredDrone at(int place) {
     return peers.get(place);
   }

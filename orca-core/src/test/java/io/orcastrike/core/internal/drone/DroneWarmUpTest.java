@@ -32,7 +32,7 @@ class DroneWarmUpTest {
 
   @BeforeEach
   void begin() {
-    warmUp = new DroneWarmUp(clock);
+    warmUp = new DroneWarmUp(clock, JvmWarmUp.CODE);
   }
 
   @Test

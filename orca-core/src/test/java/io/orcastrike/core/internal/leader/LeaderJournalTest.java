@@ -8,6 +8,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Script;
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
@@ -239,7 +240,7 @@ class LeaderJournalTest {
         .clock(clock)
         .timing(ProtocolTiming.IN_PROCESS)
         .secrets(secret -> Optional.empty())
-        .warmUp(new DroneWarmUp(clock))
+        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
         .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE)
         .build();

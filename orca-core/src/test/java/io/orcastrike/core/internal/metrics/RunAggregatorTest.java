@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -51,8 +52,8 @@ class RunAggregatorTest {
   @Test
   void mergesManyDronesIntoSameHistogramAsOne() {
     List<List<MetricsSnapshot>> sent = sent(7, 3);
-    RunAggregator many = new RunAggregator(7);
-    RunAggregator one = new RunAggregator(1);
+    RunAggregator many = aggregator(7);
+    RunAggregator one = aggregator(1);
     for (int second = 0; second < 10; second++) {
       for (int drone = 0; drone < 7; drone++) {
         many.add(drone, sent.get(drone).get(second), true);
@@ -69,7 +70,7 @@ class RunAggregatorTest {
 
   @Test
   void keepsSlowestTracedIterationsBesideSlowerOnes() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     Slices untraced = Slices.second(0);
     Slices traced = Slices.second(0);
     for (long number = 1; number <= 7; number++) {
@@ -90,7 +91,7 @@ class RunAggregatorTest {
 
   @Test
   void requestsOfDronesAddUpToThoseOfTheRun() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     for (int drone = 0; drone < 2; drone++) {
       Slices second = Slices.second(0);
       for (SeriesKey.Kind kind : SeriesKey.Kind.values()) {
@@ -121,7 +122,7 @@ class RunAggregatorTest {
 
   @Test
   void waitsAtMostNinetySecondsForDroneResults() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     for (int second = 0; second < 100; second++) {
       aggregation.add(0, Slices.second(second).load(3, 3, 0).build(), true);
     }
@@ -132,7 +133,7 @@ class RunAggregatorTest {
 
   @Test
   void preventsOneDroneFromExhaustingNameLimit() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     for (int i = 0; i < 1_000; i++) {
       aggregation.add(0, Slices.second(0).series(step("hostile " + i), 1, 1).build(), false);
     }
@@ -148,7 +149,7 @@ class RunAggregatorTest {
 
   @Test
   void preventsOneDroneFromExhaustingStatusLimit() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     for (int i = 0; i < 1_000; i++) {
       aggregation.add(0, withStatus("hostile " + i), false);
     }
@@ -171,7 +172,7 @@ class RunAggregatorTest {
 
   @Test
   void doesNotTakeTheOtherValuesForAShare() {
-    RunAggregator aggregation = new RunAggregator(1);
+    RunAggregator aggregation = aggregator(1);
     Slices snapshot = Slices.second(0);
     IntStream.rangeClosed(0, MetricLimits.MAX_NAMES).forEach(i -> snapshot.share("hit " + i, 1, 2));
     aggregation.add(0, snapshot.value("size", 70).build(), true);
@@ -186,7 +187,7 @@ class RunAggregatorTest {
 
   @Test
   void completesSecondWhenAllDronesReported() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     aggregation.add(0, Slices.second(0).load(3, 3, 0).build(), true);
     aggregation.add(0, Slices.second(1).load(3, 3, 0).build(), true);
     assertThat(aggregation.covered()).isZero();
@@ -199,7 +200,7 @@ class RunAggregatorTest {
 
   @Test
   void completesSecondOnlyAfterLastPart() {
-    RunAggregator aggregation = new RunAggregator(1);
+    RunAggregator aggregation = aggregator(1);
     aggregation.add(0, Slices.second(0).succeeded(5, 1).build(), false);
     assertThat(aggregation.covered()).isZero();
     aggregation.add(0, Slices.second(0).succeeded(6, 1).build(), true);
@@ -212,7 +213,7 @@ class RunAggregatorTest {
 
   @Test
   void stopsWaitingForFinishedDrone() {
-    RunAggregator aggregation = new RunAggregator(3);
+    RunAggregator aggregation = aggregator(3);
     for (int second = 0; second < 5; second++) {
       aggregation.add(0, Slices.second(second).build(), true);
     }
@@ -226,7 +227,7 @@ class RunAggregatorTest {
 
   @Test
   void completesAllReportedSecondsAtEnd() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     aggregation.add(0, Slices.of(0, 3).load(1, 1, 0).build(), true);
     aggregation.finish(0);
     aggregation.finish(1);
@@ -237,7 +238,7 @@ class RunAggregatorTest {
 
   @Test
   void includesLateDataInTotals() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     aggregation.finish(1);
     aggregation.add(0, Slices.second(0).succeeded(1, 1).build(), true);
     aggregation.add(0, Slices.second(1).succeeded(1, 1).build(), true);
@@ -275,7 +276,7 @@ class RunAggregatorTest {
 
   @Test
   void matchesTotalsReportedByDrone() {
-    RunAggregator aggregation = new RunAggregator(1);
+    RunAggregator aggregation = aggregator(1);
     CountAggregator sums = new CountAggregator();
     for (MetricsSnapshot snapshot : sent(1, 5).get(0)) {
       sums.add(snapshot);
@@ -288,7 +289,7 @@ class RunAggregatorTest {
 
   @Test
   void matchesDroneTotalsWhenNamesAreGrouped() {
-    RunAggregator aggregation = new RunAggregator(1);
+    RunAggregator aggregation = aggregator(1);
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 400; i++) {
       snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);
@@ -302,7 +303,7 @@ class RunAggregatorTest {
 
   @Test
   void stopsCountingTheUsersOfALostDrone() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     IntFunction<MetricsSnapshot> withUsers =
         second ->
             Slices.second(second)
@@ -319,7 +320,7 @@ class RunAggregatorTest {
 
   @Test
   void reportsUsersAtEndOfSecond() {
-    RunAggregator aggregation = new RunAggregator(2);
+    RunAggregator aggregation = aggregator(2);
     for (int drone = 0; drone < 2; drone++) {
       aggregation.add(
           drone,
@@ -369,5 +370,9 @@ class RunAggregatorTest {
       sent.add(snapshots);
     }
     return sent;
+  }
+
+  private static RunAggregator aggregator(int team) {
+    return new RunAggregator(team, Set.of(), (second, interval) -> {});
   }
 }

@@ -31,7 +31,17 @@ class CodecTest {
 
   /** Of all fields, only these may be null. */
   private static final Set<String> MAY_BE_NULL =
-      Set.of("/message/go", "/message/snapshot", "/message/last", "/message/rowsDigest");
+      Set.of(
+          "/message/go",
+          "/message/snapshot",
+          "/message/last",
+          "/message/rowsDigest",
+          "/message/overrides/thresholds/0/subject",
+          "/message/overrides/thresholds/0/anomaly",
+          "/message/overrides/thresholds/0/percent",
+          "/message/overrides/thresholds/0/scenario",
+          "/message/overrides/thresholds/0/until",
+          "/message/overrides/thresholds/0/over");
 
   private final Codec codec = new Codec();
   private final ObjectMapper json = new ObjectMapper();

@@ -145,10 +145,6 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     return intervals.stream().map(ChartPoint::of).toList();
   }
 
-  boolean isEmpty() {
-    return intervals.isEmpty();
-  }
-
   public int from() {
     return intervals.get(0).fromSecond();
   }
