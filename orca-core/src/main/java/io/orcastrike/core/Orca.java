@@ -23,7 +23,6 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
-import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -169,7 +168,6 @@ public final class Orca {
     int maxDrones = 1;
     LossPolicy losses = LossPolicy.STOP;
     Optional<Swarm> swarm = Optional.empty();
-    Optional<List<LockedFile>> lock = Optional.empty();
     Optional<InlineBundle> bundle = Optional.empty();
 
     Builder(TestLoader loader, String test) {
@@ -208,7 +206,7 @@ public final class Orca {
       copy.maxDrones = maxDrones;
       copy.losses = losses;
       copy.swarm = swarm;
-      copy.lock = lock;
+      
       copy.bundle = bundle;
       return copy;
     }
@@ -247,14 +245,6 @@ public final class Orca {
     /** Sets what happens when a drone is lost. By default the run ends. */
     public Builder onLoss(LossPolicy policy) {
       losses = policy;
-      return this;
-    }
-
-    /**
-     * Requires exactly these files, as listed in a result. The run does not start if they differ.
-     */
-    public Builder lock(List<LockedFile> files) {
-      lock = Optional.of(List.copyOf(files));
       return this;
     }
 
