@@ -27,23 +27,14 @@ final class WarmUpClient implements HttpWarmUp.Client {
   private final Http http;
 
   WarmUpClient(HttpSettings settings, Origin server, boolean http2) {
-    WireSettings standard = WireSettings.standard();
-    WireSettings wire =
-        new WireSettings(
-            standard.timeouts(),
-            TlsSettings.of(settings.wire().tls().engines().options().forWarmUp()),
-            standard.addresses(),
-            true,
-            null,
-            standard.maxHeadBytes(),
-            null);
+    TlsSettings tls = TlsSettings.of(settings.wire().tls().engines().options().forWarmUp());
     this.http =
         new Http(
             HttpSettingsBuilder.builder(settings)
                 .origin(server)
                 .http2(http2)
                 .limit(Math.min(settings.limit(), MAX_CONNECTIONS))
-                .wire(wire)
+                .wire(WireSettings.standard().withTls(tls))
                 .userKeys(Optional.empty())
                 .continues(false)
                 .hooks(List.of())

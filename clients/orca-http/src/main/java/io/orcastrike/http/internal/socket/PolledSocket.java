@@ -24,16 +24,16 @@ public final class PolledSocket implements ClientSocket {
   private final SelectionKey key;
 
   /** Set by the waiting thread and cleared by the poller. Publishes the fields below. */
-  private volatile int wanted = NOTHING;
+  private volatile int awaitedOperation = NOTHING;
 
   private @Nullable Thread waiting;
-  private @Nullable ByteBuffer room;
-  private int count;
+  private @Nullable ByteBuffer readBuffer;
+  private int bytesRead;
   private long readAt;
   private @Nullable IOException failure;
 
   /** Whether a request was just sent, so no response is expected yet. */
-  private boolean asked;
+  private boolean hasJustWritten;
 
   /** Takes over a connection on which nobody reads or writes. */
   public PolledSocket(SocketChannel channel, Poller poller) throws IOException {
@@ -49,18 +49,18 @@ public final class PolledSocket implements ClientSocket {
   @Override
   public int read(byte[] into, int from, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(into, from, Math.min(length, PlainSocket.MAX_BYTES));
-    int there = asked ? 0 : read(bytes);
-    asked = false;
-    if (there != 0) {
-      return there;
+    int readAtOnce = hasJustWritten ? 0 : read(bytes);
+    hasJustWritten = false;
+    if (readAtOnce != 0) {
+      return readAtOnce;
     }
-    room = bytes;
+    readBuffer = bytes;
     await(TO_READ);
-    room = null; // it may be a large body, which an idle connection must not keep
+    readBuffer = null; // it may be a large body, which an idle connection must not keep
     if (failure != null) {
       throw failure;
     }
-    return count;
+    return bytesRead;
   }
 
   @Override
@@ -84,7 +84,7 @@ public final class PolledSocket implements ClientSocket {
       }
       at += written;
     }
-    asked = true;
+    hasJustWritten = true;
   }
 
   /** Relies on the poller, unless it has stopped watching for reads. */
@@ -103,7 +103,7 @@ public final class PolledSocket implements ClientSocket {
   public void close() throws IOException {
     channel.close();
     key.selector().wakeup();
-    if (wanted != NOTHING) {
+    if (awaitedOperation != NOTHING) {
       LockSupport.unpark(waiting);
     }
   }
@@ -111,24 +111,24 @@ public final class PolledSocket implements ClientSocket {
   /** Serves the waiting thread. The poller may call this before the key field is assigned. */
   void serve(SelectionKey ready) {
     int operations = ready.readyOps();
-    if ((operations & wanted) == 0) {
-      leave(ready, operations);
+    if ((operations & awaitedOperation) == 0) {
+      stopWatching(ready, operations);
       return;
     }
-    if (wanted == TO_WRITE) {
+    if (awaitedOperation == TO_WRITE) {
       ready.interestOpsAnd(~TO_WRITE);
     } else if (!hasRead()) {
       return;
     }
     Thread served = waiting;
-    wanted = NOTHING;
+    awaitedOperation = NOTHING;
     LockSupport.unpark(served);
   }
 
   /** Stops watching for these operations, unless a thread has just begun waiting for them. */
-  private void leave(SelectionKey ready, int operations) {
+  private void stopWatching(SelectionKey ready, int operations) {
     ready.interestOpsAnd(~operations);
-    ready.interestOpsOr(operations & wanted);
+    ready.interestOpsOr(operations & awaitedOperation);
   }
 
   private int read(ByteBuffer into) throws IOException {
@@ -139,8 +139,8 @@ public final class PolledSocket implements ClientSocket {
 
   private boolean hasRead() {
     try {
-      count = read(Objects.requireNonNull(room));
-      return count != 0;
+      bytesRead = read(Objects.requireNonNull(readBuffer));
+      return bytesRead != 0;
     } catch (IOException e) {
       failure = e;
       return true;
@@ -149,7 +149,7 @@ public final class PolledSocket implements ClientSocket {
 
   private void await(int operation) throws IOException {
     waiting = Thread.currentThread();
-    wanted = operation;
+    awaitedOperation = operation;
     try {
       if ((key.interestOps() & operation) == 0) {
         key.interestOpsOr(operation);
@@ -158,7 +158,7 @@ public final class PolledSocket implements ClientSocket {
     } catch (CancelledKeyException e) {
       throw new AsynchronousCloseException();
     }
-    while (wanted != NOTHING) {
+    while (awaitedOperation != NOTHING) {
       if (!channel.isOpen()) {
         throw new AsynchronousCloseException();
       }

@@ -52,4 +52,9 @@ public record WireSettings(
         HEAD_BYTES,
         null);
   }
+
+  /** Returns a copy with other TLS settings. */
+  public WireSettings withTls(TlsSettings other) {
+    return new WireSettings(timeouts, other, addresses, keepAlive, proxy, maxHeadBytes, lifetime);
+  }
 }
