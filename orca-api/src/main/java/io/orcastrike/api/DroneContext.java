@@ -1,6 +1,5 @@
 package io.orcastrike.api;
 
-import io.orcastrike.api.client.ClientContext;
 import java.util.List;
 import java.util.Map;
 
@@ -96,7 +95,11 @@ public interface DroneContext {
    */
   void result(String name, String value);
 
-  /** Returns the operations that only the author of a protocol client needs. */
-  @Experimental
-  ClientContext forClient();
+  /**
+   * Returns another view of this drone, such as the one for protocol clients. A test does not need
+   * it.
+   *
+   * @throws ClassCastException if there is no view of that type
+   */
+  <T> T unwrap(Class<T> type);
 }

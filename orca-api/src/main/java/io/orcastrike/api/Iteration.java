@@ -1,6 +1,5 @@
 package io.orcastrike.api;
 
-import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.List;
@@ -134,7 +133,18 @@ public interface Iteration {
    *
    * @throws IllegalArgumentException if the duration is negative
    */
-  void recordRequest(String name, Duration took);
+  default void recordRequest(String name, Duration took) {
+    recordRequest(name, took, null);
+  }
+
+  /**
+   * Records a request that was timed elsewhere and has just ended, and may have failed.
+   *
+   * @param failure why it failed, or null if it succeeded. It fails the iteration only if it is
+   *     also thrown
+   * @throws IllegalArgumentException if the duration is negative
+   */
+  void recordRequest(String name, Duration took, @Nullable Throwable failure);
 
   /**
    * Records a detail of a request, such as the time that the server reports for its database. A
@@ -263,9 +273,13 @@ public interface Iteration {
    */
   void record(String share, boolean isHit);
 
-  /** Returns the operations that only the author of a protocol client needs. */
-  @Experimental
-  ClientIteration forClient();
+  /**
+   * Returns another view of this iteration, such as the one for protocol clients. A test does not
+   * need it.
+   *
+   * @throws ClassCastException if there is no view of that type
+   */
+  <T> T unwrap(Class<T> type);
 
   /**
    * Creates a piece of a user's state.

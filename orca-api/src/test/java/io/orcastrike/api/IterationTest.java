@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Iteration.WriteFunction;
-import io.orcastrike.api.client.ClientIteration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class IterationTest {
@@ -178,12 +178,12 @@ class IterationTest {
     }
 
     @Override
-    public void recordRequest(String name, Duration took) {
+    public void recordRequest(String name, Duration took, @Nullable Throwable failure) {
       events.add(name + " ok");
     }
 
     @Override
-    public ClientIteration forClient() {
+    public <T> T unwrap(Class<T> type) {
       throw new UnsupportedOperationException();
     }
 

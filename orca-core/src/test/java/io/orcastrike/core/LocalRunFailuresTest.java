@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Notice;
@@ -283,7 +284,7 @@ class LocalRunFailuresTest {
 
   @Test
   void listsAWarningOfSeveralDronesOnce() throws Exception {
-    Script script = new Script().prepare(drone -> drone.forClient().warn("no cache"));
+    Script script = new Script().prepare(drone -> ClientContext.of(drone).warn("no cache"));
     assertThat(script.run().drones(5).start().await().warnings())
         .map(Notice::text)
         .filteredOn(text -> text.contains("no cache"))

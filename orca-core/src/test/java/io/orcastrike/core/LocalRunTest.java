@@ -13,6 +13,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationTotals;
@@ -194,9 +195,9 @@ class LocalRunTest {
             .prepare(
                 context -> {
                   context.result("setup.colour", "blue");
-                  context.forClient().reportSetup("TLS", "JDK");
-                  context.forClient().reportSetup("TLS", "BoringSSL");
-                  context.forClient().reportSetup("TLS", "JDK");
+                  ClientContext.of(context).reportSetup("TLS", "JDK");
+                  ClientContext.of(context).reportSetup("TLS", "BoringSSL");
+                  ClientContext.of(context).reportSetup("TLS", "JDK");
                 });
     RunReport report = script.run().start().await();
     DroneResult drone = report.drones().getFirst();
@@ -212,7 +213,7 @@ class LocalRunTest {
             .prepare(
                 context -> {
                   for (int i = 0; i < 40; i++) {
-                    context.forClient().warn("trouble " + i / 2);
+                    ClientContext.of(context).warn("trouble " + i / 2);
                   }
                 });
 
@@ -266,8 +267,8 @@ class LocalRunTest {
                   String secret = context.parameters().secret("token").reveal();
                   context.parameters().secret("short").reveal();
                   context.result("session", "as " + secret);
-                  context.forClient().reportSetup("login", "as " + secret);
-                  context.forClient().warn("cannot reach " + secret);
+                  ClientContext.of(context).reportSetup("login", "as " + secret);
+                  ClientContext.of(context).warn("cannot reach " + secret);
                 })
             .load(
                 iterations(3),

@@ -6,6 +6,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.io.IOException;
@@ -84,9 +85,10 @@ class ProtocolSupportTest {
         iterations(1),
         it -> {
           long begin = System.nanoTime() - 900 * MILLI;
-          it.forClient().recordRequest("reply", begin, begin + 40 * MILLI, null);
-          it.forClient()
-              .recordRequest("reply", begin, begin + 70 * MILLI, new IOException("wrong answer"));
+          ClientIteration.of(it).request("reply").record(begin, begin + 40 * MILLI, null);
+          ClientIteration.of(it)
+              .request("reply")
+              .record(begin, begin + 70 * MILLI, new IOException("wrong answer"));
         });
 
     RunReport report = script.run().start().await();
@@ -104,8 +106,8 @@ class ProtocolSupportTest {
     script.load(
         iterations(1),
         it -> {
-          it.forClient().onEnd(() -> calls.add("older"));
-          it.forClient().onEnd(() -> it.require("stream was read", !calls.add("newer")));
+          ClientIteration.of(it).onEnd(() -> calls.add("older"));
+          ClientIteration.of(it).onEnd(() -> it.require("stream was read", !calls.add("newer")));
         });
 
     RunReport report = script.run().start().await();
@@ -121,7 +123,7 @@ class ProtocolSupportTest {
         it -> {
           IOException failure = new IOException("wrong answer");
           long now = System.nanoTime();
-          it.forClient().recordRequest("reply", now - MILLI, now, failure);
+          ClientIteration.of(it).request("reply").record(now - MILLI, now, failure);
           throw failure;
         });
 

@@ -13,6 +13,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.RunComparer;
@@ -237,7 +238,7 @@ class GalleryTest {
             "chat",
             it -> {
               call(it, "connect", 40);
-              it.forClient().opened("websocket").lost("connection reset");
+              ClientIteration.of(it).opened("websocket").lost("connection reset");
             });
 
     assertAnswer("failed-connections", report());

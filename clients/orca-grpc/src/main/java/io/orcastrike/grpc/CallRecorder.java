@@ -6,6 +6,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
@@ -25,6 +27,7 @@ final class CallRecorder {
   private final MethodDescriptor<?, ?> method;
   private final String name;
   private final BuiltCall built;
+  private final ClientRequest step;
 
   /** The sizes of the messages on the wire. The transport's threads add to them. */
   final AtomicLong sentBytes = new AtomicLong();
@@ -42,7 +45,8 @@ final class CallRecorder {
     this.method = method;
     this.settings = settings;
     this.name = settings.stepOf(method);
-    this.built = iteration.forClient().built(name);
+    this.built = ClientIteration.of(iteration).built(name);
+    this.step = ClientIteration.of(iteration).request(name);
   }
 
   void started(Metadata headers, GrpcClient.Connection connection) {
@@ -54,9 +58,9 @@ final class CallRecorder {
 
   /** Returns a recorder for the call as a stream. */
   StreamRecorder stream() {
-    long due = begin - iteration.forClient().stepDelay().toNanos();
+    long due = begin - step.delay().toNanos();
     return new StreamRecorder(
-        () -> iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, due);
+        () -> ClientIteration.of(iteration).opened(StreamRecorder.PROTOCOL), method, settings, due);
   }
 
   void sent(Object message) {
@@ -84,55 +88,44 @@ final class CallRecorder {
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */
   void step(Deadline deadline, Iteration.Action wait) throws Exception {
-    iteration
-        .forClient()
-        .request(
-            name,
+    step.timeout(remaining(deadline))
+        .run(
             () -> {
-              reportDeadline(deadline);
               wait.run();
               return true;
             });
   }
 
-  /** Lets the calling thread's step wait for the call until its deadline. */
+  /** Lets a step of the test wait for the call until its deadline. */
   void reportDeadline(Deadline deadline) {
-    iteration
-        .forClient()
-        .stepTimeout(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+    ClientIteration.of(iteration).mayWait(remaining(deadline));
   }
 
-  /** Describes the outcome from within {@link #step}. */
+  private static Duration remaining(Deadline deadline) {
+    return Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS));
+  }
+
+  /** Describes the outcome from within {@link #step(Deadline, Iteration.Action)}. */
   void stepEnded(Status status, long end) {
-    iteration.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - end));
-    iteration.forClient().note(() -> status.getCode().name());
-    iteration.forClient().responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
-    iteration.forClient().describe(() -> new RequestDetails(method.getFullMethodName()));
-    describe(status);
+    step.arrived(Duration.ofNanos(System.nanoTime() - end));
+    step.note(() -> status.getCode().name());
+    step.describe(() -> new RequestDetails(method.getFullMethodName()));
+    report(status);
   }
 
-  /** Records a call that did not run in {@link #step}. */
+  /** Records a call that did not run in {@link #step(Deadline, Iteration.Action)}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
-    describe(status);
-    iteration
-        .forClient()
-        .recordRequest(
-            name,
-            begin,
-            end,
-            failure,
-            status.getCode().name(),
-            sentBytes.get(),
-            receivedBytes.get());
+    report(status);
+    step.record(begin, end, failure);
     if (lastArrival - firstArrival > 0) {
       double rate = (received - 1) * 1e9 / (lastArrival - firstArrival);
       iteration.record(name + " messages per second", rate);
     }
   }
 
-  private void describe(Status status) {
-    iteration
-        .forClient()
+  private void report(Status status) {
+    step.responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
+    ClientIteration.of(iteration)
         .exchange(
             () ->
                 "> %s at %s\n%s< %s\n%s"

@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ClientIteration;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ record CallSettings(
   void addTo(Metadata sent, Iteration iteration) {
     sent.merge(headers);
     if (traced && !sent.containsKey(TRACEPARENT)) {
-      iteration.forClient().traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
+      ClientIteration.of(iteration).traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
     }
   }
 }

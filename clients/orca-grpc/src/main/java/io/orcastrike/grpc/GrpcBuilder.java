@@ -10,6 +10,7 @@ import io.grpc.TlsChannelCredentials;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.Addresses;
 import java.time.Duration;
 import java.util.Set;
@@ -128,9 +129,8 @@ public final class GrpcBuilder {
    */
   public GrpcClient open(DroneContext drone) {
     drone.requirePermitted(target);
-    drone.forClient().reportTarget("grpc://" + target);
-    drone
-        .forClient()
+    ClientContext.of(drone).reportTarget("grpc://" + target);
+    ClientContext.of(drone)
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
     GrpcClient client =

@@ -9,6 +9,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.util.List;
 import java.util.Set;
@@ -106,13 +107,12 @@ public final class GrpcChannel extends Channel {
   private <Q, R> GrpcStream<Q, R> open(MethodDescriptor<Q, R> method, @Nullable Q request)
       throws Exception {
     calls.requireRunning();
-    ClientIteration client = iteration.forClient();
-    return client.request(
-        settings.stepOf(method),
-        () -> {
-          client.stepTimeout(settings.deadline());
-          return new GrpcStream<>(iteration, connections.get(), method, settings).open(request);
-        });
+    ClientRequest opening =
+        ClientIteration.of(iteration).request(settings.stepOf(method)).timeout(settings.deadline());
+    return opening.run(
+        () ->
+            new GrpcStream<>(iteration, connections.get(), method, settings, opening.delay())
+                .open(opening, request));
   }
 
   private static UsageException wrongType(MethodDescriptor<?, ?> method) {

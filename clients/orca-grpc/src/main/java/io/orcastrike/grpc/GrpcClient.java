@@ -8,6 +8,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,7 @@ public final class GrpcClient implements AutoCloseable {
       connections = () -> own;
     }
     OpenCalls calls = new OpenCalls();
-    iteration.forClient().onEnd(calls::end);
+    ClientIteration.of(iteration).onEnd(calls::end);
     return new GrpcChannel(iteration, connections, calls, settings);
   }
 

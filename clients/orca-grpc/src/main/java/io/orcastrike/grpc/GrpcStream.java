@@ -13,6 +13,8 @@ import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
@@ -78,11 +80,12 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       Iteration iteration,
       GrpcClient.Connection connection,
       MethodDescriptor<Q, R> method,
-      CallSettings settings) {
+      CallSettings settings,
+      Duration delay) {
     this.connection = connection;
     this.method = method;
     this.settings = settings;
-    this.due = System.nanoTime() - iteration.forClient().stepDelay().toNanos();
+    this.due = System.nanoTime() - delay.toNanos();
     this.sizes = new SizingMarshaller<>(method);
     // All types are the same on the wire, but gRPC reports readiness only if the client streams.
     this.call =
@@ -98,12 +101,12 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   /** Starts the call, and waits until it has a place on a connection. */
-  GrpcStream<Q, R> open(@Nullable Q onlyRequest)
+  GrpcStream<Q, R> open(ClientRequest opening, @Nullable Q onlyRequest)
       throws IOException, InterruptedException, TimeoutException {
     Metadata headers = new Metadata();
     settings.addTo(headers, state.iteration());
     state.onClose(this::cancel);
-    state.iteration().forClient().onEnd(this::awaitStatusUnlessKept);
+    ClientIteration.of(state.iteration()).onEnd(this::awaitStatusUnlessKept);
     connection.started(state.iteration());
     call.start(new Arrivals(), headers);
     call.request(1);
@@ -113,7 +116,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
     Status refused = refusal;
     if (refused != null) {
-      state.iteration().forClient().responded(refused.getCode().name(), 0, 0);
+      opening.responded(refused.getCode().name(), 0, 0);
       throw settings.failure(refused, method, origin);
     }
     if (onlyRequest != null && write(onlyRequest)) {
@@ -154,7 +157,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       call.sendMessage(message);
     }
     requireNonNull(recorder).sent();
-    iteration.forClient().exchange(() -> "sent to " + state.name() + "\n" + message);
+    ClientIteration.of(iteration).exchange(() -> "sent to " + state.name() + "\n" + message);
     return true;
   }
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
@@ -83,7 +84,8 @@ final class EventSource implements EventReader.Listener {
   EventSource(HttpCall call, Route route, String target) {
     this.call = call;
     this.name = Objects.requireNonNullElse(call.step(), route.name());
-    this.dueAt = begin - call.user().iteration().forClient().stepDelay().toNanos();
+    this.dueAt =
+        begin - ClientIteration.of(call.user().iteration()).request(name).delay().toNanos();
     this.gaps = new Gaps(name, "event", dueAt);
     this.state =
         new ConversationState<>(
@@ -199,7 +201,7 @@ final class EventSource implements EventReader.Listener {
     long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
     while (!state.isClosing()) {
       // A step around the reading is waiting for this stream.
-      state.iteration().forClient().stepTimeout((hasDefault ? DEFAULT : limit).time());
+      ClientIteration.of(state.iteration()).mayWait((hasDefault ? DEFAULT : limit).time());
       Message<Event> next = state.buffer().oldest(until, removes);
       if (next != null) {
         return next.content();
@@ -254,7 +256,7 @@ final class EventSource implements EventReader.Listener {
 
   private void followLoad() {
     followed = state.iteration();
-    state.iteration().forClient().loadEnd().thenRun(() -> loadEnd.complete(true));
+    ClientIteration.of(state.iteration()).loadEnd().thenRun(() -> loadEnd.complete(true));
   }
 
   void hold() throws IOException, InterruptedException {
@@ -346,7 +348,7 @@ final class EventSource implements EventReader.Listener {
             .completeOnTimeout(false, nanos - System.nanoTime(), NANOSECONDS)
             .applyToEither(loadEnd, either -> loadEnd.isDone());
     try {
-      return isIdle ? state.iteration().forClient().pauseUntil(ended) : ended.get();
+      return isIdle ? ClientIteration.of(state.iteration()).pauseUntil(ended) : ended.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
@@ -436,7 +438,7 @@ final class EventSource implements EventReader.Listener {
   /** Records the stream's time, unless that only reflects the length of the load. */
   private void recordStream(long nanos, @Nullable IOException cause) {
     if (followed == null && !state.isKept()) {
-      state.iteration().forClient().recordPhase(name, "stream", dueAt, nanos, cause);
+      ClientIteration.of(state.iteration()).request(name).phase("stream", dueAt, nanos, cause);
     }
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
@@ -187,7 +188,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
     if (event == null) {
       throw new NoSuchElementException(source.described("has ended"));
     }
-    state().iteration().forClient().exchange(event::toString);
+    ClientIteration.of(state().iteration()).exchange(event::toString);
     return event;
   }
 

@@ -531,7 +531,7 @@ public final class HttpBuilder {
    *     steps that lead elsewhere, by an absolute URL or a redirect, throw it likewise
    */
   public Http open(DroneContext drone) {
-    ClientContext context = drone.forClient();
+    ClientContext context = ClientContext.of(drone);
     HttpSettings settings =
         settings(
             provider -> context.reportSetup("TLS", provider),

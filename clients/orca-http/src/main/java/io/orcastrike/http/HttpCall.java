@@ -7,6 +7,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -73,7 +74,7 @@ public final class HttpCall {
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
     this.step = step;
-    this.built = user.iteration().forClient().built(step == null ? "" : step);
+    this.built = ClientIteration.of(user.iteration()).built(step == null ? "" : step);
     this.redirects = user.http().settings().redirects();
     this.timeouts = user.http().settings().wire().timeouts();
   }

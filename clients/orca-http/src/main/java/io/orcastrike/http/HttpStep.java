@@ -2,6 +2,8 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.RequestDetails;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class HttpStep {
   private final RedirectingExchange exchange;
   private final Iteration iteration;
   private final String name;
+  private final ClientRequest request;
   private @Nullable Response response;
 
   HttpStep(HttpCall call, Route route, String target) {
@@ -27,6 +30,7 @@ final class HttpStep {
     this.exchange = new RedirectingExchange(call, route, target);
     this.iteration = call.user().iteration();
     this.name = call.step() == null ? route.name() : call.step();
+    this.request = ClientIteration.of(iteration).request(name);
   }
 
   Response run() throws IOException, InterruptedException {
@@ -37,7 +41,8 @@ final class HttpStep {
         if (call.eventCall() != null && call.eventCall().hasAttemptsLeft()) {
           attempt();
         } else {
-          request();
+          request.describe(this::details);
+          request.timeout(call.timeouts().whole()).run(this::exchangeAndReport);
         }
       } catch (IOException | HttpRequirementException | LeakException e) {
         if (!continuesAfter(e)) {
@@ -64,7 +69,7 @@ final class HttpStep {
   private boolean continuesAfter(Exception failure) {
     return call.continuesOnFailure()
         && !Thread.currentThread().isInterrupted()
-        && iteration.forClient().mayContinueAfter(failure);
+        && ClientIteration.of(iteration).mayContinueAfter(failure);
   }
 
   private Response failed(Exception failure) {
@@ -75,22 +80,17 @@ final class HttpStep {
         : response.with(failure);
   }
 
-  private void request() throws Exception {
-    ClientIteration client = iteration.forClient();
-    StepTimings parts = exchange.parts();
-    client.request(
-        name,
-        () -> {
-          client.stepTimeout(call.timeouts().whole());
-          client.describe(() -> parts.details(route.hop(target, false).address().url()));
-          try {
-            exchangeUnlessCancelled();
-          } finally {
-            parts.reportResponseTo(client);
-          }
-          parts.endStep(iteration);
-          return true;
-        });
+  private RequestDetails details() {
+    return exchange.parts().details(route.hop(target, false).address().url());
+  }
+
+  private boolean exchangeAndReport() throws IOException, InterruptedException {
+    try {
+      exchangeUnlessCancelled();
+    } finally {
+      exchange.parts().reportTo(request);
+    }
+    return true;
   }
 
   /** Reconnects an event stream. An attempt that the stream will repeat is no failed request. */
@@ -106,17 +106,8 @@ final class HttpStep {
       }
       failure = e;
     }
-    StepTimings parts = exchange.parts();
-    iteration
-        .forClient()
-        .recordRequest(
-            name,
-            begin,
-            System.nanoTime(),
-            failure,
-            parts.status(),
-            parts.sentBytes(),
-            parts.receivedBytes());
+    exchange.parts().reportTo(request);
+    request.record(begin, System.nanoTime(), failure);
     if (failure != null) {
       throw failure;
     }
@@ -144,7 +135,7 @@ final class HttpStep {
     }
     response = received;
     requireNoLeak(received.status()); // first, because other errors quote the response
-    iteration.forClient().note(call.isLogin() ? received::toString : received::summary);
+    request.note(call.isLogin() ? received::toString : received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received, call.user().http().settings());
     }
@@ -191,7 +182,7 @@ final class HttpStep {
       return first;
     }
     long loginBegin = System.nanoTime();
-    Runnable resume = iteration.forClient().suspendRequest();
+    Runnable resume = request.suspend();
     try {
       call.authorize();
     } catch (IOException e) {
@@ -223,9 +214,9 @@ final class HttpStep {
   private void recordParts() {
     Http http = call.user().http();
     if (http.settings().parts()) {
-      exchange.parts().recordTo(iteration, name);
+      exchange.parts().recordTo(request);
     } else {
-      exchange.parts().recordTroubleTo(iteration, name);
+      exchange.parts().recordTroubleTo(request);
     }
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());
@@ -245,8 +236,7 @@ final class HttpStep {
 
   private boolean count(HttpCheck check, Response received) {
     boolean passed = check.passes(received);
-    iteration
-        .forClient()
+    ClientIteration.of(iteration)
         .check(nameOf(check), passed, () -> passed ? "" : received.masked(check.found(received)));
     return passed;
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
@@ -69,7 +70,8 @@ final class Marks {
     String owner =
         account.isPresent()
             ? key('a', account.get(), OWNER)
-            : key('u', it.forClient().workload(), WORKLOAD) + digits(it.user(), OWNER - WORKLOAD);
+            : key('u', ClientIteration.of(it).workload(), WORKLOAD)
+                + digits(it.user(), OWNER - WORKLOAD);
     return markOf(owner);
   }
 

@@ -6,6 +6,7 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.RequestDetails;
 import java.time.Duration;
@@ -46,13 +47,8 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
-  public <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception {
-    return action.call();
-  }
-
-  @Override
-  public Runnable suspendRequest() {
-    return () -> {};
+  public ClientRequest request(String name) {
+    return new Unrecorded();
   }
 
   @Override
@@ -82,8 +78,8 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
-  public ClientIteration forClient() {
-    return this;
+  public <T> T unwrap(Class<T> type) {
+    return type.cast(this);
   }
 
   @Override
@@ -92,24 +88,10 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
-  public void recordRequest(String name, Duration took) {}
-
-  @Override
-  public void recordRequest(
-      String name,
-      long begin,
-      long end,
-      @Nullable Throwable failure,
-      String status,
-      long sentBytes,
-      long receivedBytes) {}
+  public void recordRequest(String name, Duration took, @Nullable Throwable failure) {}
 
   @Override
   public void recordPhase(String request, String phase, Duration took) {}
-
-  @Override
-  public void recordPhase(
-      String request, String phase, long begin, long end, @Nullable Throwable failure) {}
 
   @Override
   public void count(String counter, long amount) {}
@@ -121,18 +103,7 @@ final class NoIteration implements Iteration, ClientIteration {
   public void record(String share, boolean value) {}
 
   @Override
-  public void stepTimeout(Duration timeout) {}
-
-  @Override
-  public void stepEnded(Duration ago) {}
-
-  @Override
-  public Duration stepDelay() {
-    return Duration.ZERO;
-  }
-
-  @Override
-  public void responded(String status, long sentBytes, long receivedBytes) {}
+  public void mayWait(Duration timeout) {}
 
   @Override
   public Optional<String> traceparent() {
@@ -140,13 +111,7 @@ final class NoIteration implements Iteration, ClientIteration {
   }
 
   @Override
-  public void describe(Supplier<RequestDetails> details) {}
-
-  @Override
   public void exchange(Supplier<String> text) {}
-
-  @Override
-  public void note(Supplier<String> text) {}
 
   @Override
   public void sent(boolean isSafe, int times, Predicate<String> mayContain) {}
@@ -214,5 +179,53 @@ final class NoIteration implements Iteration, ClientIteration {
   private static UsageException needsIteration() {
     return new UsageException(
         "a stream cannot be opened outside an iteration; use http.user(iteration) in a scenario");
+  }
+
+  private static final class Unrecorded implements ClientRequest {
+    @Override
+    public ClientRequest timeout(Duration timeout) {
+      return this;
+    }
+
+    @Override
+    public ClientRequest allowSteps() {
+      return this;
+    }
+
+    @Override
+    public <T extends @Nullable Object> T run(Callable<T> action) throws Exception {
+      return action.call();
+    }
+
+    @Override
+    public void record(long begin, long end, @Nullable Throwable failure) {}
+
+    @Override
+    public void phase(String phase, Duration took) {}
+
+    @Override
+    public void phase(String phase, long begin, long end, @Nullable Throwable failure) {}
+
+    @Override
+    public Runnable suspend() {
+      return () -> {};
+    }
+
+    @Override
+    public void arrived(Duration ago) {}
+
+    @Override
+    public Duration delay() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public void responded(String status, long sentBytes, long receivedBytes) {}
+
+    @Override
+    public void describe(Supplier<RequestDetails> details) {}
+
+    @Override
+    public void note(Supplier<String> text) {}
   }
 }

@@ -73,7 +73,7 @@ final class RedirectingExchange {
     this.route = route;
     this.target = target;
     this.user = call.user();
-    this.iteration = user.iteration().forClient();
+    this.iteration = ClientIteration.of(user.iteration());
     this.settings = user.http().settings();
   }
 

@@ -1,7 +1,6 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.Iteration;
-import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.http.internal.wire.PhaseTimings;
@@ -77,26 +76,13 @@ final class StepTimings {
     resourcesWait = nanos;
   }
 
-  /** Ends the step when its last byte was read, which may have been on another thread. */
-  void endStep(Iteration it) {
+  /** Reports the status, the sizes, and when the last byte was read, perhaps by another thread. */
+  void reportTo(ClientRequest request) {
+    request.responded(status, sentBytes, receivedBytes);
     long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();
     if (ago >= 0) {
-      it.forClient().stepEnded(Duration.ofNanos(ago));
+      request.arrived(Duration.ofNanos(ago));
     }
-  }
-
-  /** Reports the status and the sizes from within the step. */
-  void reportResponseTo(ClientIteration client) {
-    client.responded(status, sentBytes, receivedBytes);
-  }
-
-  /** Returns the status of the last exchange; empty if it had no response. */
-  String status() {
-    return status;
-  }
-
-  long sentBytes() {
-    return sentBytes;
   }
 
   long receivedBytes() {
@@ -118,36 +104,35 @@ final class StepTimings {
   }
 
   /** Records only a wait for a connection, and resources that failed. */
-  void recordTroubleTo(Iteration it, String step) {
-    record(it, step, Phase.POOL_WAIT, sum(wait, resourcesWait));
+  void recordTroubleTo(ClientRequest request) {
+    record(request, Phase.POOL_WAIT, sum(wait, resourcesWait));
     if (resourcesFailure != null) {
-      recordResources(it, step);
+      recordResources(request);
     }
   }
 
   /** Records the phases that occurred. */
-  void recordTo(Iteration it, String step) {
-    record(it, step, Phase.POOL_WAIT, sum(wait, resourcesWait));
-    record(it, step, Phase.DNS, lookup);
-    record(it, step, Phase.CONNECT, connect);
-    record(it, step, Phase.TLS, tls);
-    record(it, step, Phase.SEND, send);
-    record(it, step, Phase.FIRST_BYTE, firstByte);
-    record(it, step, Phase.BODY, body);
-    recordResources(it, step);
+  void recordTo(ClientRequest request) {
+    record(request, Phase.POOL_WAIT, sum(wait, resourcesWait));
+    record(request, Phase.DNS, lookup);
+    record(request, Phase.CONNECT, connect);
+    record(request, Phase.TLS, tls);
+    record(request, Phase.SEND, send);
+    record(request, Phase.FIRST_BYTE, firstByte);
+    record(request, Phase.BODY, body);
+    recordResources(request);
   }
 
-  private void recordResources(Iteration it, String step) {
+  private void recordResources(ClientRequest request) {
     if (resources >= 0) {
       long now = System.nanoTime();
-      it.forClient()
-          .recordPhase(step, Phase.RESOURCES.label(), now - resources, now, resourcesFailure);
+      request.phase(Phase.RESOURCES.label(), now - resources, now, resourcesFailure);
     }
   }
 
-  private static void record(Iteration it, String step, Phase phase, long nanos) {
+  private static void record(ClientRequest request, Phase phase, long nanos) {
     if (nanos >= 0) {
-      it.recordPhase(step, phase.label(), Duration.ofNanos(nanos));
+      request.phase(phase.label(), Duration.ofNanos(nanos));
     }
   }
 }

@@ -207,7 +207,7 @@ class EventStreamEndsTest {
             ClientIteration.class,
             method -> {
               pauses.addAndGet(method.equals("pauseUntil") ? 1 : 0);
-              return it.forClient();
+              return ClientIteration.of(it);
             });
     Iteration counting =
         (Iteration)
@@ -215,7 +215,7 @@ class EventStreamEndsTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Iteration.class},
                 (proxy, method, values) ->
-                    method.getName().equals("forClient") ? client : method.invoke(it, values));
+                    method.getName().equals("unwrap") ? client : method.invoke(it, values));
     call(counting).events("GET", "/s").reconnects(1).hold();
     assertThat(pauses).as("two connections, and the delay between them").hasValue(3);
   }

@@ -162,7 +162,7 @@ class HttpWarmUpTest {
             DroneContext.class.getClassLoader(),
             new Class<?>[] {DroneContext.class},
             (proxy, method, arguments) ->
-                method.getName().equals("forClient") ? context : method.invoke(fake, arguments));
+                method.getName().equals("unwrap") ? context : method.invoke(fake, arguments));
   }
 
   private static void iterate(Scenario body) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import example.FirstCall;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
@@ -64,7 +65,7 @@ public class Http2RunsTest {
             });
     try (FrameServer server = new FrameServer(ANSWERING);
         Http http = server.client().sharedConnections(1).open()) {
-      http.user(spy(Iteration.class, new FakeIteration(), "stepEnded", ago))
+      http.user(spy(Iteration.class, new FakeIteration(), "arrived", ago))
           .request()
           .require(slow)
           .get("/");
@@ -136,7 +137,7 @@ public class Http2RunsTest {
         .toList();
   }
 
-  /** Notes the argument of each call of a method of what {@code forClient()} returns. */
+  /** Notes the argument of each call of a method of the API for clients. */
   @SuppressWarnings("unchecked")
   private static <T, A> T spy(Class<T> type, Object real, String name, List<A> arguments) {
     return type.cast(
@@ -148,8 +149,10 @@ public class Http2RunsTest {
                 arguments.add((A) given[0]);
               }
               Object result = method.invoke(real, given);
-              return method.getName().equals("forClient")
-                  ? spy(method.getReturnType(), result, name, arguments)
+              Class<?> returned =
+                  method.getName().equals("unwrap") ? (Class<?>) given[0] : method.getReturnType();
+              return returned.getPackageName().equals(ClientRequest.class.getPackageName())
+                  ? spy(returned, result, name, arguments)
                   : result;
             }));
   }

@@ -1,7 +1,6 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.DroneContext;
-import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
@@ -177,15 +176,12 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
     return List.copyOf(warnings);
   }
 
-  /**
-   * Returns a context that asks for no warm-up iterations, runs none, and watches no event loops.
-   */
-  @Experimental
   @Override
-  public ClientContext forClient() {
-    return new Client();
+  public <T> T unwrap(Class<T> type) {
+    return type.cast(new Client());
   }
 
+  /** Asks for no warm-up iterations, runs none, and watches no event loops. */
   private final class Client implements ClientContext {
     @Override
     public Duration warmUpLength() {

@@ -223,8 +223,8 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public void recordRequest(String name, Duration took) {
-    real.recordRequest(name, took);
+  public void recordRequest(String name, Duration took, @Nullable Throwable failure) {
+    real.recordRequest(name, took, failure);
   }
 
   @Override
@@ -270,10 +270,9 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     real.record(share, isHit);
   }
 
-  @Experimental
   @Override
-  public ClientIteration forClient() {
-    return real.forClient();
+  public <T> T unwrap(Class<T> type) {
+    return real.unwrap(type);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder;
@@ -8,6 +9,8 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Row;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.result.IterationEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -145,18 +148,24 @@ class FakesTest {
 
   @Test
   void endsStepWhenItsResponseArrived() throws Exception {
-    it.step("reply", () -> it.forClient().stepEnded(Duration.ofHours(1)));
+    ClientRequest request = ClientIteration.of(it).request("reply");
+    request.run(
+        () -> {
+          request.arrived(Duration.ofHours(1));
+          return true;
+        });
 
     assertThat(((IterationEvent.Step) it.events().getFirst()).duration()).isZero();
   }
 
   @Test
   void listsExchangesAndNotesOfClients() throws Exception {
-    it.step(
-        "get",
+    ClientRequest request = ClientIteration.of(it).request("get");
+    request.run(
         () -> {
-          it.forClient().exchange(() -> "> GET /");
-          it.forClient().note(() -> "200");
+          ClientIteration.of(it).exchange(() -> "> GET /");
+          request.note(() -> "200");
+          return true;
         });
 
     assertThat(it.events())
@@ -164,6 +173,16 @@ class FakesTest {
             first ->
                 assertThat(((IterationEvent.Exchange) first).text().get()).isEqualTo("> GET /"),
             second -> assertThat(((IterationEvent.Step) second).note()).isEqualTo("200"));
+  }
+
+  @Test
+  void recordsARequestOnlyOnce() throws Exception {
+    ClientRequest request = ClientIteration.of(it).request("get");
+    request.run(() -> 1);
+
+    assertThatIllegalStateException().isThrownBy(() -> request.run(() -> 2));
+    assertThatIllegalStateException().isThrownBy(() -> request.record(0, 1, null));
+    assertThat(it.steps()).containsExactly("get");
   }
 
   @Test

@@ -6,13 +6,18 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * What a drone offers to a protocol client. {@link DroneContext#forClient()} returns it.
+ * What a drone offers to a protocol client.
  *
  * <p>Safe for use by many threads. Only Orca implements this interface, and methods may be added to
  * it.
  */
 @Experimental
 public interface ClientContext {
+  /** Returns a client's view of a drone. */
+  static ClientContext of(DroneContext drone) {
+    return drone.unwrap(ClientContext.class);
+  }
+
   /**
    * Returns for how long a client may run warm-up iterations before the load begins. It is at most
    * 6 s, and zero if the plan starts with only a few iterations per second.

@@ -4,42 +4,32 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What an iteration offers to a protocol client. {@link Iteration#forClient()} returns it.
+ * What an iteration offers to a protocol client.
  *
  * <p>Safe for use by the same threads as its iteration. Only Orca implements this interface, and
  * methods may be added to it.
  */
 @Experimental
 public interface ClientIteration {
+  /** Returns a client's view of an iteration. */
+  static ClientIteration of(Iteration iteration) {
+    return iteration.unwrap(ClientIteration.class);
+  }
 
   /**
    * Returns the name of the iteration's workload, within which users and iterations are numbered.
    */
   String workload();
 
-  /**
-   * Runs a step that is one request, whatever steps other threads run meanwhile. Otherwise as
-   * {@link Iteration#step}.
-   */
-  <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception;
-
-  /**
-   * Stops the clock of the calling thread's current request, for work that is no part of it, such
-   * as a login. Steps may run meanwhile, and the time still counts in the groups around the
-   * request. Outside of a request, it does nothing.
-   *
-   * @return resumes the request; the same thread must run it once, before the request ends
-   */
-  Runnable suspendRequest();
+  /** Returns a new request, which has not begun. Reports show it as a step of this name. */
+  ClientRequest request(String name);
 
   /**
    * Tells whether a client may return from a failed request instead of throwing. It may not if the
@@ -49,71 +39,11 @@ public interface ClientIteration {
   boolean mayContinueAfter(Throwable failure);
 
   /**
-   * Reports the timeout that the client applies to the calling thread's current step. After the
-   * load, the step does not count as stuck before that has passed. Of several, the longest counts.
-   * Outside of a step, it does nothing.
+   * Reports that the test may wait this long outside of any request of the client, as when it reads
+   * a stream. After the load, a step that the test has put around that wait does not count as stuck
+   * any earlier.
    */
-  void stepTimeout(Duration timeout);
-
-  /**
-   * Records a request that began and ended at the given instants, for work that does not fit into
-   * one call of {@link Iteration#step}. A message that waited in a buffer is thus timed until it
-   * arrived. A failure is reported as an error of the step, and fails the iteration only if it is
-   * also thrown. Does nothing once the iteration has ended.
-   *
-   * @param beginNanos when the step began, by {@link System#nanoTime()}
-   * @param endNanos when it ended, by the same clock
-   * @param failure why the step failed, or null if it succeeded
-   * @throws IllegalArgumentException if the end is before the beginning
-   */
-  default void recordRequest(
-      String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    recordRequest(name, beginNanos, endNanos, failure, "", 0, 0);
-  }
-
-  /** Records such a request with its response, which is described as for {@link #responded}. */
-  void recordRequest(
-      String name,
-      long beginNanos,
-      long endNanos,
-      @Nullable Throwable failure,
-      String status,
-      long sentBytes,
-      long receivedBytes);
-
-  /**
-   * Records a {@linkplain Iteration#recordPhase phase} that began and ended at the given instants.
-   * Otherwise as {@link #recordRequest}.
-   */
-  void recordPhase(
-      String request, String phase, long beginNanos, long endNanos, @Nullable Throwable failure);
-
-  /**
-   * Dates back the end of the calling thread's current step, to when its client read the last byte
-   * of the response. If the step succeeds, it is recorded as having ended then. The times of outer
-   * steps and of the scenario do not change. Outside of a step, it does nothing.
-   *
-   * @param ago how long ago the response arrived; a negative value counts as zero
-   */
-  void stepEnded(Duration ago);
-
-  /**
-   * Returns by how much the calling thread's current request began late, or else its next one will.
-   * That is part of the request's time, and is zero except for an arrival's first request. A client
-   * adds it to a time that users wait for, such as that to a stream's first event.
-   */
-  Duration stepDelay();
-
-  /**
-   * Reports the response to the calling thread's current step, whether or not the step accepts it.
-   * Results count the statuses and add the sizes. The last call counts. Outside of a step, it does
-   * nothing.
-   *
-   * @param status such as {@code 200} or {@code NOT_FOUND}; empty if there was no response
-   * @param sentBytes of the request's body
-   * @param receivedBytes of the response's body
-   */
-  void responded(String status, long sentBytes, long receivedBytes);
+  void mayWait(Duration timeout);
 
   /**
    * Returns the value of the W3C {@code traceparent} header for one call, or empty if the iteration
@@ -134,29 +64,12 @@ public interface ClientIteration {
   void exchange(Supplier<String> text);
 
   /**
-   * Describes the outcome of the calling thread's current step in a few words, such as a status.
-   * {@code orca check --once} shows the last such text on the step's line.
-   *
-   * @param text called only outside of a run
-   */
-  void note(Supplier<String> text);
-
-  /**
    * Counts a check, as {@link Iteration#check} does, with a note that {@code orca check --once}
    * shows beside it, such as the expected and the actual value.
    *
    * @param note called only outside of a run
    */
   void check(String name, boolean passed, Supplier<String> note);
-
-  /**
-   * Describes the calling thread's current step for the file that {@code --request-log} writes.
-   * Outside of a step, it does nothing.
-   *
-   * @param details called only if there is such a file, when the step ends; by another thread if
-   *     the step is stuck. It must not block or throw
-   */
-  void describe(Supplier<RequestDetails> details);
 
   /**
    * Runs an action when the scenario's body has returned or thrown, so that a client can finish

@@ -26,8 +26,8 @@ public interface ConnectionRecorder {
   void reconnected();
 
   /**
-   * Records a {@linkplain ClientIteration#recordPhase phase} in the scenario that opened the
-   * connection, even if the iteration has ended. The instants are by {@link System#nanoTime()}.
+   * Records a {@linkplain ClientRequest#phase phase} in the scenario that opened the connection,
+   * even if the iteration has ended. The instants are by {@link System#nanoTime()}.
    *
    * @throws IllegalArgumentException if the end is before the beginning
    */

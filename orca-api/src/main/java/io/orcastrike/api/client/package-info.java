@@ -1,7 +1,7 @@
 /**
  * The API for writing protocol clients, reached through {@link
- * io.orcastrike.api.Iteration#forClient()} and {@link io.orcastrike.api.DroneContext#forClient()}.
- * A test that uses existing clients does not need it.
+ * io.orcastrike.api.client.ClientIteration#of} and {@link
+ * io.orcastrike.api.client.ClientContext#of}. A test that uses existing clients does not need it.
  */
 @NullMarked
 package io.orcastrike.api.client;

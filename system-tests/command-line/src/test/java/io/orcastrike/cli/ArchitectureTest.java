@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,8 @@ import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
@@ -203,6 +206,27 @@ class ArchitectureTest {
   void packageDoesNotUse(String from, String to) {
     assertThat(graph.packages()).contains(ORCA + from, ORCA + to);
     assertThat(graph.reachableFrom(ORCA + from)).doesNotContain(ORCA + to);
+  }
+
+  /** A nested class counts as a part of the class around it. */
+  @Test
+  void engineClassesHaveNoCycles() {
+    SliceAssignment topLevelClasses =
+        new SliceAssignment() {
+          @Override
+          public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return type.getPackageName().equals(ORCA + "core.internal.engine")
+                ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                : SliceIdentifier.ignore();
+          }
+
+          @Override
+          public String getDescription() {
+            return "the engine's classes";
+          }
+        };
+
+    slices().assignedFrom(topLevelClasses).should().beFreeOfCycles().check(all);
   }
 
   @Test

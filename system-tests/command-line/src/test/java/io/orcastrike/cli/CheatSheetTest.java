@@ -28,7 +28,6 @@ class CheatSheetTest {
       Set.of(
           "close",
           "compare",
-          "forClient",
           "found",
           "jsonCodec",
           "kind",
@@ -39,7 +38,8 @@ class CheatSheetTest {
           "selector",
           "statistic",
           "subject",
-          "toString");
+          "toString",
+          "unwrap");
 
   @Test
   void namesEveryMethodOfTheMainTypes() throws IOException {

@@ -77,7 +77,7 @@ class EmbeddableTest {
           "io.orcastrike.core.internal.loader.SecurityProviders.DEFINED",
           "io.orcastrike.core.internal.loader.SecurityProviders.ROUTER",
           "io.orcastrike.core.internal.time.FreezeProofClock.LAST",
-          "io.orcastrike.api.Replies.OWN_THREAD",
+          "io.orcastrike.api.client.Replies.OWN_THREAD",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
 

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
 /**
  * Which of Orca's packages use which. It reads imports as well as bytecode, since the compiler
  * inlines constants.
- *
- * <p>{@code api.client} counts as a part of {@code api}. The two are one API for two audiences, and
- * refer to each other as {@code java.util} and {@code java.util.stream} do.
  */
 final class PackageGraph {
   private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
@@ -54,14 +51,10 @@ final class PackageGraph {
   }
 
   private void add(String from, String to) {
-    Set<String> used = uses.computeIfAbsent(node(from), name -> new TreeSet<>());
-    if (to.startsWith("io.orcastrike.") && !node(to).equals(node(from))) {
-      used.add(node(to));
+    Set<String> used = uses.computeIfAbsent(from, name -> new TreeSet<>());
+    if (to.startsWith("io.orcastrike.") && !to.equals(from)) {
+      used.add(to);
     }
-  }
-
-  private static String node(String packageName) {
-    return packageName.equals("io.orcastrike.api.client") ? "io.orcastrike.api" : packageName;
   }
 
   Set<String> packages() {

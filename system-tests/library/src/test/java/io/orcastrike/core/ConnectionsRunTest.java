@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.users;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.IterationEvent.Connection;
@@ -25,7 +26,7 @@ class ConnectionsRunTest {
             .load(
                 iterations(3),
                 it -> {
-                  ConnectionRecorder connection = it.forClient().opened("mqtt");
+                  ConnectionRecorder connection = ClientIteration.of(it).opened("mqtt");
                   AutoCloseable goodbye = () -> connection.lost("no answer");
                   it.userState(it.number(), () -> goodbye);
                 });
@@ -46,8 +47,9 @@ class ConnectionsRunTest {
             .load(
                 users(1).hold(ofHours(1)),
                 it -> {
-                  it.forClient().opened("mqtt").lost("reset");
-                  it.forClient().pauseUntil(it.forClient().loadEnd().toCompletableFuture());
+                  ClientIteration.of(it).opened("mqtt").lost("reset");
+                  ClientIteration.of(it)
+                      .pauseUntil(ClientIteration.of(it).loadEnd().toCompletableFuture());
                 });
 
     assertThat(DebugRun.of(script.run()).results().getFirst().events())

@@ -11,6 +11,7 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.time.FreezeProofClock;
@@ -121,7 +122,7 @@ class LedgerRunTest {
                     case 3 -> throw new IOException("refused");
                     case 4 -> {
                       stored.addAll(List.of(id, id));
-                      it.forClient().sent(false, 2, id::equals);
+                      ClientIteration.of(it).sent(false, 2, id::equals);
                     }
                     default -> stored.add(id);
                   }

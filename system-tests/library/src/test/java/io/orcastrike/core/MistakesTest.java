@@ -20,6 +20,7 @@ import io.orcastrike.api.Secret;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -66,7 +67,7 @@ class MistakesTest {
 
   @Test
   void failsIterationThatSendsNoneOfItsCalls() throws Exception {
-    Scenario body = it -> it.step("around", () -> it.forClient().built("order"));
+    Scenario body = it -> it.step("around", () -> ClientIteration.of(it).built("order"));
     RunReport report = few(body).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
@@ -80,9 +81,9 @@ class MistakesTest {
     Orca.Builder run =
         few(
             it -> {
-              it.forClient().built("");
-              BuiltCall sent = it.forClient().built("sent");
-              it.forClient().built("order");
+              ClientIteration.of(it).built("");
+              BuiltCall sent = ClientIteration.of(it).built("sent");
+              ClientIteration.of(it).built("order");
               sent.sent();
               sent.sent();
               Script.step(it);
@@ -130,7 +131,7 @@ class MistakesTest {
         DebugRun.of(
             few(
                 it -> {
-                  it.forClient().built("order");
+                  ClientIteration.of(it).built("order");
                   throw new IOException("no token");
                 }));
 
@@ -143,7 +144,7 @@ class MistakesTest {
     Scenario body =
         it -> {
           IntStream.range(0, 2_000)
-              .mapToObj(i -> it.forClient().built("call " + i))
+              .mapToObj(i -> ClientIteration.of(it).built("call " + i))
               .toList()
               .forEach(BuiltCall::sent);
           Script.step(it);

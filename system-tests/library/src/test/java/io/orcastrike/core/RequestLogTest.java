@@ -10,6 +10,8 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -166,14 +168,15 @@ class RequestLogTest {
         new RequestDetails(
             "http://shop/?key=open-sesame", Duration.ofMillis(2), Duration.ofMillis(5));
     Scenario body =
-        it ->
-            it.step(
-                "say \"open-sesame\"",
-                () -> {
-                  it.forClient().describe(() -> details);
-                  it.forClient().responded("503", 3, 7);
-                  throw new IOException("no,\nopen-sesame");
-                });
+        it -> {
+          ClientRequest request = ClientIteration.of(it).request("say \"open-sesame\"");
+          request.run(
+              () -> {
+                request.describe(() -> details);
+                request.responded("503", 3, 7);
+                throw new IOException("no,\nopen-sesame");
+              });
+        };
 
     RunReport report = run(1, body).requestLog(folder).start().await();
 
@@ -205,13 +208,15 @@ class RequestLogTest {
           """)
   void escapesFormulasInWhatAClientReports(String text, String written) throws Exception {
     Scenario body =
-        it ->
-            it.step(
-                "look",
-                () -> {
-                  it.forClient().describe(() -> new RequestDetails(text));
-                  it.forClient().responded(text, 0, 0);
-                });
+        it -> {
+          ClientRequest request = ClientIteration.of(it).request("look");
+          request.run(
+              () -> {
+                request.describe(() -> new RequestDetails(text));
+                request.responded(text, 0, 0);
+                return true;
+              });
+        };
 
     RunReport report = run(1, body).requestLog(folder).start().await();
 

@@ -8,6 +8,8 @@ import static java.time.Duration.ofMillis;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -156,15 +158,15 @@ final class DrawnPlan {
     return it -> {
       boolean succeeded = false;
       try {
-        it.step(
-            name,
+        ClientRequest request = ClientIteration.of(it).request(name);
+        request.run(
             () -> {
               if (pauses) {
                 it.pause(ofMillis(40));
               }
-              it.forClient()
-                  .responded(it.pick(List.of("200", "404")), 10, it.random().nextInt(1_000));
+              request.responded(it.pick(List.of("200", "404")), 10, it.random().nextInt(1_000));
               call(it, millis, failing);
+              return true;
             });
         succeeded = true;
       } finally {

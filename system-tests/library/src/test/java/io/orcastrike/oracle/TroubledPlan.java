@@ -9,6 +9,8 @@ import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.oracle.Oracle.Load;
 import io.orcastrike.oracle.Oracle.Range;
@@ -119,27 +121,33 @@ final class TroubledPlan {
         it -> {
           double share = run.millis() < failingFrom ? 0 : failing;
           String status = it.random().nextInt(3) == 0 ? "204" : "200";
-          it.step("home", () -> call(it, 20, status, share / 3));
+          call(it, "home", 20, status, share / 3);
           it.check("has content", status.equals("200"));
           if (name.equals("steady")) {
             it.pause(ofMillis(GRACE + 200));
           }
-          it.step("pay", () -> call(it, run.millis() < slowFrom ? 60 : slow, "200", share));
+          call(it, "pay", run.millis() < slowFrom ? 60 : slow, "200", share);
           if (it.random().nextDouble() < share / 2) {
             throw new IllegalStateException("no receipt");
           }
         });
   }
 
-  private void call(Iteration it, int millis, String status, double failing) throws Exception {
-    run.sleep(millis + it.random().nextLong(millis / 10));
-    if (it.random().nextDouble() < failing) {
-      throw switch (it.random().nextInt(4)) {
-        case 0 -> new SocketTimeoutException("no answer");
-        case 1 -> new IllegalStateException("sold out");
-        default -> new IOException("HTTP 503");
-      };
-    }
-    it.forClient().responded(status, 10, 100);
+  private void call(Iteration it, String name, int millis, String status, double failing)
+      throws Exception {
+    ClientRequest request = ClientIteration.of(it).request(name);
+    request.run(
+        () -> {
+          run.sleep(millis + it.random().nextLong(millis / 10));
+          if (it.random().nextDouble() < failing) {
+            throw switch (it.random().nextInt(4)) {
+              case 0 -> new SocketTimeoutException("no answer");
+              case 1 -> new IllegalStateException("sold out");
+              default -> new IOException("HTTP 503");
+            };
+          }
+          request.responded(status, 10, 100);
+          return true;
+        });
   }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.conversation.MessageWait;
 import io.orcastrike.http.JsonCodec;
@@ -92,8 +93,7 @@ public final class WebSocket implements Conversation<String> {
 
   private void showSent(@Nullable Iteration iteration, Object shown) {
     if (iteration != null) {
-      iteration
-          .forClient()
+      ClientIteration.of(iteration)
           .exchange(() -> "sent to " + connection.state.name() + "\n" + show(shown));
     }
   }

@@ -3,6 +3,7 @@ package io.orcastrike.http.websocket;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpCall;
@@ -246,7 +247,7 @@ public final class WebSockets implements AutoCloseable {
               Set.copyOf(closeCodes));
       WebSockets client = drone.closeAtEnd(new WebSockets(settings));
       WebSocketChannel.warmUp(client.engine);
-      client.engine.eventLoops().forEach(drone.forClient()::watchEventLoop);
+      client.engine.eventLoops().forEach(ClientContext.of(drone)::watchEventLoop);
       return client;
     }
 

@@ -2,6 +2,7 @@ package io.orcastrike.api.internal.conversation;
 
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.internal.Holds;
 import java.io.Closeable;
@@ -51,7 +52,7 @@ public final class ConversationState<M> {
     this.protocol = protocol;
     this.name = name;
     this.buffer = buffer;
-    iteration.forClient().onEnd(this::closeUnlessKept);
+    ClientIteration.of(iteration).onEnd(this::closeUnlessKept);
   }
 
   /** Sets how {@link #close} ends the connection. It runs once, even if that has already ended. */
@@ -72,7 +73,7 @@ public final class ConversationState<M> {
   /** Counts a connection as opened: the first, or one that replaces a connection that has ended. */
   public synchronized void opened() {
     boolean isFirst = recorder == null;
-    recorder = iteration.forClient().opened(protocol);
+    recorder = ClientIteration.of(iteration).opened(protocol);
     if (!isFirst) {
       recorder().reconnected();
       reported = false;
@@ -210,7 +211,7 @@ public final class ConversationState<M> {
 
   /** Implements {@link Conversation#hold}. */
   public void hold() throws IOException, InterruptedException {
-    CompletableFuture<?> loadEnd = iteration().forClient().loadEnd().toCompletableFuture();
+    CompletableFuture<?> loadEnd = ClientIteration.of(iteration()).loadEnd().toCompletableFuture();
     hold(loadEnd);
     requireNotLost();
     if (!isOpen() && !isClosing() && !loadEnd.isDone()) {
@@ -222,7 +223,7 @@ public final class ConversationState<M> {
   public void hold(CompletableFuture<?> until) throws InterruptedException {
     buffer.discard(true);
     try {
-      iteration().forClient().pauseUntil(CompletableFuture.anyOf(until, end));
+      ClientIteration.of(iteration()).pauseUntil(CompletableFuture.anyOf(until, end));
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } finally {
@@ -261,7 +262,7 @@ public final class ConversationState<M> {
   void continueIn(Iteration next) {
     kept = true;
     iteration = next;
-    next.forClient().onEnd(this::leaveIteration);
+    ClientIteration.of(next).onEnd(this::leaveIteration);
   }
 
   private void leaveIteration() throws IOException {

@@ -4,6 +4,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.WaitTimes;
@@ -11,7 +12,6 @@ import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
@@ -45,7 +45,7 @@ public class MessageWait<M> implements Wait<M> {
     this.state = state;
     this.name = name;
     this.text = text;
-    this.built = state.iteration().forClient().built(name);
+    this.built = ClientIteration.of(state.iteration()).built(name);
   }
 
   @Override
@@ -75,20 +75,21 @@ public class MessageWait<M> implements Wait<M> {
   @Override
   public final M await(Condition<? super M> wanted) throws Exception {
     built.sent();
-    Iteration iteration = state.iteration();
-    ClientIteration client = iteration.forClient();
-    Callable<M> wait =
+    ClientIteration client = ClientIteration.of(state.iteration());
+    ClientRequest request = client.request(name).timeout(timeout);
+    if (mayBeGroup) {
+      request.allowSteps();
+    }
+    return request.run(
         () -> {
-          client.stepTimeout(timeout);
           long begin = System.nanoTime();
           Message<M> match = match(begin, wanted);
           client.exchange(
               () -> "received from " + state.name() + "\n" + text.apply(match.content()));
           long now = System.nanoTime();
-          client.stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
+          request.arrived(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
           return match.content();
-        };
-    return mayBeGroup ? iteration.step(name, wait) : client.request(name, wait);
+        });
   }
 
   private Message<M> match(long begin, Condition<? super M> wanted) throws Exception {

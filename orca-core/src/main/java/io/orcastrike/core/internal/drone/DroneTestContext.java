@@ -231,8 +231,8 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   }
 
   @Override
-  public ClientContext forClient() {
-    return this;
+  public <T> T unwrap(Class<T> type) {
+    return type.cast(this);
   }
 
   @Override

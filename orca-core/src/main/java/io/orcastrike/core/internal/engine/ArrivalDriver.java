@@ -227,7 +227,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     User user = new User(number);
     IterationRun iteration = new IterationRun(run, number, user, due);
     run.inFlight().enter(user);
-    if (!run.admit(iteration, run.clock().nanos())) {
+    if (!run.admit(user, iteration, run.clock().nanos())) {
       run.inFlight().remove(user);
       slots.release();
       return;

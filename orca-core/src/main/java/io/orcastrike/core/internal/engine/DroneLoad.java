@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.LoadChange;
@@ -69,7 +70,10 @@ public final class DroneLoad {
     Part(WorkloadRun run) {
       this.plan = run.schedule();
       this.run = run;
-      this.driver = WorkloadDriver.of(run);
+      this.driver =
+          run.schedule().profile() instanceof ArrivalRate rate
+              ? new ArrivalDriver(run, rate)
+              : new UserDriver(run);
     }
   }
 
@@ -250,7 +254,7 @@ public final class DroneLoad {
       return;
     }
     if (!part.run.warmConnections().isEmpty() && !part.run.isWarmUp(now)) {
-      part.run.warmConnections().forEach(OpenConnection::leaveWarmUp);
+      part.run.warmConnections().forEach(WorkloadRun.WarmConnection::leaveWarmUp);
     }
     if (now >= part.run.end() && !part.plan.hasArrivals()) {
       part.driver.stop(); // arrivals that were due before the end may still start
@@ -267,7 +271,7 @@ public final class DroneLoad {
     Grace grace = stoppedEarly ? part.plan.grace().stopped(part.waited) : part.plan.grace();
     if (aborted) {
       part.run.inFlight().close();
-      part.run.inFlight().running().forEach(IterationRun::abort);
+      part.run.inFlight().running().forEach(RunningIteration::abort);
     } else {
       endRemoved(part, grace.inRampDown(), now);
       if (part.stoppedAt != 0 && now - part.stoppedAt >= grace.undisturbed()) {
@@ -278,12 +282,12 @@ public final class DroneLoad {
       part.run
           .inFlight()
           .running()
-          .filter(IterationRun::isPolling)
+          .filter(RunningIteration::isPolling)
           .forEach(each -> each.cutOff(now));
     }
     if (part.cutAt == 0
         && (aborted || part.checkedAt == now)
-        && part.run.inFlight().running().allMatch(IterationRun::isOutOfTime)) {
+        && part.run.inFlight().running().allMatch(RunningIteration::isOutOfTime)) {
       part.cutAt = now;
     }
     boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
@@ -312,14 +316,14 @@ public final class DroneLoad {
         .removed()
         .forEach(
             (user, since) -> {
-              IterationRun iteration = user.running();
+              RunningIteration iteration = user.running();
               if (iteration != null && now - since >= grace.undisturbed()) {
                 endIfOverdue(iteration, grace, now, now - since);
               }
             });
   }
 
-  private void endIfOverdue(IterationRun iteration, Grace grace, long now, long sinceLoad) {
+  private void endIfOverdue(RunningIteration iteration, Grace grace, long now, long sinceLoad) {
     if (!iteration.holds() || sinceLoad >= MIN_GRACE_OF_HOLDS) {
       iteration.endIfOverdue(grace, now, sinceLoad, stoppedEarly);
     }

@@ -21,13 +21,13 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
    */
   record Result(Grace.Decision decision, @Nullable Mark step) {}
 
-  Result of(IterationRun iteration) {
-    StepRecorder trail = iteration.steps().trail();
+  Result of(IterationState iteration, IterationSteps steps) {
+    StepRecorder trail = steps.trail();
     Result result =
         trail
             .longestWaiting()
             .map(step -> ofStep(step, step.waitingSince()))
-            .orElseGet(() -> new Result(outsideOfSteps(iteration), null));
+            .orElseGet(() -> new Result(outsideOfSteps(iteration, steps), null));
     return result.decision == Grace.Decision.STUCK
         ? result
         : trail.overduePoll(now).map(poll -> ofStep(poll, poll.begin())).orElse(result);
@@ -40,16 +40,16 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
   }
 
   /** In a scenario without steps, the iteration itself is the request. */
-  private Grace.Decision outsideOfSteps(IterationRun iteration) {
+  private Grace.Decision outsideOfSteps(IterationState iteration, IterationSteps steps) {
     OptionalLong since = iteration.timer().busySince(iteration.start());
     if (since.isEmpty()) {
       return grace.decide(sinceLoad);
     }
-    OptionalLong failedAt = iteration.steps().failedAt();
+    OptionalLong failedAt = steps.failedAt();
     if (failedAt.isPresent() && grace.awaitsFailure(sinceLoad, now - failedAt.getAsLong())) {
       return Grace.Decision.WAIT;
     }
-    return iteration
+    return steps
         .recorder()
         .withoutSteps()
         .map(whole -> grace.decide(sinceLoad, now - since.getAsLong(), 0, whole.longestSuccess()))

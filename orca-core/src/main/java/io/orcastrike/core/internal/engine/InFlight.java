@@ -102,18 +102,14 @@ public final class InFlight {
   }
 
   /** Adds an iteration of a user who has entered; false when closed. */
-  boolean begin(IterationRun iteration) {
-    iteration.user().begins(iteration);
+  boolean begin(User user, RunningIteration iteration) {
+    user.begins(iteration);
     // Closing sets the flag, then scans the users, so one side sees the other.
     if (closed) {
-      end(iteration);
+      user.ends();
       return false;
     }
     return true;
-  }
-
-  void end(IterationRun iteration) {
-    iteration.user().ends();
   }
 
   /** Rejects further iterations. */
@@ -136,18 +132,18 @@ public final class InFlight {
 
   /** Tells whether the calling thread is that of a running iteration. Searches all of them. */
   boolean ownsCurrentThread() {
-    return running().anyMatch(IterationRun::isOwnThread);
+    return running().anyMatch(RunningIteration::isOwnThread);
   }
 
   /** Returns when the longest-running iteration was due, or now. Holds do not count. */
   long oldestDue(long now) {
     return Math.min(
         now,
-        running().filter(each -> !each.holds()).mapToLong(IterationRun::due).min().orElse(now));
+        running().filter(each -> !each.holds()).mapToLong(RunningIteration::due).min().orElse(now));
   }
 
   /** Returns the iterations that are running. */
-  Stream<IterationRun> running() {
+  Stream<RunningIteration> running() {
     return users.stream().map(User::running).filter(Objects::nonNull);
   }
 }

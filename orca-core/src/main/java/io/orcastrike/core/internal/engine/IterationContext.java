@@ -9,9 +9,8 @@ import io.orcastrike.api.Iteration.WriteFunction;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.WeightedScenario;
-import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -25,22 +24,39 @@ import org.jspecify.annotations.Nullable;
  * <p>Follows the threading rules of {@link Iteration}.
  */
 final class IterationContext implements Iteration {
-  private final IterationRun run;
+  private final IterationState state;
   private final WorkloadRun workload;
   private final IterationSteps steps;
   private final IterationListener listener;
-  private final IterationInputs inputs;
+  private final IterationClient client;
+  private final ThinkTime thinkTime;
+
+  /** Null until first used, so that other iterations do not pay for it. */
+  private @Nullable IterationInputs inputs;
 
   /** Whether the iteration's own thread is in a poll. */
   private volatile boolean polling;
 
   IterationContext(
-      IterationRun run, WorkloadRun workload, IterationSteps steps, IterationListener listener) {
-    this.run = run;
+      IterationState state,
+      WorkloadRun workload,
+      IterationSteps steps,
+      IterationClient client,
+      ThinkTime thinkTime,
+      IterationListener listener) {
+    this.state = state;
     this.workload = workload;
     this.steps = steps;
     this.listener = listener;
-    this.inputs = new IterationInputs(workload.schedule(), run.number(), run.user().number());
+    this.client = client;
+    this.thinkTime = thinkTime;
+  }
+
+  private IterationInputs inputs() {
+    if (inputs == null) {
+      inputs = new IterationInputs(workload.schedule(), number(), user());
+    }
+    return inputs;
   }
 
   boolean isPolling() {
@@ -48,38 +64,41 @@ final class IterationContext implements Iteration {
   }
 
   @Override
-  public ClientIteration forClient() {
-    return steps;
+  public <T> T unwrap(Class<T> type) {
+    return type.cast(client);
   }
 
   @Override
   public long number() {
-    return run.number();
+    return state.number();
   }
 
   @Override
   public long user() {
-    return run.user().number();
+    return state.user().number();
   }
 
   @Override
   public boolean isActive() {
-    return listener.isActive(run.isActive());
+    long now = steps.now();
+    state.beginLap(now);
+    return listener.isActive(
+        !state.hasEnded() && !workload.loadEnd().isOver() && workload.isActive(state.user(), now));
   }
 
   @Override
   public void resetUserState(Object key) throws Exception {
-    run.user().reset(key);
+    state.user().reset(key);
   }
 
   @Override
   public RandomGenerator random() {
-    return inputs.random();
+    return inputs().random();
   }
 
   @Override
   public <T> T row(Feeder<T> feeder) {
-    WeightedScenario scenario = run.scenario();
+    WeightedScenario scenario = state.scenario();
     if (!scenario.feeders().contains(feeder)) {
       UsageException mistake =
           new UsageException(
@@ -87,7 +106,7 @@ final class IterationContext implements Iteration {
       steps.recordError(null, mistake); // the body may catch it
       throw mistake;
     }
-    return inputs.row(feeder);
+    return inputs().row(feeder);
   }
 
   @Override
@@ -104,8 +123,8 @@ final class IterationContext implements Iteration {
       Predicate<? super T> until)
       throws Exception {
     Polling poll = new Polling(workload.clock(), steps.trail(), name, interval, timeout);
-    Callable<T> loop = () -> poll.run(attempt, until, run::hasEnded);
-    if (!run.isOwnThread() || polling) {
+    Callable<T> loop = () -> poll.run(attempt, until, state::hasEnded);
+    if (!state.isOwnThread() || polling) {
       return steps.step(name, SeriesKey.Kind.GROUP, loop);
     }
     polling = true;
@@ -117,8 +136,8 @@ final class IterationContext implements Iteration {
   }
 
   @Override
-  public void recordRequest(String name, Duration took) {
-    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), null), Reply.NONE);
+  public void recordRequest(String name, Duration took, @Nullable Throwable failure) {
+    steps.recordRequest(name, steps.endedAgo(0, took.toNanos(), failure), StepRecorder.Report.NONE);
   }
 
   @Override
@@ -129,18 +148,18 @@ final class IterationContext implements Iteration {
   @Override
   public <T extends @Nullable Object, E extends Exception> T userState(
       Object key, Factory<T, E> factory) throws E {
-    return run.user().keep(key, factory);
+    return state.user().keep(key, factory);
   }
 
   @Override
   public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception {
-    return steps.writes().write(ledger, action);
+    return client.writes().write(ledger, action);
   }
 
   @Override
   public boolean check(String name, boolean passed) {
-    steps.check(name, passed, () -> "");
+    client.check(name, passed, () -> "");
     return passed;
   }
 
@@ -148,14 +167,14 @@ final class IterationContext implements Iteration {
   public void pause(Duration duration) throws InterruptedException {
     Duration scaled = workload.schedule().pause(duration);
     long nanos = listener.pausing(scaled).toNanos();
-    run.thinkTime().paused(nanos);
+    thinkTime.paused(nanos);
     steps.pause(nanos);
   }
 
   @Override
   public void count(String counter, long amount) {
     checkName("counter", counter);
-    if (!run.hasEnded() && !workload.isWarmingUp()) {
+    if (!state.hasEnded() && !workload.isWarmingUp()) {
       workload.count(counter, amount);
     }
     listener.happened(new IterationEvent.Count(counter, amount));
@@ -174,7 +193,7 @@ final class IterationContext implements Iteration {
   }
 
   private void record(IterationEvent.Value event) {
-    if (!run.hasEnded() && !workload.isWarmingUp()) {
+    if (!state.hasEnded() && !workload.isWarmingUp()) {
       workload.value(event.name(), event.value(), event.isShare());
     }
     listener.happened(event);

@@ -4,13 +4,9 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkName;
 import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.client.BuiltCall;
-import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -19,35 +15,27 @@ import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs and records the steps of one iteration, for its scenario and for clients.
  *
- * <p>Follows the threading rules of {@link ClientIteration}.
+ * <p>Follows the threading rules of {@link Iteration}.
  */
-final class IterationSteps implements ClientIteration {
-  private final IterationRun run;
+final class IterationSteps {
+  private final IterationState state;
   private final WorkloadRun workload;
   private final ScenarioRecorder recorder;
   private final IterationListener listener;
   private final StepRecorder trail;
   private final CountedErrors counted = new CountedErrors();
-  private final EndActions endActions = new EndActions();
-  private final BuiltCalls calls = new BuiltCalls();
 
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
@@ -62,22 +50,32 @@ final class IterationSteps implements ClientIteration {
   private volatile boolean hasFailedRequest;
   private volatile boolean hasConnection;
 
-  /** Null until the first write, so that other iterations do not pay for it. */
-  private volatile @Nullable IterationWrites writes;
-
   /** The trace id; empty if the iteration is not traced, and null until a client has asked. */
   private volatile @Nullable String trace;
 
   IterationSteps(
-      IterationRun run,
+      IterationState state,
       WorkloadRun workload,
       ScenarioRecorder recorder,
       IterationListener listener) {
-    this.run = run;
+    this.state = state;
     this.workload = workload;
     this.recorder = recorder;
     this.listener = listener;
     this.trail = new StepRecorder(recorder);
+  }
+
+  long now() {
+    return workload.clock().nanos();
+  }
+
+  ScenarioRecorder recorder() {
+    return recorder;
+  }
+
+  /** Notes that the iteration has opened a socket or stream. */
+  void connected() {
+    hasConnection = true;
   }
 
   StepRecorder trail() {
@@ -93,11 +91,6 @@ final class IterationSteps implements ClientIteration {
     return failedAt;
   }
 
-  @Override
-  public <T extends @Nullable Object> T request(String name, Callable<T> action) throws Exception {
-    return step(name, SeriesKey.Kind.REQUEST, action);
-  }
-
   /**
    * Runs a step.
    *
@@ -105,32 +98,42 @@ final class IterationSteps implements ClientIteration {
    */
   <T extends @Nullable Object> T step(
       String name, SeriesKey.@Nullable Kind kind, Callable<T> action) throws Exception {
+    return run(name, begin(name, kind, StepRecorder.Report.NONE), action);
+  }
+
+  /** Begins a step on the calling thread, which must then {@link #run} it. */
+  StepRecorder.Mark begin(String name, SeriesKey.@Nullable Kind kind, StepRecorder.Report report)
+      throws InterruptedException {
     checkName("step", name);
-    run.user().requireCurrent(run, name);
-    if (run.hasEnded() && !run.isOwnThread() && workload.inFlight().ownsCurrentThread()) {
+    state.user().requireCurrent(state.number(), name);
+    if (state.hasEnded() && !state.isOwnThread() && workload.inFlight().ownsCurrentThread()) {
       throw User.keptIteration(name);
     }
 
-    run.beforeStep();
-    long begin = workload.clock().nanos();
-    StepRecorder.Mark mark = trail.begin(name, kind, begin);
+    state.beforeStep();
+    return trail.begin(name, kind, report, now());
+  }
+
+  /** Runs the action of a step that has begun, and records the step. */
+  <T extends @Nullable Object> T run(String name, StepRecorder.Mark mark, Callable<T> action)
+      throws Exception {
     listener.stepBegan();
     try {
       T result = action.call();
       recordStep(name, mark, null);
       return result;
     } catch (Throwable e) {
-      run.threw();
+      state.threw();
       recordStep(name, mark, e);
       throw e;
     }
   }
 
   private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
-    Call call = mark.call(thrown, workload.clock().nanos());
+    Call call = mark.call(thrown, now());
     listener.stepEnded(name, call.took(), call.failure());
-    if (run.hasEnded()) {
-      if (run.hasReturned()) {
+    if (state.hasEnded()) {
+      if (state.hasReturned()) {
         workload.unsent().add(name);
       }
       return;
@@ -183,7 +186,10 @@ final class IterationSteps implements ClientIteration {
     if (log != null) {
       String label = step == null ? RequestLog.WITHOUT_STEPS : step.name();
       RequestDetails details = mark == null ? null : mark.details();
-      log.add(new RequestLog.Row(run, label, group, call, warm, reply, details));
+      log.add(
+          workload.schedule().workload().name(),
+          workload.inFlight(),
+          new RequestLog.Row(state, label, group, call, warm, reply, details));
     }
   }
 
@@ -192,7 +198,10 @@ final class IterationSteps implements ClientIteration {
     count(group, call, warm);
     RequestLog log = workload.requestLog();
     if (log != null) {
-      log.add(new RequestLog.Row(run, RequestLog.UNTIMED, group, atEnd(call), warm, reply, null));
+      log.add(
+          workload.schedule().workload().name(),
+          workload.inFlight(),
+          new RequestLog.Row(state, RequestLog.UNTIMED, group, atEnd(call), warm, reply, null));
     }
   }
 
@@ -228,50 +237,19 @@ final class IterationSteps implements ClientIteration {
     }
   }
 
-  @Override
-  public Runnable suspendRequest() {
-    return trail.suspend(workload.clock()::nanos);
-  }
-
-  @Override
-  public void recordRequest(
-      String name,
-      long beginNanos,
-      long endNanos,
-      @Nullable Throwable failure,
-      String status,
-      long sentBytes,
-      long receivedBytes) {
-    run.user().requireCurrent(run, name);
-    recordRequest(
-        name,
-        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure),
-        new Reply(status, sentBytes, receivedBytes, false));
-  }
-
-  void recordRequest(String name, Call call, Reply reply) {
+  void recordRequest(String name, Call call, StepRecorder.Report report) {
     checkStep(name, call.took());
-    if (!run.hasEnded()) {
-      StepRecorder.Mark mark = trail.request(name, call, reply, workload.clock().nanos());
+    if (!state.hasEnded()) {
+      StepRecorder.Mark mark = trail.request(name, call, report, now());
       record(mark, mark.call(call));
       recordError(mark.step(), call.failure());
     }
     listener.requestRecorded(name, call.took(), call.failure());
   }
 
-  @Override
-  public void recordPhase(
-      String request, String phase, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    run.user().requireCurrent(run, request);
-    recordPhase(
-        request,
-        phase,
-        endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure));
-  }
-
   void recordPhase(String request, String phase, Call call) {
     Arguments.checkPhase(request, phase, call.took());
-    if (!run.hasEnded()) {
+    if (!state.hasEnded()) {
       ScenarioRecorder.Step step = recorder.phase(request, phase);
       recorder.recordPhase(step, call);
       trail.phase(step, call);
@@ -280,10 +258,16 @@ final class IterationSteps implements ClientIteration {
     listener.phaseRecorded(request, phase, call.took(), call.failure());
   }
 
+  /** Returns a call that a client has timed by the system's clock. */
+  Call between(String step, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    state.user().requireCurrent(state.number(), step);
+    return endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure);
+  }
+
   Call endedAgo(long ago, long took, @Nullable Throwable failure) {
-    long end = workload.clock().nanos() - Math.max(0, ago);
+    long end = now() - Math.max(0, ago);
     // What seems older than its iteration must not fall into the warm-up.
-    return new Call(failure, Math.max(run.start(), end - took), end, took);
+    return new Call(failure, Math.max(state.start(), end - took), end, took);
   }
 
   /** Records the step that the iteration is stuck in, if any, and the groups around it. */
@@ -297,45 +281,19 @@ final class IterationSteps implements ClientIteration {
   /** Records an error of a step or else of the iteration, unless it has been counted. */
   void recordError(ScenarioRecorder.@Nullable Step step, @Nullable Throwable failure) {
     if (failure != null && step != null) {
-      failedAt = OptionalLong.of(workload.clock().nanos());
+      failedAt = OptionalLong.of(now());
     }
     if (failure == null || !counted.isNew(failure)) {
       return;
     }
     hasFailedSincePause = true;
     if (!workload.schedule().hasArrivals()) {
-      workload.counts().error(run.user().number());
+      workload.counts().error(state.user().number());
     }
-    recorder.error(step, failure, trace(), run.number(), run.user().number());
+    recorder.error(step, failure, trace(), state.number(), state.user().number());
   }
 
-  @Override
-  public String workload() {
-    return workload.schedule().workload().name();
-  }
-
-  @Override
-  public void stepTimeout(Duration timeout) {
-    trail.timeout(TimeUnit.NANOSECONDS.convert(timeout));
-  }
-
-  @Override
-  public void stepEnded(Duration ago) {
-    trail.arrived(workload.clock().nanos() - ago.toNanos());
-  }
-
-  @Override
-  public Duration stepDelay() {
-    return Duration.ofNanos(trail.delay());
-  }
-
-  @Override
-  public void responded(String status, long sentBytes, long receivedBytes) {
-    trail.responded(new Reply(status, sentBytes, receivedBytes, false));
-  }
-
-  @Override
-  public Optional<String> traceparent() {
+  Optional<String> traceparent() {
     String known = trace;
     String id = known == null ? decideTrace() : known;
     return id.isEmpty() ? Optional.empty() : Optional.of("00-" + id + "-" + randomId() + "-01");
@@ -344,7 +302,7 @@ final class IterationSteps implements ClientIteration {
   private synchronized String decideTrace() {
     String id = trace;
     if (id == null) {
-      id = recorder.claimTrace(workload.clock().nanos()) ? randomId() + randomId() : "";
+      id = recorder.claimTrace(now()) ? randomId() + randomId() : "";
       trace = id;
       if (!id.isEmpty()) {
         listener.happened(new IterationEvent.Trace(id));
@@ -353,7 +311,7 @@ final class IterationSteps implements ClientIteration {
     return id;
   }
 
-  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated run would reuse ids. */
+  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated state would reuse ids. */
   private static String randomId() {
     return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | 1);
   }
@@ -363,78 +321,8 @@ final class IterationSteps implements ClientIteration {
     return Objects.requireNonNullElse(trace, "");
   }
 
-  @Override
-  public void exchange(Supplier<String> text) {
-    recorder.exchange(run.number(), text);
-    listener.happened(new IterationEvent.Exchange(text));
-  }
-
-  @Override
-  public void describe(Supplier<RequestDetails> details) {
-    if (workload.requestLog() != null) {
-      trail.describe(details);
-    }
-  }
-
-  @Override
-  public void note(Supplier<String> text) {
+  void note(Supplier<String> text) {
     listener.noted(text);
-  }
-
-  @Override
-  public void check(String name, boolean passed, Supplier<String> note) {
-    checkName("check", name);
-    if (!run.hasEnded()) {
-      recorder.check(name, passed, workload.isWarmingUp());
-    }
-    listener.checked(name, passed, note);
-  }
-
-  @Override
-  public BuiltCall built(String step) {
-    return calls.add(step);
-  }
-
-  @Override
-  public void onEnd(Iteration.Action action) {
-    endActions.add(action);
-  }
-
-  @Override
-  public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
-    IterationWrites begun = writes;
-    if (begun != null) {
-      begun.resends().sent(isSafe, times, mayContain);
-    }
-  }
-
-  @Override
-  public boolean mayContinueAfter(Throwable failure) {
-    IterationWrites begun = writes;
-    boolean isWriting = begun != null && begun.resends().isWriting();
-    return !run.hasEnded() && !isWriting && Shortage.of(failure).isEmpty();
-  }
-
-  synchronized IterationWrites writes() {
-    IterationWrites begun = writes;
-    if (begun == null) {
-      begun = new IterationWrites(workload, run::hasEnded, listener);
-      writes = begun;
-    }
-    return begun;
-  }
-
-  @Override
-  public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
-    long begin = beginPause();
-    try {
-      return work.get();
-    } catch (InterruptedException e) {
-      run.threw();
-      throw e;
-    } finally {
-      endPause(begin);
-    }
   }
 
   /** Pauses for a time in nanoseconds. */
@@ -444,7 +332,7 @@ final class IterationSteps implements ClientIteration {
     try {
       workload.pause(begin, length);
     } catch (InterruptedException e) {
-      run.threw();
+      state.threw();
       throw e;
     } finally {
       endPause(begin);
@@ -452,43 +340,22 @@ final class IterationSteps implements ClientIteration {
   }
 
   /** A pause is left out of the calling thread's steps, and of the iteration if it is its own. */
-  private long beginPause() {
+  long beginPause() {
     trail.idle();
-    if (!run.isOwnThread()) {
-      return workload.clock().nanos();
+    if (!state.isOwnThread()) {
+      return now();
     }
     workload.inFlight().pausing().incrementAndGet();
-    return run.timer().beginPause();
+    return state.timer().beginPause();
   }
 
-  private void endPause(long begin) {
-    long end = workload.clock().nanos();
-    if (run.isOwnThread()) {
+  void endPause(long begin) {
+    long end = now();
+    if (state.isOwnThread()) {
       workload.inFlight().pausing().decrementAndGet();
-      end = run.timer().endPause();
+      end = state.timer().endPause();
     }
     trail.paused(end - begin);
     trail.resume(end);
-  }
-
-  @Override
-  public ConnectionRecorder opened(String protocol) {
-    hasConnection = true;
-    return new OpenConnection(workload, protocol, run.number(), listener);
-  }
-
-  @Override
-  public CompletionStage<?> loadEnd() {
-    return run.hold();
-  }
-
-  /** Runs the end actions, and returns the scenario's failure or else the first of theirs. */
-  @Nullable Throwable runEndActions(@Nullable Throwable failure) {
-    return endActions.run(failure);
-  }
-
-  /** Records the calls that were never sent, and returns a failure if no other was sent. */
-  @Nullable Throwable recordUnsentCalls() {
-    return calls.end(workload.unsent());
   }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Safe for use by many threads.
  */
-final class OpenConnection implements ConnectionRecorder {
+final class OpenConnection implements ConnectionRecorder, WorkloadRun.WarmConnection {
   private final WorkloadRun workload;
   private final ScenarioRecorder recorder;
   private final String protocol;
@@ -103,11 +103,8 @@ final class OpenConnection implements ConnectionRecorder {
     }
   }
 
-  /**
-   * Decides whether a connection from the warm-up counts as opened: it does if it has outlasted the
-   * warm-up. Tells whether that is over.
-   */
-  boolean leaveWarmUp() {
+  @Override
+  public boolean leaveWarmUp() {
     boolean isMeasured = !workload.isWarmingUp();
     if (workload.warmConnections().remove(this) && isMeasured) {
       recorder.connection(opened());

@@ -101,7 +101,7 @@ public final class RequestLog {
    * @param group the innermost one around it, if any
    */
   record Row(
-      IterationRun iteration,
+      IterationState iteration,
       String label,
       StepRecorder.@Nullable Mark group,
       Call call,
@@ -109,10 +109,9 @@ public final class RequestLog {
       Reply reply,
       @Nullable RequestDetails details) {}
 
-  void add(Row row) {
+  /** Adds a row of the workload that has this name and these users. */
+  void add(String name, InFlight users, Row row) {
     RequestDetails details = Objects.requireNonNullElse(row.details, UNKNOWN);
-    WorkloadRun workload = row.iteration.workload();
-    String name = workload.schedule().workload().name();
     Call call = row.call;
     Throwable failure = call.failure();
     // A time that was reported may be longer than its iteration; the row must still end with it.
@@ -133,7 +132,7 @@ public final class RequestLog {
                 failure == null ? "" : field(reader.message(failure)),
                 Long.toString(row.reply.receivedBytes()),
                 Long.toString(row.reply.sentBytes()),
-                Integer.toString(workload.inFlight().users()),
+                Integer.toString(users.users()),
                 Integer.toString(workloads.stream().mapToInt(InFlight::users).sum()),
                 field(details.address()),
                 millis(details.firstByte().toNanos()),

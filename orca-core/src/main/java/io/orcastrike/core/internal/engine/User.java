@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class User {
   private final long number;
-  private volatile @Nullable IterationRun running;
+  private volatile @Nullable RunningIteration running;
 
   /** The newest state. A linked list, since there are many users with few keys each. */
   private @Nullable State states;
@@ -51,7 +51,7 @@ public final class User {
     return number;
   }
 
-  void begins(IterationRun iteration) {
+  void begins(RunningIteration iteration) {
     running = iteration;
   }
 
@@ -60,20 +60,20 @@ public final class User {
   }
 
   /** Returns the iteration that it runs now, if any. */
-  @Nullable IterationRun running() {
+  @Nullable RunningIteration running() {
     return running;
   }
 
   /** Tells whether it is still in an iteration that was cut off. */
   boolean isCutOff() {
-    IterationRun current = running;
+    RunningIteration current = running;
     return current != null && current.wasCutOff();
   }
 
   /** Rejects a step of an iteration that was kept in user state, which would go unrecorded. */
-  void requireCurrent(IterationRun iteration, String step) {
-    IterationRun current = running;
-    if (current != null && current.number() != iteration.number() && current.isOwnThread()) {
+  void requireCurrent(long iteration, String step) {
+    RunningIteration current = running;
+    if (current != null && current.number() != iteration && current.isOwnThread()) {
       throw keptIteration(step);
     }
   }

@@ -261,7 +261,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
       slots.forEach(UserSlot::wake); // their turns will never come
     }
     IterationRun iteration = new IterationRun(run, number, slot.user(), now);
-    if (!run.admit(iteration, now)) {
+    if (!run.admit(slot.user(), iteration, now)) {
       return null;
     }
     admitted.incrementAndGet();

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.engine;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.core.internal.load.Schedule;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,14 +9,7 @@ import java.util.OptionalLong;
  *
  * <p>Implementations are safe for use by many threads.
  */
-sealed interface WorkloadDriver permits ArrivalDriver, UserDriver {
-
-  /** Returns the driver of a workload. */
-  static WorkloadDriver of(WorkloadRun run) {
-    return run.schedule().profile() instanceof ArrivalRate rate
-        ? new ArrivalDriver(run, rate)
-        : new UserDriver(run);
-  }
+interface WorkloadDriver {
 
   /** Begins, on threads of its own that inherit the caller's context class loader. */
   void start();

@@ -35,7 +35,7 @@ public final class WorkloadRun {
   private final List<ThinkTime> thinkTimes;
   private final InFlight inFlight = new InFlight();
   private final LoadEnd loadEnd = new LoadEnd();
-  private final Set<OpenConnection> warmConnections = ConcurrentHashMap.newKeySet();
+  private final Set<WarmConnection> warmConnections = ConcurrentHashMap.newKeySet();
 
   /** Set before the load starts, if at all. */
   private @Nullable RequestLog requestLog;
@@ -149,8 +149,14 @@ public final class WorkloadRun {
     return loadEnd;
   }
 
+  /** A connection that was opened in the warm-up. */
+  interface WarmConnection {
+    /** Counts the connection as opened if the warm-up is over, and tells whether it is. */
+    boolean leaveWarmUp();
+  }
+
   /** Returns the open connections from the warm-up that have not been counted yet. */
-  Set<OpenConnection> warmConnections() {
+  Set<WarmConnection> warmConnections() {
     return warmConnections;
   }
 
@@ -182,11 +188,11 @@ public final class WorkloadRun {
    * @param now the time
    * @return false if the load or the lease has ended, so the iteration must not run
    */
-  boolean admit(IterationRun iteration, long now) {
-    if (!lease.holds(now) || !inFlight.begin(iteration)) {
+  boolean admit(User user, RunningIteration iteration, long now) {
+    if (!lease.holds(now) || !inFlight.begin(user, iteration)) {
       return false;
     }
-    counts.started(iteration.isWarmUp(), now);
+    counts.started(isWarmUp(iteration.due()), now);
     return true;
   }
 
@@ -195,11 +201,11 @@ public final class WorkloadRun {
     recorder.lag(start, lag);
   }
 
-  void ended(IterationRun iteration) {
+  void ended(IterationState iteration) {
     if (iteration.holds()) {
       loadEnd.forget(iteration.user().number());
     }
-    inFlight.end(iteration);
+    iteration.user().ends();
   }
 
   /** Notes that an iteration failed because of a resource shortage on this drone. */

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +66,29 @@ public final class StepRecorder {
     this.scenario = scenario;
   }
 
+  /**
+   * What a client has reported of its request. A thread that cuts off the iteration reads it, too.
+   */
+  public interface Report {
+    /** That of a step without a client. */
+    Report NONE = new Report() {};
+
+    /** Returns the status and the sizes. */
+    default Reply reply() {
+      return Reply.NONE;
+    }
+
+    /** Returns when the response arrived; {@code Long.MAX_VALUE} if that is unknown. */
+    default long arrivedAt() {
+      return Long.MAX_VALUE;
+    }
+
+    /** Returns the details for the request log, if any. */
+    default @Nullable RequestDetails details() {
+      return null;
+    }
+  }
+
   /** A step that began. */
   public static final class Mark {
     private static final long IDLE = Long.MIN_VALUE;
@@ -91,12 +113,10 @@ public final class StepRecorder {
     /** The first failure of a request inside it. */
     private volatile @Nullable Throwable innerFailure;
 
-    private volatile Reply reply = Reply.NONE;
     private long paused;
     private long tookNanos;
-    private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
-    private @Nullable Supplier<RequestDetails> details;
+    private Report report = Report.NONE;
 
     private Mark(ScenarioRecorder.Step step, @Nullable Mark around, long begin) {
       this.step = step;
@@ -138,7 +158,7 @@ public final class StepRecorder {
 
     /** Returns what its client has reported of the response. */
     public Reply reply() {
-      return reply;
+      return report.reply();
     }
 
     /**
@@ -146,7 +166,7 @@ public final class StepRecorder {
      * timed until its response arrived, if that was reported.
      */
     public ScenarioRecorder.Call call(@Nullable Throwable thrown, long now) {
-      long end = thrown == null ? Math.min(arrived, now) : now;
+      long end = thrown == null ? Math.min(report.arrivedAt(), now) : now;
       long took = Math.max(0, end - begin - paused);
       return withDelay(thrown == null ? innerFailure : thrown, begin, now, took);
     }
@@ -166,10 +186,19 @@ public final class StepRecorder {
       return timeout;
     }
 
+    /** Notes a timeout. Of several, the longest counts. */
+    public void timeout(long nanos) {
+      timeout = Math.max(timeout(), nanos);
+    }
+
+    /** Returns by how much it began late. */
+    public long delay() {
+      return delay;
+    }
+
     /** Returns what its client knows about it, if anything. Available until the step has ended. */
     public @Nullable RequestDetails details() {
-      Supplier<RequestDetails> source = details;
-      return source == null ? null : source.get();
+      return report.details();
     }
 
     private void progressed(long nanos) {
@@ -266,8 +295,9 @@ public final class StepRecorder {
    * @param kind {@code REQUEST} or {@code GROUP} if that is certain; null if it depends on the
    *     steps inside it
    */
-  public Mark begin(String name, SeriesKey.@Nullable Kind kind, long nanos) {
+  public Mark begin(String name, SeriesKey.@Nullable Kind kind, Report report, long nanos) {
     Mark mark = inGroup(name, open(), nanos);
+    mark.report = report;
     mark.isCall = kind == SeriesKey.Kind.REQUEST;
     if (kind == SeriesKey.Kind.GROUP) {
       mark.isPoll = true;
@@ -336,20 +366,12 @@ public final class StepRecorder {
     mark.step.ended(call.outcome(), call.took() - mark.delay);
     mark.tookNanos = call.took();
     mark.outcome = call.outcome();
-    mark.details = null; // it may hold on to a response
+    mark.report = Report.NONE; // it may hold on to a response
     add(mark);
     if (mark.group != null) {
       mark.group.progressed(call.end());
     }
     open(mark.around);
-  }
-
-  /** Notes when the response of the thread's open step arrived. */
-  public void arrived(long nanos) {
-    Mark mark = open();
-    if (mark != null) {
-      mark.arrived = nanos;
-    }
   }
 
   /** Returns the late start that the thread's open request includes, or else its next one will. */
@@ -358,27 +380,11 @@ public final class StepRecorder {
     return Objects.equals(mark == null ? OPEN.getAcquire(this) : mark, delayed) ? delay : 0;
   }
 
-  /** Notes the response to the thread's open step. */
-  public void responded(Reply reply) {
-    Mark mark = open();
-    if (mark != null) {
-      mark.reply = reply;
-    }
-  }
-
-  /** Notes where the details of the thread's open step come from. */
-  public void describe(Supplier<RequestDetails> details) {
-    Mark mark = open();
-    if (mark != null) {
-      mark.details = details;
-    }
-  }
-
   /** Notes the timeout of the thread's open step. */
   public void timeout(long nanos) {
     Mark mark = open();
     if (mark != null) {
-      mark.timeout = Math.max(mark.timeout(), nanos);
+      mark.timeout(nanos);
     }
   }
 
@@ -406,9 +412,9 @@ public final class StepRecorder {
   }
 
   /** Notes a request that was timed elsewhere, and returns it with its place in the iteration. */
-  public Mark request(String name, ScenarioRecorder.Call call, Reply reply, long now) {
+  public Mark request(String name, ScenarioRecorder.Call call, Report report, long now) {
     Mark mark = inGroup(name, open(), now);
-    mark.reply = reply;
+    mark.report = report;
     mark.step.ended(call.outcome(), call.took());
     add(ended(mark.step, mark.call(call)));
     return mark;

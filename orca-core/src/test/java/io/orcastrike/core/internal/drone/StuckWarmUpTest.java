@@ -7,6 +7,7 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
@@ -37,7 +38,7 @@ class StuckWarmUpTest {
 
     @Override
     public void prepare(DroneContext drone) throws InterruptedException {
-      drone.forClient().warmUp(runner -> stuck.acquireUninterruptibly());
+      ClientContext.of(drone).warmUp(runner -> stuck.acquireUninterruptibly());
     }
   }
 

@@ -9,6 +9,8 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Counts;
 import io.orcastrike.core.internal.load.Plans;
@@ -155,16 +157,18 @@ class IterationRunTest {
   }
 
   @Test
-  void datesBackOnlyTheCurrentStep() {
+  void datesBackOnlyTheRequest() {
     CompletableFuture<String> response = new CompletableFuture<>();
     Scenario body =
-        it ->
-            it.step(
-                "call",
-                () -> {
-                  response.get();
-                  it.forClient().stepEnded(Duration.ofMillis(299));
-                });
+        it -> {
+          ClientRequest request = ClientIteration.of(it).request("call");
+          request.run(
+              () -> {
+                response.get();
+                request.arrived(Duration.ofMillis(299));
+                return true;
+              });
+        };
     Bench bench = Bench.started(Plans.of(iterations(1), body));
     bench.at(0).until(() -> response.getNumberOfDependents() > 0).at(300);
     response.complete("here");

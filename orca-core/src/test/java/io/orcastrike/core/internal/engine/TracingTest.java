@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -48,7 +49,7 @@ class TracingTest {
   }
 
   private void call(Iteration it) {
-    it.forClient()
+    ClientIteration.of(it)
         .traceparent()
         .ifPresent(value -> sent.computeIfAbsent(it.number(), n -> new ArrayList<>()).add(value));
   }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Plans;
@@ -131,7 +132,9 @@ class WaitingTest {
     CompletableFuture<String> held = new CompletableFuture<>();
     Bench bench =
         Bench.started(
-            Plans.of(iterations(1), it -> it.step("call", () -> it.forClient().pauseUntil(held))));
+            Plans.of(
+                iterations(1),
+                it -> it.step("call", () -> ClientIteration.of(it).pauseUntil(held))));
     bench.at(0).until(() -> held.getNumberOfDependents() > 0).at(300);
     held.complete("t");
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.IterationEvent.Connection;
@@ -30,9 +31,9 @@ class HoldTest {
   private final Map<Long, CompletableFuture<?>> ends = new ConcurrentHashMap<>();
 
   private void hold(Iteration it) throws Exception {
-    CompletableFuture<?> end = it.forClient().loadEnd().toCompletableFuture();
+    CompletableFuture<?> end = ClientIteration.of(it).loadEnd().toCompletableFuture();
     ends.put(it.user(), end);
-    it.forClient().pauseUntil(end);
+    ClientIteration.of(it).pauseUntil(end);
   }
 
   private Bench holding(int users, Plan plan) {
@@ -107,7 +108,7 @@ class HoldTest {
             Plans.of(
                 users(5).hold(ofSeconds(5)).warmUp(ofSeconds(2)),
                 it -> {
-                  open.add(it.forClient().opened("sse"));
+                  open.add(ClientIteration.of(it).opened("sse"));
                   hold(it);
                 }));
     open.get(0).lost("early");

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
@@ -96,9 +97,9 @@ class JourneyTest {
                 it.step(
                     "page",
                     () ->
-                        it.forClient()
-                            .request(
-                                "html",
+                        ClientIteration.of(it)
+                            .request("html")
+                            .run(
                                 () -> {
                                   try (ExecutorService threads =
                                       Executors.newVirtualThreadPerTaskExecutor()) {
@@ -181,11 +182,11 @@ class JourneyTest {
                               Executors.newVirtualThreadPerTaskExecutor()) {
                             return threads.submit(
                                 () ->
-                                    it.forClient()
-                                        .request(
-                                            "pay",
+                                    ClientIteration.of(it)
+                                        .request("pay")
+                                        .timeout(ofSeconds(60))
+                                        .run(
                                             () -> {
-                                              it.forClient().stepTimeout(ofSeconds(60));
                                               reached.set(1);
                                               answer.await();
                                               return 1;

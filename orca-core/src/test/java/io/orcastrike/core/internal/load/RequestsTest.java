@@ -16,6 +16,8 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.PauseSums;
@@ -57,12 +59,10 @@ class RequestsTest {
                           it.step(
                               "page",
                               () -> {
-                                it.step("first", () -> delays.add(it.forClient().stepDelay()));
+                                delays.add(delayOf(it, "first"));
                                 it.step("second", () -> take(10));
                               }));
-                  it.step(
-                      "later",
-                      () -> it.step("third", () -> delays.add(it.forClient().stepDelay())));
+                  it.step("later", () -> delays.add(delayOf(it, "third")));
                 }));
 
     assertThat(
@@ -248,25 +248,27 @@ class RequestsTest {
   void countsStatusesSizesAndTimeouts() {
     Stats run =
         once(
-            it ->
-                it.step(
-                    "page",
-                    () -> {
-                      it.step(
-                          "home",
-                          () -> {
-                            it.forClient().responded("302", 100, 100);
-                            it.forClient().responded("404", 1, 20);
-                          });
-                      it.forClient().responded("of no request", 100, 100);
-                      failAndCatch(it);
-                      it.step(
-                          "slow",
-                          () -> {
-                            it.forClient().responded("", 3, 0);
-                            throw new IOException(new SocketTimeoutException());
-                          });
-                    }));
+            it -> {
+              ClientRequest page = ClientIteration.of(it).request("page").allowSteps();
+              ClientRequest home = ClientIteration.of(it).request("home");
+              ClientRequest slow = ClientIteration.of(it).request("slow");
+              page.run(
+                  () -> {
+                    home.run(
+                        () -> {
+                          home.responded("302", 100, 100);
+                          home.responded("404", 1, 20);
+                          return true;
+                        });
+                    page.responded("of no request", 100, 100);
+                    failAndCatch(it);
+                    return slow.run(
+                        () -> {
+                          slow.responded("", 3, 0);
+                          throw new IOException(new SocketTimeoutException());
+                        });
+                  });
+            });
 
     assertThat(run.statuses()).isEqualTo(Map.of("404", 1L));
     assertThat(run.sentBytes()).isEqualTo(4);
@@ -298,7 +300,9 @@ class RequestsTest {
           take(500);
           long end = System.nanoTime() + ofMinutes(1).toNanos(); // counts as now
           for (String name : List.of("image", "script", "font")) {
-            it.forClient().recordRequest(name, end - 500 * Bench.MILLI, end, new IOException());
+            ClientIteration.of(it)
+                .request(name)
+                .record(end - 500 * Bench.MILLI, end, new IOException());
           }
           failAndCatch(it);
           take(10_000);
@@ -390,7 +394,7 @@ class RequestsTest {
   }
 
   private void holdStream(Iteration it) throws Exception {
-    ConnectionRecorder stream = it.forClient().opened("sse");
+    ConnectionRecorder stream = ClientIteration.of(it).opened("sse");
     it.step("connect", () -> take(1_500));
     stream.closed();
   }
@@ -418,5 +422,39 @@ class RequestsTest {
 
   private static long failedMillis(MetricsSnapshot snapshot) {
     return snapshot.drone().pauses().getOrDefault("load", PauseSums.NONE).failedMillis();
+  }
+
+  @Test
+  void keepsTheReportsOfOverlappingRequestsApart() {
+    Stats run =
+        once(
+            it -> {
+              ClientRequest first = ClientIteration.of(it).request("first");
+              ClientRequest second = ClientIteration.of(it).request("second");
+              second.run(
+                  () -> {
+                    second.responded("200", 1, 10);
+                    first.responded("404", 2, 20);
+                    return true;
+                  });
+              long now = System.nanoTime();
+              first.record(now, now, null);
+            });
+
+    assertThat(run.step("first").statuses()).isEqualTo(Map.of("404", 1L));
+    assertThat(run.step("second").statuses()).isEqualTo(Map.of("200", 1L));
+  }
+
+  @Test
+  void recordsAFailedRequestWithoutFailingItsIteration() {
+    Stats run = once(it -> it.recordRequest("job", ofMillis(5), new IOException("rejected")));
+
+    assertThat(run.step("job").failed()).isEqualTo(1);
+    assertThat(run.iterations().failed()).isZero();
+  }
+
+  private static Duration delayOf(Iteration it, String name) throws Exception {
+    ClientRequest request = ClientIteration.of(it).request(name);
+    return request.run(request::delay);
   }
 }

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Durations;
-import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
@@ -46,7 +45,8 @@ class StepRecorderTest {
   @Test
   void leavesTheTimeOfASuspensionOutOfTheRequestButNotOfItsGroup() {
     StepRecorder.Mark group = begin("group", 0);
-    StepRecorder.Mark request = trail.begin("call", SeriesKey.Kind.REQUEST, 0);
+    StepRecorder.Mark request =
+        trail.begin("call", SeriesKey.Kind.REQUEST, StepRecorder.Report.NONE, 0);
     AtomicLong now = new AtomicLong(MILLI);
 
     Runnable resume = trail.suspend(now::get);
@@ -95,7 +95,7 @@ class StepRecorderTest {
                         .start(() -> IntStream.range(0, 100).forEach(j -> beside(100 * i + j))))
             .toList();
     for (long i = 0; i < 200; i++) {
-      trail.request("own", call(5 * MILLI, 1_000 * i), Reply.NONE, 5 * MILLI);
+      trail.request("own", call(5 * MILLI, 1_000 * i), StepRecorder.Report.NONE, 5 * MILLI);
     }
     for (Thread other : others) {
       other.join();
@@ -127,7 +127,7 @@ class StepRecorderTest {
   }
 
   private StepRecorder.Mark begin(String name, long nanos) {
-    return trail.begin(name, null, nanos);
+    return trail.begin(name, null, StepRecorder.Report.NONE, nanos);
   }
 
   private void end(StepRecorder.Mark mark, IterationOutcome outcome, long nanos) {

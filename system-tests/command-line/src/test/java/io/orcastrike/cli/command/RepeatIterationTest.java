@@ -35,7 +35,7 @@ class RepeatIterationTest {
               .load("eu: buyers", LoadProfile.iterations(6).users(2))
               .scenario("buy", it -> {
                 String name = it.row(rows).text("name");
-                for (int i = 0; i < 101; i++) it.forClient().exchange(() -> "> GET /" + shop + "/" + name);
+                for (int i = 0; i < 101; i++) ClientIteration.of(it).exchange(() -> "> GET /" + shop + "/" + name);
                 if (name.equals("dee")) throw new IllegalStateException("drew " + it.random().nextLong());
               })
               .feed(rows)

@@ -14,6 +14,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -154,7 +155,7 @@ class ReasonsTest extends Cases {
     Scenario body =
         it -> {
           call(it, "connect", 1);
-          it.forClient().opened("websocket").lost("connection reset");
+          ClientIteration.of(it).opened("websocket").lost("connection reset");
         };
     return plan.load("people", iterations(20))
         .scenario("chat", body)

@@ -1,4 +1,4 @@
-package io.orcastrike.api;
+package io.orcastrike.api.client;
 
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.FakeDrone;

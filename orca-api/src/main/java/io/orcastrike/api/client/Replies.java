@@ -1,6 +1,11 @@
-package io.orcastrike.api;
+package io.orcastrike.api.client;
 
-import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.UsageException;
+import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ReplyCounters;
@@ -210,8 +215,8 @@ public final class Replies<K, V> implements AutoCloseable {
     abandoned.remove(key);
   }
 
-  private V exchange(Iteration it, Waiter waiter, Callable<K> send) throws Exception {
-    it.forClient().stepTimeout(Duration.ofNanos(waiter.timeoutNanos));
+  private V exchange(Iteration it, ClientRequest request, Waiter waiter, Callable<K> send)
+      throws Exception {
     FutureTask<Boolean> sending = new FutureTask<>(() -> send(waiter, send), true);
     try {
       sender.execute(sending);
@@ -224,9 +229,9 @@ public final class Replies<K, V> implements AutoCloseable {
       }
     }
     Arrival<V> arrival = waiter.outcome();
-    it.forClient().stepEnded(Duration.ofNanos(clock.getAsLong() - arrival.nanos()));
-    it.forClient().note(() -> "reply with key " + waiter.key);
-    it.forClient()
+    request.arrived(Duration.ofNanos(clock.getAsLong() - arrival.nanos()));
+    request.note(() -> "reply with key " + waiter.key);
+    ClientIteration.of(it)
         .exchange(() -> "> request with key %s\n< %s".formatted(waiter.key, arrival.reply()));
     return arrival.reply();
   }
@@ -338,7 +343,7 @@ public final class Replies<K, V> implements AutoCloseable {
     private Step(Iteration it, String step) {
       this.it = it;
       this.step = step;
-      this.built = it.forClient().built(step);
+      this.built = ClientIteration.of(it).built(step);
     }
 
     /**
@@ -401,7 +406,8 @@ public final class Replies<K, V> implements AutoCloseable {
             }
             return last.call();
           };
-      return it.step(step, () -> exchange(it, register(key, timeout), send));
+      ClientRequest request = ClientIteration.of(it).request(step).timeout(timeout).allowSteps();
+      return request.run(() -> exchange(it, request, register(key, timeout), send));
     }
   }
 

@@ -1,0 +1,125 @@
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Iteration;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request that a client makes. {@link ClientIteration#request} returns it. The client reports
+ * what it learns to this object, which is recorded once: by {@link #run}, or by {@link #record} if
+ * no thread waits for the response. Only phases can be added after that.
+ *
+ * <pre>{@code
+ * ClientRequest request = ClientIteration.of(it).request("get").timeout(timeout);
+ * return request.run(() -> {
+ *   Answer answer = connection.send(command);
+ *   request.responded(answer.status(), command.length, answer.length());
+ *   return answer;
+ * });
+ * }</pre>
+ *
+ * <p>Used by one thread at a time. Only Orca implements this interface, and methods may be added to
+ * it.
+ */
+@Experimental
+public interface ClientRequest {
+  /**
+   * Reports the timeout that the client applies; Orca does not enforce it. After the load, the
+   * request does not count as stuck before it has passed. Call it before {@link #run}.
+   *
+   * @return this request
+   */
+  ClientRequest timeout(Duration timeout);
+
+  /**
+   * Makes this a group if steps run inside it, as with {@link Iteration#step}. That suits an action
+   * that calls the test's own code. Call it before {@link #run}.
+   *
+   * @return this request
+   */
+  ClientRequest allowSteps();
+
+  /**
+   * Runs and times an action on the calling thread, and records it as this request.
+   *
+   * @return what the action returned
+   * @throws IllegalStateException if the request has been run or recorded before
+   * @throws Exception what the action threw, after counting the request as failed
+   */
+  <T extends @Nullable Object> T run(Callable<T> action) throws Exception;
+
+  /**
+   * Records this request between two instants of {@link System#nanoTime()}. Does nothing once the
+   * iteration has ended.
+   *
+   * @param failure why it failed, or null if it succeeded. It fails the iteration only if it is
+   *     also thrown
+   * @throws IllegalArgumentException if the end is before the beginning
+   * @throws IllegalStateException if the request has been run or recorded before
+   */
+  void record(long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
+   * Reports the response, whether or not the client accepts it. Results count the statuses and add
+   * the sizes. The last call counts.
+   *
+   * @param status such as {@code 200} or {@code NOT_FOUND}; empty if there was no response
+   * @param sentBytes of the request's body
+   * @param receivedBytes of the response's body
+   */
+  void responded(String status, long sentBytes, long receivedBytes);
+
+  /**
+   * Dates back the end of a running request to when the last byte of its response was read,
+   * provided that it succeeds. The times of outer steps and of the scenario do not change.
+   *
+   * @param ago how long ago the response arrived; a negative value counts as zero
+   */
+  void arrived(Duration ago);
+
+  /**
+   * Records a {@linkplain Iteration#recordPhase phase} that has just ended.
+   *
+   * @param phase the {@linkplain Phase#label label} of a common phase, or any other name
+   * @throws IllegalArgumentException if the duration is negative
+   */
+  void phase(String phase, Duration took);
+
+  /** Records a phase that ended earlier or failed. The arguments are as for {@link #record}. */
+  void phase(String phase, long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
+   * Stops the clock for work that is no part of the request, such as a login. Steps may run
+   * meanwhile, and the time still counts in the groups around it. A request that is not running has
+   * no clock, and stops that of the request around it, if any.
+   *
+   * @return starts the clock again; the same thread must run it once, before the request ends
+   */
+  Runnable suspend();
+
+  /**
+   * Returns by how much a running request began late, or else would if it began now. That is part
+   * of its time, and is zero except for an arrival's first request. A client adds it to a time that
+   * users wait for, such as that to a stream's first event.
+   */
+  Duration delay();
+
+  /**
+   * Describes the outcome of a running request in a few words, which {@code orca check --once}
+   * shows on its line.
+   *
+   * @param text called only outside of a run
+   */
+  void note(Supplier<String> text);
+
+  /**
+   * Describes the request for the file that {@code --request-log} writes.
+   *
+   * @param details called only if there is such a file, when the request ends; by another thread if
+   *     it is stuck. It must not block or throw
+   */
+  void describe(Supplier<RequestDetails> details);
+}

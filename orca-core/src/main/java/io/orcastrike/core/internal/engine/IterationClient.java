@@ -1,0 +1,152 @@
+package io.orcastrike.core.internal.engine;
+
+import static io.orcastrike.core.internal.recorder.Arguments.checkName;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.result.IterationEvent;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a protocol client sees of its iteration.
+ *
+ * <p>Follows the threading rules of {@link ClientIteration}.
+ */
+final class IterationClient implements ClientIteration {
+  private final IterationState state;
+  private final WorkloadRun workload;
+  private final IterationSteps steps;
+  private final IterationListener listener;
+  private final EndActions endActions = new EndActions();
+  private final BuiltCalls calls = new BuiltCalls();
+
+  /** Null until the first write, so that other iterations do not pay for it. */
+  private volatile @Nullable IterationWrites writes;
+
+  IterationClient(
+      IterationState state,
+      WorkloadRun workload,
+      IterationSteps steps,
+      IterationListener listener) {
+    this.state = state;
+    this.workload = workload;
+    this.steps = steps;
+    this.listener = listener;
+  }
+
+  @Override
+  public ClientRequest request(String name) {
+    return new OpenRequest(steps, name);
+  }
+
+  @Override
+  public Optional<String> traceparent() {
+    return steps.traceparent();
+  }
+
+  @Override
+  public String workload() {
+    return workload.schedule().workload().name();
+  }
+
+  @Override
+  public void mayWait(Duration timeout) {
+    steps.trail().timeout(TimeUnit.NANOSECONDS.convert(timeout));
+  }
+
+  @Override
+  public void exchange(Supplier<String> text) {
+    steps.recorder().exchange(state.number(), text);
+    listener.happened(new IterationEvent.Exchange(text));
+  }
+
+  @Override
+  public void check(String name, boolean passed, Supplier<String> note) {
+    checkName("check", name);
+    if (!state.hasEnded()) {
+      steps.recorder().check(name, passed, workload.isWarmingUp());
+    }
+    listener.checked(name, passed, note);
+  }
+
+  @Override
+  public BuiltCall built(String step) {
+    return calls.add(step);
+  }
+
+  @Override
+  public void onEnd(Iteration.Action action) {
+    endActions.add(action);
+  }
+
+  @Override
+  public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
+    IterationWrites begun = writes;
+    if (begun != null) {
+      begun.resends().sent(isSafe, times, mayContain);
+    }
+  }
+
+  @Override
+  public boolean mayContinueAfter(Throwable failure) {
+    IterationWrites begun = writes;
+    boolean isWriting = begun != null && begun.resends().isWriting();
+    return !state.hasEnded() && !isWriting && Shortage.of(failure).isEmpty();
+  }
+
+  synchronized IterationWrites writes() {
+    IterationWrites begun = writes;
+    if (begun == null) {
+      begun = new IterationWrites(workload, state::hasEnded, listener);
+      writes = begun;
+    }
+    return begun;
+  }
+
+  @Override
+  public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
+    long begin = steps.beginPause();
+    try {
+      return work.get();
+    } catch (InterruptedException e) {
+      state.threw();
+      throw e;
+    } finally {
+      steps.endPause(begin);
+    }
+  }
+
+  @Override
+  public ConnectionRecorder opened(String protocol) {
+    steps.connected();
+    return new OpenConnection(workload, protocol, state.number(), listener);
+  }
+
+  @Override
+  public CompletionStage<?> loadEnd() {
+    state.hold();
+    return listener.loadEnd(workload.loadEnd().of(state.user().number()));
+  }
+
+  /** Runs the end actions, and returns the scenario's failure or else the first of theirs. */
+  @Nullable Throwable runEndActions(@Nullable Throwable failure) {
+    return endActions.run(failure);
+  }
+
+  /** Records the calls that were never sent, and returns a failure if no other was sent. */
+  @Nullable Throwable recordUnsentCalls() {
+    return calls.end(workload.unsent());
+  }
+}

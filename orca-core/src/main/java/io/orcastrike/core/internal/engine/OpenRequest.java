@@ -1,0 +1,131 @@
+package io.orcastrike.core.internal.engine;
+
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.RequestDetails;
+import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.recorder.StepRecorder;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what a client reports of one request, and passes the request on to its iteration.
+ *
+ * <p>Used by one thread at a time. A thread that cuts off the iteration reads the report.
+ */
+final class OpenRequest implements ClientRequest, StepRecorder.Report {
+  private final IterationSteps steps;
+  private final String name;
+  private boolean allowsSteps;
+  private boolean isUsed;
+  private Duration timeout = Duration.ZERO;
+  private long arrivedAt = Long.MAX_VALUE;
+  private volatile Reply reply = Reply.NONE;
+  private @Nullable Supplier<RequestDetails> details;
+
+  /** Null unless the request is running. */
+  private StepRecorder.@Nullable Mark mark;
+
+  OpenRequest(IterationSteps steps, String name) {
+    this.steps = steps;
+    this.name = name;
+  }
+
+  @Override
+  public ClientRequest timeout(Duration limit) {
+    timeout = limit;
+    return this;
+  }
+
+  @Override
+  public ClientRequest allowSteps() {
+    allowsSteps = true;
+    return this;
+  }
+
+  @Override
+  public <T extends @Nullable Object> T run(Callable<T> action) throws Exception {
+    useOnce();
+    StepRecorder.Mark begun = steps.begin(name, allowsSteps ? null : SeriesKey.Kind.REQUEST, this);
+    begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
+    mark = begun;
+    try {
+      return steps.run(name, begun, action);
+    } finally {
+      mark = null;
+    }
+  }
+
+  @Override
+  public void record(long beginNanos, long endNanos, @Nullable Throwable failure) {
+    useOnce();
+    steps.recordRequest(name, steps.between(name, beginNanos, endNanos, failure), this);
+  }
+
+  private void useOnce() {
+    if (isUsed) {
+      throw new IllegalStateException("request \"%s\" was already run or recorded".formatted(name));
+    }
+    isUsed = true;
+  }
+
+  @Override
+  public void responded(String status, long sentBytes, long receivedBytes) {
+    reply = new Reply(status, sentBytes, receivedBytes, false);
+  }
+
+  @Override
+  public void arrived(Duration ago) {
+    arrivedAt = steps.now() - ago.toNanos();
+  }
+
+  @Override
+  public void phase(String phase, Duration took) {
+    steps.recordPhase(name, phase, steps.endedAgo(0, took.toNanos(), null));
+  }
+
+  @Override
+  public void phase(String phase, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    steps.recordPhase(name, phase, steps.between(name, beginNanos, endNanos, failure));
+  }
+
+  @Override
+  public Runnable suspend() {
+    return steps.trail().suspend(steps::now);
+  }
+
+  @Override
+  public Duration delay() {
+    return Duration.ofNanos(mark == null ? steps.trail().delay() : mark.delay());
+  }
+
+  @Override
+  public void note(Supplier<String> text) {
+    if (mark != null) {
+      steps.note(text);
+    }
+  }
+
+  @Override
+  public void describe(Supplier<RequestDetails> source) {
+    details = source;
+  }
+
+  @Override
+  public Reply reply() {
+    return reply;
+  }
+
+  @Override
+  public long arrivedAt() {
+    return arrivedAt;
+  }
+
+  @Override
+  public @Nullable RequestDetails details() {
+    return details == null ? null : details.get();
+  }
+}
