@@ -206,7 +206,7 @@ public final class Orca {
       copy.maxDrones = maxDrones;
       copy.losses = losses;
       copy.swarm = swarm;
-      
+
       copy.bundle = bundle;
       return copy;
     }

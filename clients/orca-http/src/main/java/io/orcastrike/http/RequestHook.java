@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-
 /**
  * Code that runs {@linkplain HttpBuilder#beforeRequest before each request}, on many threads at
  * once.

@@ -331,11 +331,11 @@ class ArchitectureTest {
   @Test
   void librariesAreUsedInFewClasses() {
     // The results among them have annotations only, for the mappers of applications.
-    // So has Message, since Jackson 2.15 ignores mix-ins for the components of a record.
+    // So have messages, since Jackson 2.15 ignores mix-ins for the components of a record.
     onlyUserOf(
         "com.fasterxml..",
         Module.CORE.classes(),
-        "Codec|Message|JsonRows|Distribution|StatsData|CustomValuesData");
+        "Codec|Message|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData");
     onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(

@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.api.Inspection;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Selector;

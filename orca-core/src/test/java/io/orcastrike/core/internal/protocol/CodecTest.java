@@ -35,7 +35,6 @@ class CodecTest {
           "/message/go",
           "/message/snapshot",
           "/message/last",
-          
           "/message/overrides/thresholds/0/subject",
           "/message/overrides/thresholds/0/anomaly",
           "/message/overrides/thresholds/0/percent",

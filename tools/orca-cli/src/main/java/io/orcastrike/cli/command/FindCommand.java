@@ -298,7 +298,7 @@ public final class FindCommand implements Callable<Integer> {
       console.printSummary(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.printSummary(summary.next(next()).text());
+      console.printSummary(summary.repeatCommand(next()).text());
     }
   }
 

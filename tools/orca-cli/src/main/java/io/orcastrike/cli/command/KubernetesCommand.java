@@ -300,7 +300,7 @@ public final class KubernetesCommand {
               .styled(TextSummary.of(report))
               .explanation(repeat)
               .files(files)
-              .next(next)
+              .repeatCommand(next)
               .text());
     }
   }
