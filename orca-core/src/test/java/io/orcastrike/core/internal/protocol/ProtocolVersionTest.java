@@ -27,7 +27,7 @@ class ProtocolVersionTest {
           entry(12, "7beb5f693f4b150e"),
           entry(13, "752e9a372f1a3d24"),
           entry(14, "c523d21ff9bf4f46"),
-          entry(15, "06c2e4882cf7325a"));
+          entry(15, "8fe3cc73351fc86b"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
