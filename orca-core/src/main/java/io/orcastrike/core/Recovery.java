@@ -78,7 +78,7 @@ public final class Recovery {
 
   private TestLifecycle load(RunSettings settings) throws TestNotFoundException {
     try (TestBundle found = loader.find(settings.test())) {
-      BundleLock.check(found, settings.lock(), "the lock file");
+      BundleLock.check(found, settings.lock(), "those of the recorded run");
       return TestLifecycle.load(found, settings, secrets);
     }
   }
