@@ -321,7 +321,7 @@ class OrcaTestTest {
 
   @Test
   void refusesReadOnlyWithoutBaseline() {
-    settings.put("orca.baselineReadOnly", "true");
+    settings.put("orca.baselineReadOnly", "");
 
     assertThat(failure(run(Examples.Moving.class), "runs"))
         .hasMessageContaining("orca.baselineReadOnly requires orca.baseline");
