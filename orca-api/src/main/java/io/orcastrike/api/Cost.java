@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  *
  * @see Metric#perIteration(Cost)
  */
+@Experimental
 public enum Cost {
   /** The statements that a database ran, without utility statements. Needs the PostgreSQL probe. */
   DATABASE_STATEMENTS("databaseStatements"),

@@ -12,7 +12,7 @@ import java.util.Map;
 public interface DroneContext {
 
   /** Returns the drone's display name, which need not be unique. */
-  String drone();
+  String name();
 
   /**
    * Returns the id of this drone within the run: 16 random hexadecimal digits. Use it where each

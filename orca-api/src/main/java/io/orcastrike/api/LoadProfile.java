@@ -72,7 +72,8 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
 
   /**
    * Returns a copy whose rates, users and iterations are multiplied by a factor. Users and
-   * iterations are rounded up. Times and {@link ArrivalRate#maxInFlight()} stay the same.
+   * iterations are rounded up, to at most the largest value of their type. Times and {@link
+   * ArrivalRate#maxInFlight()} stay the same.
    */
   @CheckReturnValue
   LoadProfile times(double factor);

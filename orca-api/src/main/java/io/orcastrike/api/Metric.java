@@ -183,12 +183,14 @@ public sealed interface Metric permits AbstractMetric {
    *
    * @param metric with or without labels, such as {@code hikaricp_connections_pending}
    */
+  @Experimental
   static WithBothLimits targetMax(String metric) {
     return new WithBothLimits(
         Definition.of(Kind.TARGET, "targetMax").with(Statistic.Max.MAX).named(metric));
   }
 
   /** Returns the mean of a metric of the system under test; otherwise as {@link #targetMax}. */
+  @Experimental
   static WithBothLimits targetMean(String metric) {
     return new WithBothLimits(
         Definition.of(Kind.TARGET, "targetMean").with(Statistic.Mean.MEAN).named(metric));
@@ -199,6 +201,7 @@ public sealed interface Metric permits AbstractMetric {
    * watched processes. It is rounded to a tenth, or to as many decimals as the bound has. Only
    * available for the whole run.
    */
+  @Experimental
   static WithMaximum perIteration(Cost cost) {
     return perIteration(cost.id());
   }
@@ -209,6 +212,7 @@ public sealed interface Metric permits AbstractMetric {
    *
    * @param counter such as {@code cache_gets_total{result="miss"}}; matching series are added up
    */
+  @Experimental
   static WithMaximum perIteration(String counter) {
     return new WithMaximum(Definition.of(Kind.COST, "perIteration").named(counter));
   }

@@ -128,6 +128,7 @@ public final class Parameters {
   }
 
   /** Returns the names asked for so far, sorted; secrets are not among them. */
+  @Experimental
   public Set<String> asked() {
     return new TreeSet<>(asked);
   }

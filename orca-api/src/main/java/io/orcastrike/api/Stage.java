@@ -17,6 +17,10 @@ import java.util.function.DoubleUnaryOperator;
 public record Stage(double target, Duration duration) {
   private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
 
+  /** Creates an instance. Later versions may add components. */
+  @Experimental
+  public Stage {}
+
   static List<Stage> append(List<Stage> stages, Stage... more) {
     List<Stage> all = new ArrayList<>(stages);
     all.addAll(List.of(more));

@@ -29,7 +29,12 @@ public sealed interface Users extends LoadProfile permits UsersData {
    * @param min the shortest pause
    * @param max the longest pause
    */
-  record Pause(Duration min, Duration max) {}
+  record Pause(Duration min, Duration max) {
+
+    /** Creates an instance. Later versions may add components. */
+    @Experimental
+    public Pause {}
+  }
 
   /** Ramps linearly to the target number of users. */
   @CheckReturnValue

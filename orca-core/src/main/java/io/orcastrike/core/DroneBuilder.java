@@ -62,9 +62,10 @@ public final class DroneBuilder {
     return this;
   }
 
-  /** Sets the function that looks up secrets by name. */
+  /** Adds a function that looks up secrets by name. The first source that has a secret wins. */
   public DroneBuilder secrets(Function<String, Optional<String>> source) {
-    secrets = source;
+    Function<String, Optional<String>> before = secrets;
+    secrets = key -> before.apply(key).or(() -> source.apply(key));
     return this;
   }
 

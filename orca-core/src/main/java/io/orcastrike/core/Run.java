@@ -17,7 +17,7 @@ import java.util.Optional;
  * <p>Closing a run stops it and waits for its end, so that no load outlives a {@code try} block. A
  * run that has ended keeps its report and last status, but none of the test's classes.
  *
- * <p>Safe for use by many threads.
+ * <p>Safe for use by many threads. Only Orca implements it, and later versions may add methods.
  */
 public interface Run extends AutoCloseable {
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * A drone that serves one run after another. Like a {@link Run}, it does not keep the JVM alive.
  *
- * <p>Safe for use by many threads.
+ * <p>Safe for use by many threads. Only Orca implements it, and later versions may add methods.
  */
 public interface SwarmDrone extends AutoCloseable {
 

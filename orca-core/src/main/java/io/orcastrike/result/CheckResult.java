@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * The pass and fail counts of a check, excluding warm-up.
  *
@@ -10,4 +12,9 @@ package io.orcastrike.result;
  * @param passed how often it passed
  * @param failed how often it did not
  */
-public record CheckResult(String scenario, String name, long passed, long failed) {}
+public record CheckResult(String scenario, String name, long passed, long failed) {
+
+  /** Creates an instance. Later versions may add components. */
+  @Experimental
+  public CheckResult {}
+}

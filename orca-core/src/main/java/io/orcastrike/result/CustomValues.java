@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
  * What a test recorded under one name with {@link io.orcastrike.api.Iteration#record}: a
  * distribution in the author's own unit, or a share. Values have three significant digits.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface CustomValues {
   /** Tells whether it is a share. Its values are then 0 and 1, and the share is their mean. */

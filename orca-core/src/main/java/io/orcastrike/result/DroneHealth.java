@@ -1,11 +1,12 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.OptionalDouble;
 
 /**
  * A drone's resource usage over a period.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface DroneHealth {
   /**
@@ -23,5 +24,6 @@ public interface DroneHealth {
   long heapMegabytes();
 
   /** Returns the higher value of each figure, and the lower limit. */
+  @Experimental
   DroneHealth worst(DroneHealth other);
 }

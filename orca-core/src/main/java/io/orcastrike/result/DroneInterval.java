@@ -34,7 +34,7 @@ public non-sealed interface DroneInterval extends RecordedInterval {
   IterationTotals iterationTotals();
 
   /** Tells whether it is the last part of an interval with very many steps. */
-  boolean closes();
+  boolean isLastPart();
 
   /** Returns the drone's own statistics; only set in the last part. */
   DroneStats stats();
@@ -45,7 +45,7 @@ public non-sealed interface DroneInterval extends RecordedInterval {
     Distribution lagMicros();
 
     /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
-    Distribution probeMicros();
+    Distribution wakeUpLagMicros();
 
     /** Returns the worst per-second values; empty if it reported none. */
     Optional<DroneHealth> health();

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * A drone that was lost during a run.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface DroneLoss {
   /** Returns its name. */

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /**
  * The result of one drone in the team.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface DroneResult {
   /** Returns its index in the team, from 0. */
@@ -49,7 +49,7 @@ public interface DroneResult {
   Distribution lagMicros();
 
   /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
-  Distribution probeMicros();
+  Distribution wakeUpLagMicros();
 
   /**
    * Returns how long after the agreed time its load started, by the leader's clock; negative if
@@ -91,7 +91,7 @@ public interface DroneResult {
     return Durations.ofMicros(
         LongStream.concat(
                 lagMicros().percentile(percent).stream(),
-                probeMicros().percentile(percent).stream())
+                wakeUpLagMicros().percentile(percent).stream())
             .max());
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.List;
 /**
  * Errors that are counted together.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface ErrorGroup {
   /** Returns what the errors have in common. */
@@ -34,9 +35,6 @@ public interface ErrorGroup {
   /** Returns up to three iterations that had this error: traced ones first, then by number. */
   List<Example> examples();
 
-  /** The maximum number of examples in a group. */
-  int MAX_EXAMPLES = 3;
-
   /**
    * An iteration that had an error.
    *
@@ -55,6 +53,10 @@ public interface ErrorGroup {
             .thenComparingLong(Example::number)
             .thenComparing(Example::workload)
             .thenComparingLong(Example::user);
+
+    /** Creates an instance. Later versions may add components. */
+    @Experimental
+    public Example {}
 
     /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */
     public String id() {

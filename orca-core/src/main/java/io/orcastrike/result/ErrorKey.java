@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * The key by which errors are grouped.
  *
@@ -14,4 +16,8 @@ package io.orcastrike.result;
 public record ErrorKey(String scenario, String step, String type, int status, String place) {
   /** The key for errors that exceed the limit on groups. */
   public static final ErrorKey OTHER = new ErrorKey(Stats.OTHER, "", Stats.OTHER, 0, "");
+
+  /** Creates an instance. Later versions may add components. */
+  @Experimental
+  public ErrorKey {}
 }

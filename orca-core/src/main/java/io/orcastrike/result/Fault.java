@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -11,7 +12,8 @@ import java.util.OptionalLong;
  * into words. Its {@linkplain Kind kind} says which figures it has; the others are empty. Counts
  * cover the whole run after the warm-up, unless the kind says otherwise.
  *
- * <p>Immutable. Faults with the same values are equal.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods. Faults with the same
+ * values are equal.
  */
 public interface Fault {
   /** What went wrong. Later versions may add kinds. */
@@ -165,7 +167,7 @@ public interface Fault {
   Optional<Duration> since();
 
   /** Returns the HTTP error status of the most frequent failure, if it had one. */
-  OptionalLong status();
+  OptionalInt status();
 
   /** Returns the message of the most frequent failure, unless it has a status. */
   Optional<String> cause();

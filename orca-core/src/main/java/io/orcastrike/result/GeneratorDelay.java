@@ -31,7 +31,7 @@ public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros)
     DistributionBuilder wakeUps = new DistributionBuilder();
     for (DroneResult drone : drones) {
       lag.add(drone.lagMicros());
-      wakeUps.add(drone.probeMicros());
+      wakeUps.add(drone.wakeUpLagMicros());
     }
     return new GeneratorDelay(lag.build(), wakeUps.build());
   }

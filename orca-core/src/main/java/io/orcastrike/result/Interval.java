@@ -4,7 +4,7 @@ package io.orcastrike.result;
  * One interval of the run's timeline, warm-up included. Starts are counted when they actually
  * happen, and outcomes and times when an iteration or a request ends.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface Interval {
   /** Returns the interval's first second of the run. */

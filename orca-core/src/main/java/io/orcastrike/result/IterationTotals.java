@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Iteration counts, including warm-up. They always balance: planned = started + dropped +
  * notReached + undelivered. At the end, started = succeeded + failed + interrupted.
@@ -33,6 +35,10 @@ public record IterationTotals(
   /** Nothing counted. */
   public static final IterationTotals ZERO = new IterationTotals(0, 0, 0, 0, 0, Dropped.ZERO, 0, 0);
 
+  /** Creates an instance. Later versions may add components. */
+  @Experimental
+  public IterationTotals {}
+
   /**
    * Iterations that were due and not begun, by cause.
    *
@@ -43,6 +49,10 @@ public record IterationTotals(
   public record Dropped(long limit, long generator, long late) {
     /** None. */
     public static final Dropped ZERO = new Dropped(0, 0, 0);
+
+    /** Creates an instance. Later versions may add components. */
+    @Experimental
+    public Dropped {}
 
     /** Returns the sum. */
     public long total() {

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,11 +27,13 @@ public record Notice(
     Optional<String> advice,
     List<Fault> faults) {
   /** Copies the faults. */
+  @Experimental
   public Notice {
     faults = List.copyOf(faults);
   }
 
   /** Creates a notice without advice or faults. */
+  @Experimental
   public Notice(Kind kind, String subject, String text, String explanation) {
     this(kind, subject, text, explanation, Optional.empty(), List.of());
   }

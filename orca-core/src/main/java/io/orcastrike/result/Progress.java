@@ -9,9 +9,12 @@ import java.util.Optional;
 /**
  * The current status of a run, updated once a second.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface Progress {
+  /** Returns the run's id. */
+  String runId();
+
   /** Returns the time since the start of the load. */
   Duration elapsed();
 
@@ -126,6 +129,7 @@ public interface Progress {
   }
 
   /** Returns how much of the planned time has passed. It stops while the last iterations finish. */
+  @Experimental
   default Duration elapsedOfPlan() {
     return elapsed().compareTo(planned()) < 0 ? elapsed() : planned();
   }

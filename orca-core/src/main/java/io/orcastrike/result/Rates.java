@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
  * are still running at the end. A rate is a count of all workloads, divided by the {@link
  * #loadTime} or by one second, whichever is longer. Without measured load, the rates are empty.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface Rates {
   /** Returns how long any workload had measured load; zero if there was none. */

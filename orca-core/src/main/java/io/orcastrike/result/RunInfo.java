@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The description of a run, available when its load starts.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface RunInfo {
   /** Returns the run's id, which sorts by time. */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * microseconds. That JSON cannot be read back; {@code ResultJson} in orca-report writes and reads
  * the stable format of {@code result.json}.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface RunReport {
   /** Returns what was run. */

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.OptionalDouble;
  * significant digits, leave out pauses, and are those of successes. An arrival's first request
  * counts from when the arrival was due, and so do the groups around it and its iteration.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface Stats {
   /** The name for steps, checks, statuses or custom metrics that exceed the limit on names. */
@@ -141,6 +142,7 @@ public interface Stats {
   record Point(
       int fromSecond, int toSecond, long succeeded, long failed, Distribution timesMicros) {
     /** Packs the times. */
+    @Experimental
     public Point {
       timesMicros = timesMicros.packed();
     }

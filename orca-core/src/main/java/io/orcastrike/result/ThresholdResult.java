@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 /**
  * The result of evaluating a threshold.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface ThresholdResult {
   /** Returns the rule as people read it, such as {@code p95(step pay) < 800 ms}. */
@@ -30,9 +30,9 @@ public interface ThresholdResult {
 
   /**
    * Returns the name of the step, check, workload, custom metric, target's metric, cost, ledger or
-   * final check; may be empty.
+   * final check.
    */
-  String subject();
+  Optional<String> subject();
 
   /** Returns the scenario that the metric is narrowed to. */
   Optional<String> scenario();

@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
 /**
  * The load that a workload planned and generated. {@link Stats#workload} has its requests.
  *
- * <p>Immutable.
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
 public interface WorkloadResult {
   /** Returns its iteration counts, including warm-up. */

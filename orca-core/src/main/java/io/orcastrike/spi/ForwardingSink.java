@@ -7,13 +7,21 @@ import io.orcastrike.result.RunReport;
 /**
  * A sink that passes every method of {@link ResultSink} on to another, including those that later
  * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink}, it must
- * also implement that interface, or it receives no intervals.
+ * also implement that interface and pass on its methods.
  */
 public abstract class ForwardingSink implements ResultSink {
   private final ResultSink sink;
 
-  /** Creates a wrapper of a sink. */
+  /**
+   * Creates a wrapper of a sink.
+   *
+   * @throws IllegalArgumentException if the sink is an {@link IntervalSink} and this wrapper is not
+   */
   protected ForwardingSink(ResultSink sink) {
+    if (sink instanceof IntervalSink && !(this instanceof IntervalSink)) {
+      throw new IllegalArgumentException(
+          "a wrapper of an IntervalSink must implement IntervalSink: " + getClass().getName());
+    }
     this.sink = sink;
   }
 

@@ -15,10 +15,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class Mailbox implements AutoCloseable {
   /** The maximum number of queued messages. */
-  public static final int MAX_WAITING = 16_384;
+  static final int MAX_WAITING = 16_384;
 
   /** The maximum number of queued bytes. */
-  public static final int MAX_WAITING_BYTES = 64 * 1024 * 1024;
+  static final int MAX_WAITING_BYTES = 64 * 1024 * 1024;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();

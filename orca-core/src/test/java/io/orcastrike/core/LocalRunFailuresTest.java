@@ -76,7 +76,7 @@ class LocalRunFailuresTest {
         new Script()
             .prepare(
                 context -> {
-                  if (context.drone().equals("drone-2")) {
+                  if (context.name().equals("drone-2")) {
                     throw new IllegalStateException("no disk");
                   }
                 });

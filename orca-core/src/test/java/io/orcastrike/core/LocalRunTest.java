@@ -181,7 +181,7 @@ class LocalRunTest {
 
   @Test
   void groupsFreeFormResultsByDrone() throws Exception {
-    Script script = new Script().prepare(context -> context.result("who", context.drone()));
+    Script script = new Script().prepare(context -> context.result("who", context.name()));
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.drones())
         .extracting(DroneResult::results)

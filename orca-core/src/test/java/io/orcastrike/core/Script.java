@@ -105,7 +105,7 @@ public final class Script {
 
     @Override
     public void prepare(DroneContext context) throws Exception {
-      drone = context.drone();
+      drone = context.name();
       calls.add("prepare");
       prepare.call(context);
     }

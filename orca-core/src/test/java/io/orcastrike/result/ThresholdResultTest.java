@@ -42,7 +42,7 @@ class ThresholdResultTest {
     assertThat(result.metric()).isEqualTo("p95(step get > connect)");
     assertThat(result.limit()).isEqualTo("5 ms over 10 s");
     assertThat(result.kind()).isEqualTo(Threshold.Kind.LATENCY);
-    assertThat(result.subject()).isEqualTo("get > connect");
+    assertThat(result.subject()).hasValue("get > connect");
     assertThat(result.unit()).isEqualTo(Threshold.Unit.MILLISECONDS);
     assertThat(result.comparison()).isEqualTo(Threshold.Comparison.BELOW);
     assertThat(result("checkRate(ok) >= 0%", Origin.PLAN).comparison().isMinimum()).isTrue();

@@ -1,6 +1,7 @@
 package io.orcastrike.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -28,5 +29,18 @@ class ForwardingSinkTest {
     }
 
     assertThat(calls).containsExactly(methods);
+  }
+
+  @Test
+  void rejectsAnIntervalSinkWhoseIntervalsItWouldDrop() {
+    Object sink =
+        Proxy.newProxyInstance(
+            IntervalSink.class.getClassLoader(),
+            new Class<?>[] {IntervalSink.class},
+            (proxy, method, arguments) -> "sink");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())
+        .withMessageContaining("must implement IntervalSink");
   }
 }

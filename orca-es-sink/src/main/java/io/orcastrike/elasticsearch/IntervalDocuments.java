@@ -30,7 +30,7 @@ final class IntervalDocuments {
         new SeriesDocuments(
                 run, Dataset.SERIES, common, drone.process(), drone.number(), drone.part())
             .of(drone.measured(), drone.warmUp());
-    if (drone.closes()) {
+    if (drone.isLastPart()) {
       documents.add(health(drone));
     }
     return documents;
@@ -48,7 +48,7 @@ final class IntervalDocuments {
                     .put(Fields.HEAP_MB, health.heapMegabytes()));
     body.put(Fields.USERS, generator.users())
         .putFigures(Fields.DRONE_LAG, generator.lagMicros())
-        .putFigures(Fields.DRONE_PROBE, generator.probeMicros());
+        .putFigures(Fields.DRONE_PROBE, generator.wakeUpLagMicros());
     IterationTotals totals = drone.iterationTotals();
     body.put(Fields.ITERATIONS_PLANNED, totals.planned())
         .put(Fields.ITERATIONS_STARTED, totals.started())

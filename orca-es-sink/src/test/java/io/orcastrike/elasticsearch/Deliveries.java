@@ -104,11 +104,11 @@ final class Deliveries {
         .measured(report.measured())
         .warmUp(report.warmUp())
         .iterationTotals(drone.iterationTotals())
-        .closes(true)
+        .isLastPart(true)
         .stats(
             new DroneStatsData(
                 drone.lagMicros(),
-                drone.probeMicros(),
+                drone.wakeUpLagMicros(),
                 Optional.of(new DroneHealthData(0.5, 0, 64)),
                 2))
         .build();

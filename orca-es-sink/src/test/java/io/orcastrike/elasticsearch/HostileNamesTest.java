@@ -105,7 +105,7 @@ class HostileNamesTest {
             .measured(StatsData.run(scenarios))
             .warmUp(StatsData.NONE)
             .iterationTotals(IterationTotals.ZERO)
-            .closes(true)
+            .isLastPart(true)
             .stats(new DroneStatsData(one, one, Optional.of(new DroneHealthData(0.1, 0, 1)), 0))
             .build());
   }

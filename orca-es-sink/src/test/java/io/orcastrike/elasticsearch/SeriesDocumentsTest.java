@@ -55,7 +55,7 @@ class SeriesDocumentsTest {
                 .filter(DroneInterval.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-    DroneIntervalDataBuilder parts = DroneIntervalDataBuilder.builder(first).closes(false);
+    DroneIntervalDataBuilder parts = DroneIntervalDataBuilder.builder(first).isLastPart(false);
     IntervalDocuments intervals = new IntervalDocuments(run);
 
     List<Document> documents = new ArrayList<>(intervals.of(parts.part(0).build()));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.fixtures.FreePort;
-import io.orcastrike.spi.Mailbox;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,8 +61,7 @@ class RedisTransportTest {
   @Test
   void deliversTenThousandMessagesFromSeveralTransports() throws Exception {
     int publishers = 5;
-    int each = 2_000;
-    assertThat(publishers * each).isLessThan(Mailbox.MAX_WAITING);
+    int each = 2_000; // all of them fit in a mailbox
     try (RedisTransport leader = RedisTransport.connect(server.address());
         Transport.Subscription inbox = leader.subscribe(Messages.CHANNEL)) {
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -83,6 +83,7 @@ public final class ResultFiles implements ResultSink {
    */
   @Override
   public void ended(RunReport report) throws IOException {
+    warnings.clear();
     Path folder = folder(report.info().runId());
     ResultJson json = new ResultJson(folder);
     HtmlReportSink html = new HtmlReportSink(folder);
@@ -128,7 +129,7 @@ public final class ResultFiles implements ResultSink {
     return List.copyOf(written);
   }
 
-  /** Returns a message for each file that could not be written. */
+  /** Returns a message for each file that the last call of {@link #ended} could not write. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }

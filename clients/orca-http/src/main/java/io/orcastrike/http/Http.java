@@ -138,8 +138,8 @@ public final class Http implements AutoCloseable {
    * Returns a source of access tokens that uses this client and its TLS settings. An endpoint on
    * the client's target also gets the client's headers.
    *
-   * @param url the URL of the token endpoint, or its path on the client's target, such as {@code
-   *     /token}
+   * @param url the URL of the token endpoint, or its path below the client's base URL, such as
+   *     {@code /token}
    * @param client the client id
    * @param secret the client secret, or empty if there is none
    */

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
@@ -20,6 +21,7 @@ public abstract class JsonText {
   final JsonCodec codec;
 
   /** Creates a text whose objects the given codec reads. */
+  @Experimental
   protected JsonText(JsonCodec codec) {
     this.codec = codec;
   }

@@ -81,10 +81,10 @@ public final class OrcaRuns implements AutoCloseable {
   public Run start(String test, Consumer<Orca.Builder> options) throws TestNotFoundException {
     Orca.Builder builder = Orca.test(loader, test);
     swarm.ifPresent(builder::on);
+    options.accept(builder);
     Optional.ofNullable(properties.secretsFolder())
         .map(Orca::secretsIn)
         .ifPresent(builder::secrets);
-    options.accept(builder);
     return start(builder);
   }
 

@@ -59,7 +59,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
   }
 
   @Override
-  public String drone() {
+  public String name() {
     return "drone-1";
   }
 

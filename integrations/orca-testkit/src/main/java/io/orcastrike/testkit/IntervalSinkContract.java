@@ -133,8 +133,8 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
         .measured(report.measured())
         .warmUp(report.warmUp())
         .iterationTotals(drone.iterationTotals())
-        .closes(true)
-        .stats(new DroneStatsData(drone.lagMicros(), drone.probeMicros(), drone.health(), 2))
+        .isLastPart(true)
+        .stats(new DroneStatsData(drone.lagMicros(), drone.wakeUpLagMicros(), drone.health(), 2))
         .build();
   }
 }

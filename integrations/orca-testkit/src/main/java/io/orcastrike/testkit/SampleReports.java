@@ -112,6 +112,7 @@ public final class SampleReports {
     List<Interval> recent =
         report.timeline().stream().filter(interval -> interval.toSecond() <= second).toList();
     return ProgressDataBuilder.builder()
+        .runId(report.info().runId())
         .elapsed(Duration.ofSeconds(second))
         .planned(report.info().planned())
         .state(
@@ -354,7 +355,7 @@ public final class SampleReports {
           .failedRequests(failed)
           .requestTimesMicros(times(succeeded, 5_000))
           .lagMicros(times(100, 40))
-          .probeMicros(times(100, 60))
+          .wakeUpLagMicros(times(100, 60))
           .startSkewMicros(OptionalLong.of(12))
           .startSkewBoundMicros(OptionalLong.of(3))
           .health(Optional.of(new DroneHealthData(0.4, 0.01, 64)))

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * class RedisTransportContractTest extends TransportContract {
  *   @Override
  *   protected Transport connect() throws IOException {
- *     return RedisTransport.connect("redis://localhost:6379"); // a server for tests
+ *     return RedisTransport.connect(RedisAddress.of("redis://localhost:6379"));
  *   }
  * }
  * }</pre>

@@ -223,7 +223,7 @@ class FakesTest {
     drone.result("orders", "1");
     drone.result("orders", "2");
 
-    assertThat(drone.drone()).isNotBlank();
+    assertThat(drone.name()).isNotBlank();
     assertThat(drone.parameters()).isSameAs(parameters);
     assertThat(drone.values()).isEqualTo(Map.of("target", "here"));
     assertThat(drone.results()).isEqualTo(Map.of("orders", "2"));

@@ -33,6 +33,7 @@ public record LossPolicy(double tolerated) {
   }
 
   /** Tells whether a run may go on after losing so many drones of its team. */
+  @Experimental
   public boolean canContinue(int lost, int team) {
     return lost <= tolerated * team;
   }

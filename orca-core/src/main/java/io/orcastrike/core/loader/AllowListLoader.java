@@ -2,6 +2,7 @@ package io.orcastrike.core.loader;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.loader.TestAddress;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
@@ -45,6 +46,7 @@ public final class AllowListLoader implements TestLoader {
   }
 
   /** Returns a loader whose errors use this text, instead of the paths, to say what is allowed. */
+  @Experimental
   public AllowListLoader describedAs(String description) {
     return new AllowListLoader(paths, files, description);
   }

@@ -18,6 +18,6 @@ public record DroneIntervalData(
     Stats measured,
     Stats warmUp,
     IterationTotals iterationTotals,
-    boolean closes,
+    boolean isLastPart,
     DroneStats stats)
     implements DroneInterval {}

@@ -25,7 +25,7 @@ public record DroneResultData(
     long failedRequests,
     Distribution requestTimesMicros,
     Distribution lagMicros,
-    Distribution probeMicros,
+    Distribution wakeUpLagMicros,
     OptionalLong startSkewMicros,
     OptionalLong startSkewBoundMicros,
     Optional<DroneHealth> health,

@@ -7,5 +7,5 @@ import java.util.Optional;
 
 /** The implementation of {@link DroneInterval.DroneStats}. */
 public record DroneStatsData(
-    Distribution lagMicros, Distribution probeMicros, Optional<DroneHealth> health, long users)
+    Distribution lagMicros, Distribution wakeUpLagMicros, Optional<DroneHealth> health, long users)
     implements DroneInterval.DroneStats {}

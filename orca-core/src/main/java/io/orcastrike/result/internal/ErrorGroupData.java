@@ -20,6 +20,9 @@ public record ErrorGroupData(
     String response,
     List<Example> examples)
     implements ErrorGroup {
+  /** The maximum number of examples in a group. */
+  public static final int MAX_EXAMPLES = 3;
+
   /** Copies the lists. */
   public ErrorGroupData {
     samples = List.copyOf(samples);

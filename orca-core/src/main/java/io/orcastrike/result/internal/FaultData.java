@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The implementation of {@link Fault}. */
@@ -30,7 +31,7 @@ public record FaultData(
     Optional<Duration> time,
     Optional<Duration> earlierTime,
     Optional<Duration> since,
-    OptionalLong status,
+    OptionalInt status,
     Optional<String> cause,
     OptionalLong causeCount)
     implements Fault {

@@ -20,6 +20,7 @@ import java.util.Optional;
 /** The implementation of {@link Progress}. */
 @RecordBuilder
 public record ProgressData(
+    String runId,
     Duration elapsed,
     Duration planned,
     boolean hasOnlyUsers,

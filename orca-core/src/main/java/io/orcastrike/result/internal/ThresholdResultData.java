@@ -26,7 +26,7 @@ public record ThresholdResultData(
     String limit,
     Optional<String> words,
     Threshold.Kind kind,
-    String subject,
+    Optional<String> subject,
     Optional<String> scenario,
     Optional<String> step,
     Origin origin,
@@ -61,7 +61,7 @@ public record ThresholdResultData(
         .limit(threshold.limitText())
         .words(Optional.of(MetricWords.of(threshold, Inspection.selector(metric))))
         .kind(metric.kind())
-        .subject(metric.subject().orElse(""))
+        .subject(metric.subject())
         .scenario(Inspection.selector(metric).scenario())
         .step(Inspection.selector(metric).step())
         .origin(origin)

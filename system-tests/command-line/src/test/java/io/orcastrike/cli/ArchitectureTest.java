@@ -400,16 +400,16 @@ class ArchitectureTest {
         .allMatch(type -> type.getEnclosingClass().map(ArchitectureTest::isStable).orElse(true));
   }
 
-  /** A new component would break users of a record's constructor. For results, see below. */
+  /** A new component would break users of a record's constructor. */
   @Test
   void onlyCompleteRecordsHaveStableConstructors() {
-    assertThat(stableTypes().filter(type -> type.isRecord() && !isIn(type, ORCA + "result")))
+    assertThat(stableTypes().filter(JavaClass::isRecord))
         .filteredOn(
             type ->
                 type.getConstructors().stream()
                     .anyMatch(each -> isVisible(each) && !each.isAnnotatedWith(Experimental.class)))
         .extracting(JavaClass::getSimpleName)
-        .containsOnly("Pause", "Percentile", "Rate", "Row", "Stage", "Target");
+        .containsOnly("Bucket", "Delivery", "LockedFile", "Percentile", "Rate", "Row", "Target");
   }
 
   @Test
@@ -420,9 +420,9 @@ class ArchitectureTest {
         .containsOnly("Main");
   }
 
-  /** These are frozen: a new component would break users of a record's constructor or pattern. */
+  /** An interface can grow without breaking a constructor call or a record pattern. */
   @Test
-  void resultsAreInterfacesUnlessTheyAreComplete() {
+  void resultsAreInterfacesUnlessTheyAreSmallValues() {
     assertThat(in("result"))
         .filteredOn(type -> isStable(type) && !type.isInterface() && !type.isEnum())
         .extracting(JavaClass::getSimpleName)

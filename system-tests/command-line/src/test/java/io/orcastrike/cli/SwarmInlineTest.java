@@ -65,7 +65,7 @@ class SwarmInlineTest {
         }
 
         public void prepare(DroneContext drone) {
-          file = Path.of(drone.parameters().secret("prefix").reveal() + drone.drone());
+          file = Path.of(drone.parameters().secret("prefix").reveal() + drone.name());
         }
 
         public void cleanup() throws Exception {

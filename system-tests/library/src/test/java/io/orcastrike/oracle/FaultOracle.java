@@ -111,7 +111,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
         failed.stream().map(row -> row.cells().get("failureMessage")).distinct().toList();
     String cause =
         fault.status().isPresent()
-            ? "IOException: HTTP " + fault.status().getAsLong()
+            ? "IOException: HTTP " + fault.status().getAsInt()
             : fault.cause().orElseThrow();
     assertThat(causes).as("%s", fault).contains(cause);
     if (fault.causeCount().isEmpty()) {

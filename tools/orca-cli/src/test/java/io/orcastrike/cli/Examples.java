@@ -192,6 +192,7 @@ public final class Examples {
               .build());
     }
     return ProgressDataBuilder.builder()
+        .runId(INFO.runId())
         .elapsed(Duration.ofSeconds(72))
         .planned(Duration.ofMinutes(5))
         .state(Progress.State.RUNNING)
@@ -291,7 +292,7 @@ public final class Examples {
                     .failedRequests(measured().failed())
                     .requestTimesMicros(measured().timesMicros())
                     .lagMicros(upTo(1))
-                    .probeMicros(upTo(1))
+                    .wakeUpLagMicros(upTo(1))
                     .health(Optional.of(new DroneHealthData(0.61, 0.003, 100)))
                     .build()))
         .timeline(progress().recent())

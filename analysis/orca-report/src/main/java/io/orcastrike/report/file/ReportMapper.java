@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,7 @@ final class ReportMapper {
           .withConfigOverride(Map.class, ReportMapper::mayBeMissing)
           .withConfigOverride(Optional.class, ReportMapper::mayBeMissing)
           .withConfigOverride(OptionalDouble.class, ReportMapper::mayBeMissing)
+          .withConfigOverride(OptionalInt.class, ReportMapper::mayBeMissing)
           .withConfigOverride(OptionalLong.class, ReportMapper::mayBeMissing)
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)

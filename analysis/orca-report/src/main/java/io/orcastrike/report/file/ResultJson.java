@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 public final class ResultJson implements ResultSink {
-  /** The version of the document's schema. */
-  public static final String SCHEMA = "orca.result/5";
+  private static final String SCHEMA = "orca.result/6";
 
   /** The file's name. */
   public static final String NAME = "result.json";
@@ -39,6 +38,11 @@ public final class ResultJson implements ResultSink {
   /** Creates a sink that writes into a folder, creating the folder if needed. */
   public ResultJson(Path folder) {
     this.folder = folder;
+  }
+
+  /** Returns the version of the document's schema. */
+  public static String schema() {
+    return SCHEMA;
   }
 
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
@@ -69,7 +73,7 @@ public final class ResultJson implements ResultSink {
    * UNKNOWN}.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
-   *     the version {@link #SCHEMA}; the message says what is wrong, and where
+   *     the version {@link #schema()}; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
     byte[] bytes;

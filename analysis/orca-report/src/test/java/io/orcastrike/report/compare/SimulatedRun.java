@@ -326,7 +326,7 @@ public final class SimulatedRun {
         .iterationTotals(IterationTotals.ZERO)
         .requestTimesMicros(Distribution.EMPTY)
         .lagMicros(Distribution.EMPTY)
-        .probeMicros(wakeUps.build())
+        .wakeUpLagMicros(wakeUps.build())
         .build();
   }
 

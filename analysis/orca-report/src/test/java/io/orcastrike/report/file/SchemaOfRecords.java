@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -95,8 +96,11 @@ final class SchemaOfRecords {
     } else if (raw == double.class || raw == Double.class) {
       node.putArray("type").add("number").add("string"); // "NaN" and "Infinity"
       return node;
-    } else if (raw == OptionalDouble.class || raw == OptionalLong.class) {
-      ArrayNode types = node.putArray("type").add(raw == OptionalLong.class ? "integer" : "number");
+    } else if (raw == OptionalDouble.class
+        || raw == OptionalLong.class
+        || raw == OptionalInt.class) {
+      ArrayNode types =
+          node.putArray("type").add(raw == OptionalDouble.class ? "number" : "integer");
       types.add("string").add("null");
       return node;
     } else if (raw == Optional.class) {

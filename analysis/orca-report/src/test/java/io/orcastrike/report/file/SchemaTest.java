@@ -53,7 +53,7 @@ class SchemaTest {
     check(
         "result.schema.json",
         SchemaOfRecords.of(
-            ResultJson.SCHEMA,
+            ResultJson.schema(),
             "What a load test came to",
             RunReport.class,
             Map.of("exitCode", int.class)));

@@ -144,6 +144,7 @@ class LivePageInBrowserTest {
 
   private static Progress progress(int second) {
     return ProgressDataBuilder.builder()
+        .runId(REPORT.info().runId())
         .elapsed(Duration.ofSeconds(second))
         .planned(REPORT.info().planned())
         .state(Progress.State.RUNNING)

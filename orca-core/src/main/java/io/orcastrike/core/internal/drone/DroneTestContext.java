@@ -201,7 +201,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   }
 
   @Override
-  public String drone() {
+  public String name() {
     return drone;
   }
 

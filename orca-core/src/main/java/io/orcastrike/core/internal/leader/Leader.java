@@ -360,7 +360,7 @@ public final class Leader {
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes(running);
-      publish(running.progressOfLoad(now(), reports.isEnding()));
+      publish(running.progressOfLoad(runId, now(), reports.isEnding()));
     }
   }
 
@@ -396,7 +396,7 @@ public final class Leader {
       return;
     }
     if (!skipped.getAsBoolean()) {
-      publish(load.get().progress(now(), Progress.State.VERIFYING));
+      publish(load.get().progress(runId, now(), Progress.State.VERIFYING));
     }
     reports.verified(
         load.get()

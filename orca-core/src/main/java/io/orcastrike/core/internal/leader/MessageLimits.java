@@ -16,6 +16,7 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -209,7 +210,11 @@ final class MessageLimits {
     text("response", failures.response(), MAX_TEXT_LENGTH);
     count("errors", failures.count());
     int examples = failures.examples().size();
-    rule(examples <= ErrorGroup.MAX_EXAMPLES, "error examples", ErrorGroup.MAX_EXAMPLES, examples);
+    rule(
+        examples <= ErrorGroupData.MAX_EXAMPLES,
+        "error examples",
+        ErrorGroupData.MAX_EXAMPLES,
+        examples);
     failures.examples().forEach(example -> check(example, key.scenario()));
   }
 

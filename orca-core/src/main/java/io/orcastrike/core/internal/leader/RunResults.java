@@ -142,6 +142,7 @@ public final class RunResults {
    * @param losses drones that were lost
    */
   public Progress progress(
+      String runId,
       Duration elapsed,
       Duration planned,
       Progress.State state,
@@ -166,6 +167,7 @@ public final class RunResults {
     }
     Measurements run = measurements();
     return ProgressDataBuilder.builder()
+        .runId(runId)
         .elapsed(elapsed)
         .planned(planned)
         .hasOnlyUsers(!plan.get().hasArrivals())
@@ -205,7 +207,7 @@ public final class RunResults {
         .failedRequests(sum.failedRequests())
         .requestTimesMicros(sum.requestTimes().packed())
         .lagMicros(sum.lag())
-        .probeMicros(sum.probe())
+        .wakeUpLagMicros(sum.probe())
         .health(DroneHealthData.ifKnown(sum.worst()));
   }
 

@@ -120,11 +120,11 @@ final class RunningLoad {
   }
 
   /** Returns the progress while iterations are running. */
-  Progress progressOfLoad(ClockReading now, boolean isStopped) {
+  Progress progressOfLoad(String runId, ClockReading now, boolean isStopped) {
     if (isDue(now) && !isStopped) {
-      return progress(now, Progress.State.RUNNING);
+      return progress(runId, now, Progress.State.RUNNING);
     }
-    Progress progress = progress(now, Progress.State.FINISHING);
+    Progress progress = progress(runId, now, Progress.State.FINISHING);
     if (isStopped && stoppedAt.isEmpty()) {
       stoppedAt = Optional.of(progress.elapsed());
     }
@@ -132,9 +132,10 @@ final class RunningLoad {
     return ProgressData.toBuilder(progress).graceLeft(Optional.of(left)).build();
   }
 
-  Progress progress(ClockReading now, Progress.State state) {
+  Progress progress(String runId, ClockReading now, Progress.State state) {
     long elapsed = elapsed(now);
     return results.progress(
+        runId,
         Duration.ofNanos(elapsed),
         plan().duration(),
         state,

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ public final class ErrorSamples {
     return Stream.concat(some.stream(), others.stream())
         .distinct()
         .sorted(ErrorGroup.Example.ORDER)
-        .limit(ErrorGroup.MAX_EXAMPLES)
+        .limit(ErrorGroupData.MAX_EXAMPLES)
         .toList();
   }
 

@@ -115,7 +115,7 @@ public final class JournalReader implements AutoCloseable {
         .measured(tree.measured(0))
         .warmUp(tree.warmUp(0))
         .iterationTotals(part.totals())
-        .closes(of.closes())
+        .isLastPart(of.closes())
         .stats(
             new DroneStatsData(
                 generator.lag(),

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class ErrorRecorder {
     private long count;
 
     void offer(ErrorGroup.Example example) {
-      if (examples.size() < ErrorGroup.MAX_EXAMPLES
+      if (examples.size() < ErrorGroupData.MAX_EXAMPLES
           || ErrorGroup.Example.ORDER.compare(example, examples.getLast()) < 0) {
         List<ErrorGroup.Example> merged = ErrorSamples.merge(examples, List.of(example));
         hasNewExamples |= !merged.equals(examples);

@@ -388,7 +388,7 @@ public record FaultWording(Measurements run) {
             : ", %s of them".formatted(count(fault.causeCount().getAsLong()));
     String cause =
         fault.status().isPresent()
-            ? " with status " + fault.status().getAsLong()
+            ? " with status " + fault.status().getAsInt()
             : ": " + fault.cause().orElseThrow();
     return fault.causeCount().equals(fault.count())
         ? cause

@@ -133,6 +133,7 @@ public final class SimulatedRun {
 
   private Progress progress(RunPlan plan, RunResults results) {
     return results.progress(
+        "run",
         Duration.ofMillis(millis()),
         plan.duration(),
         Progress.State.RUNNING,

@@ -87,7 +87,7 @@ class JournalReaderTest {
         .measured(new StatsTree(snapshot.series()).measured(0))
         .warmUp(StatsData.NONE)
         .iterationTotals(snapshot.totals())
-        .closes(number % 2 == 0)
+        .isLastPart(number % 2 == 0)
         .stats(
             new DroneStatsData(
                 of.lag(), of.probe(), DroneHealthData.ifKnown(of.health()), of.users()))

@@ -37,7 +37,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.LedgerResultDataBuilder;
@@ -486,7 +485,7 @@ class DefaultThresholdsTest {
             ARRIVALS,
             s -> pay(1_000, 5).apply(s).requests("ads", 0, 9, 1).requests("tips", 0, 9, 1));
     assertThat(both.with().report().thresholds())
-        .map(ThresholdResult::subject)
+        .map(each -> each.subject().orElse(""))
         .containsExactlyInAnyOrder("ads", "tips");
   }
 

@@ -69,6 +69,7 @@ class RunResultsTest {
     Progress progress =
         run.results()
             .progress(
+                "run",
                 ofSeconds(71),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,
@@ -104,6 +105,7 @@ class RunResultsTest {
     Progress progress =
         run.results()
             .progress(
+                "run",
                 ofSeconds(1),
                 Duration.ofHours(1),
                 Progress.State.RUNNING,

@@ -120,7 +120,8 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
     }
 
     private boolean isIn(ThresholdResult threshold) {
-      return threshold.kind() == Threshold.Kind.TARGET && metric().isNamed(threshold.subject());
+      return threshold.kind() == Threshold.Kind.TARGET
+          && threshold.subject().filter(metric()::isNamed).isPresent();
     }
   }
 

@@ -79,7 +79,7 @@ public record HistoryFolder(Path path, String suffix) {
     String name = String.format(Locale.ROOT, "%013d-%s%s", millis, safe(run.runId()), suffix);
     try {
       ObjectNode record = JSON.valueToTree(run);
-      AtomicFile.write(path.resolve(name), record.put(SCHEMA, ResultJson.SCHEMA) + "\n");
+      AtomicFile.write(path.resolve(name), record.put(SCHEMA, ResultJson.schema()) + "\n");
       List<Path> files = files(".json");
       for (Path old : files.subList(0, Math.max(0, files.size() - MAX_RECORDS))) {
         Files.deleteIfExists(old);
@@ -95,7 +95,7 @@ public record HistoryFolder(Path path, String suffix) {
     for (Path file : files(suffix)) {
       try (InputStream in = Files.newInputStream(file)) {
         JsonNode record = JSON.readTree(in);
-        boolean isComparable = record.path(SCHEMA).asText().equals(ResultJson.SCHEMA);
+        boolean isComparable = record.path(SCHEMA).asText().equals(ResultJson.schema());
         Optional.ofNullable(isComparable ? JSON.treeToValue(record, RunRecord.class) : null)
             .filter(RunRecord::fitsCharts)
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
