@@ -84,7 +84,7 @@ final class HttpStep {
     return exchange.parts().details(route.hop(target, false).address().url());
   }
 
-  private boolean exchangeAndReport() throws IOException, InterruptedException {
+  private boolean exchangeAndReport() throws Exception {
     try {
       exchangeUnlessCancelled();
     } finally {
@@ -94,7 +94,7 @@ final class HttpStep {
   }
 
   /** Reconnects an event stream. An attempt that the stream will repeat is no failed request. */
-  private void attempt() throws IOException, InterruptedException {
+  private void attempt() throws Exception {
     long begin = System.nanoTime();
     IOException failure = null;
     try {
@@ -114,7 +114,7 @@ final class HttpStep {
   }
 
   /** A test that stops waiting for the late headers of an event stream does not fail the step. */
-  private void exchangeUnlessCancelled() throws IOException, InterruptedException {
+  private void exchangeUnlessCancelled() throws Exception {
     try {
       exchange();
     } catch (IOException | InterruptedException e) {
@@ -125,7 +125,7 @@ final class HttpStep {
     }
   }
 
-  private void exchange() throws IOException, InterruptedException {
+  private void exchange() throws Exception {
     Response received;
     try {
       received = send();
@@ -172,7 +172,7 @@ final class HttpStep {
   }
 
   /** Sends the call, and once more if its access token was rejected. */
-  private Response send() throws IOException, InterruptedException {
+  private Response send() throws Exception {
     Response first = exchange.run();
     if (!isUnauthorized(first) || !call.rejectToken()) {
       return first;
@@ -182,13 +182,14 @@ final class HttpStep {
       return first;
     }
     long loginBegin = System.nanoTime();
-    Runnable resume = request.suspend();
     try {
-      call.authorize();
+      request.untimed(
+          () -> {
+            call.authorize();
+            return true;
+          });
     } catch (IOException e) {
       return first; // the failed renewal has a warning of its own
-    } finally {
-      resume.run();
     }
     iteration.count("http retries after 401", 1);
     Response second = exchange.runAgain(System.nanoTime() - loginBegin);

@@ -207,8 +207,8 @@ final class NoIteration implements Iteration, ClientIteration {
     public void phase(String phase, long begin, long end, @Nullable Throwable failure) {}
 
     @Override
-    public Runnable suspend() {
-      return () -> {};
+    public <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception {
+      return work.call();
     }
 
     @Override

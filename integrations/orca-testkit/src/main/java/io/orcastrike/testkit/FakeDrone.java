@@ -178,7 +178,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
 
   @Override
   public <T> T unwrap(Class<T> type) {
-    return type.cast(new Client());
+    return type.cast(type.isInstance(this) ? this : new Client());
   }
 
   /** Asks for no warm-up iterations, runs none, and watches no event loops. */

@@ -267,7 +267,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
 
   @Override
   public <T> T unwrap(Class<T> type) {
-    return real.unwrap(type);
+    return type.isInstance(this) ? type.cast(this) : real.unwrap(type);
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.RequirementException;
@@ -173,6 +174,37 @@ class FakesTest {
             first ->
                 assertThat(((IterationEvent.Exchange) first).text().get()).isEqualTo("> GET /"),
             second -> assertThat(((IterationEvent.Step) second).note()).isEqualTo("200"));
+  }
+
+  @Test
+  void keepsEachNoteWithItsRequest() throws Exception {
+    ClientRequest outer = ClientIteration.of(it).request("outer");
+    ClientRequest inner = ClientIteration.of(it).request("inner");
+    outer.note(() -> "early");
+    outer.run(
+        () -> {
+          inner.note(() -> "recorded");
+          inner.record(0, 1, null);
+          return true;
+        });
+
+    assertThat(it.events())
+        .map(event -> ((IterationEvent.Step) event).note())
+        .containsExactly("recorded", "early");
+  }
+
+  @Test
+  void rejectsReportsThatComeTooLate() {
+    ClientRequest request = ClientIteration.of(it).request("get");
+    request.record(0, 1, null);
+
+    assertThatIllegalStateException().isThrownBy(request::allowSteps);
+    assertThatIllegalStateException().isThrownBy(() -> request.responded("200", 0, 0));
+  }
+
+  @Test
+  void unwrapsToItself() {
+    assertThat(it.unwrap(Iteration.class)).isSameAs(it);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.orcastrike.api.client;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,7 @@ public interface ClientIteration {
   String workload();
 
   /** Returns a new request, which has not begun. Reports show it as a step of this name. */
+  @CheckReturnValue
   ClientRequest request(String name);
 
   /**
@@ -39,9 +41,9 @@ public interface ClientIteration {
   boolean mayContinueAfter(Throwable failure);
 
   /**
-   * Reports that the test may wait this long outside of any request of the client, as when it reads
-   * a stream. After the load, a step that the test has put around that wait does not count as stuck
-   * any earlier.
+   * Reports a timeout for the calling thread's innermost step, which the test has put around a wait
+   * that is no request, such as reading a stream. After the load, that step does not count as stuck
+   * before its longest timeout has passed. Does nothing outside of a step.
    */
   void mayWait(Duration timeout);
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public interface ClientRequest {
   /**
    * Reports the timeout that the client applies; Orca does not enforce it. After the load, the
-   * request does not count as stuck before it has passed. Call it before {@link #run}.
+   * request does not count as stuck before it has passed. Call it before or during {@link #run}.
    *
    * @return this request
    */
@@ -36,9 +36,11 @@ public interface ClientRequest {
 
   /**
    * Makes this a group if steps run inside it, as with {@link Iteration#step}. That suits an action
-   * that calls the test's own code. Call it before {@link #run}.
+   * that calls the test's own code. A group has no status or sizes, so those of {@link #responded}
+   * are then discarded.
    *
    * @return this request
+   * @throws IllegalStateException if the request has begun or been recorded
    */
   ClientRequest allowSteps();
 
@@ -69,6 +71,7 @@ public interface ClientRequest {
    * @param status such as {@code 200} or {@code NOT_FOUND}; empty if there was no response
    * @param sentBytes of the request's body
    * @param receivedBytes of the response's body
+   * @throws IllegalStateException if the request has ended
    */
   void responded(String status, long sentBytes, long receivedBytes);
 
@@ -92,13 +95,16 @@ public interface ClientRequest {
   void phase(String phase, long beginNanos, long endNanos, @Nullable Throwable failure);
 
   /**
-   * Stops the clock for work that is no part of the request, such as a login. Steps may run
-   * meanwhile, and the time still counts in the groups around it. A request that is not running has
-   * no clock, and stops that of the request around it, if any.
+   * Runs work that is no part of this request, such as a login, and leaves its time out of {@link
+   * #run}. Its steps and its time count in the groups around the request. Outside of {@code run},
+   * this only runs the work.
    *
-   * @return starts the clock again; the same thread must run it once, before the request ends
+   * @return what the work returned
+   * @throws IllegalStateException if the request is running, but is not the calling thread's
+   *     innermost step
+   * @throws Exception what the work threw
    */
-  Runnable suspend();
+  <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
    * Returns by how much a running request began late, or else would if it began now. That is part
@@ -108,10 +114,10 @@ public interface ClientRequest {
   Duration delay();
 
   /**
-   * Describes the outcome of a running request in a few words, which {@code orca check --once}
-   * shows on its line.
+   * Describes the outcome of the request in a few words, which {@code orca check --once} shows on
+   * its line.
    *
-   * @param text called only outside of a run
+   * @param text called only outside of a run, when the request ends. It must not throw
    */
   void note(Supplier<String> text);
 

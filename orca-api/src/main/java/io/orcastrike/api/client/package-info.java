@@ -1,7 +1,8 @@
 /**
  * The API for writing protocol clients, reached through {@link
  * io.orcastrike.api.client.ClientIteration#of} and {@link
- * io.orcastrike.api.client.ClientContext#of}. A test that uses existing clients does not need it.
+ * io.orcastrike.api.client.ClientContext#of}. A test that uses existing clients needs only {@link
+ * io.orcastrike.api.client.Replies}, and only for messaging.
  */
 @NullMarked
 package io.orcastrike.api.client;

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.debug;
 
 import io.orcastrike.core.internal.engine.IterationListener;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -56,7 +57,6 @@ final class EventLog implements IterationListener {
 
   private static final class OpenStep {
     final @Nullable OpenStep around;
-    String note = "";
 
     /**
      * Its checks, counts and values, which are listed after it; those after an inner step follow
@@ -88,24 +88,18 @@ final class EventLog implements IterationListener {
   }
 
   @Override
-  public synchronized void noted(Supplier<String> note) {
-    OpenStep step = current();
-    if (step != null) {
-      step.note = note.get();
-    }
-  }
-
-  @Override
-  public synchronized void stepEnded(String name, long took, @Nullable Throwable failure) {
+  public synchronized void stepEnded(
+      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {
     OpenStep step = Objects.requireNonNull(current());
     open.compute(Thread.currentThread(), (thread, ended) -> step.around);
     if (step.around != null) {
       step.around.inside += step.inside + 1;
     }
+    String reported = report.noteText();
     String note =
-        step.note.isEmpty() && step.inside > 0
+        reported.isEmpty() && step.inside > 0
             ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
-            : step.note;
+            : reported;
     events.add(
         new IterationEvent.Step(
             name,
@@ -117,13 +111,14 @@ final class EventLog implements IterationListener {
   }
 
   @Override
-  public void requestRecorded(String name, long took, @Nullable Throwable failure) {
-    happened(step(name, took, failure, false));
+  public void requestRecorded(
+      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {
+    happened(step(name, took, failure, report.noteText(), false));
   }
 
   @Override
   public void phaseRecorded(String request, String phase, long took, @Nullable Throwable failure) {
-    happened(step(SeriesKey.nameOfPhase(request, phase), took, failure, failure == null));
+    happened(step(SeriesKey.nameOfPhase(request, phase), took, failure, "", failure == null));
   }
 
   @Override
@@ -132,9 +127,9 @@ final class EventLog implements IterationListener {
   }
 
   private static IterationEvent step(
-      String name, long took, @Nullable Throwable failure, boolean isPhase) {
+      String name, long took, @Nullable Throwable failure, String note, boolean isPhase) {
     return new IterationEvent.Step(
-        name, Duration.ofNanos(took), Optional.ofNullable(failure), "", isPhase);
+        name, Duration.ofNanos(took), Optional.ofNullable(failure), note, isPhase);
   }
 
   /** Skips a pause between steps. One within a step is real: the step is waiting for something. */

@@ -65,7 +65,7 @@ final class IterationContext implements Iteration {
 
   @Override
   public <T> T unwrap(Class<T> type) {
-    return type.cast(client);
+    return type.cast(type.isInstance(this) ? this : client);
   }
 
   @Override

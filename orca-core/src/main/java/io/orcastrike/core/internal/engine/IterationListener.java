@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -17,14 +18,13 @@ public interface IterationListener {
   /** A step begins on the calling thread. */
   default void stepBegan() {}
 
-  /** A client describes the outcome of the calling thread's current step, if there is one. */
-  default void noted(Supplier<String> note) {}
-
   /** The calling thread's current step has ended. */
-  default void stepEnded(String name, long took, @Nullable Throwable failure) {}
+  default void stepEnded(
+      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {}
 
   /** A request that was timed elsewhere has ended. */
-  default void requestRecorded(String name, long took, @Nullable Throwable failure) {}
+  default void requestRecorded(
+      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {}
 
   /** A phase of a request has ended. */
   default void phaseRecorded(

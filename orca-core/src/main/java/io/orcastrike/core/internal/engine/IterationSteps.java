@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +130,7 @@ final class IterationSteps {
 
   private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
     Call call = mark.call(thrown, now());
-    listener.stepEnded(name, call.took(), call.failure());
+    listener.stepEnded(name, call.took(), call.failure(), mark.report());
     if (state.hasEnded()) {
       if (state.hasReturned()) {
         workload.unsent().add(name);
@@ -176,7 +175,8 @@ final class IterationSteps {
   private void recordRequest(StepRecorder.@Nullable Mark mark, Call call) {
     ScenarioRecorder.Step step = mark == null ? null : mark.step();
     StepRecorder.Mark group = mark == null ? null : mark.group();
-    Reply reply = recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.reply());
+    Reply reply =
+        recorder.recordRequest(step, call, mark == null ? Reply.NONE : mark.report().reply());
     boolean warm = recorder.isWarmUp(call);
     count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasArrivals()) {
@@ -185,7 +185,7 @@ final class IterationSteps {
     RequestLog log = workload.requestLog();
     if (log != null) {
       String label = step == null ? RequestLog.WITHOUT_STEPS : step.name();
-      RequestDetails details = mark == null ? null : mark.details();
+      RequestDetails details = mark == null ? null : mark.report().details();
       log.add(
           workload.schedule().workload().name(),
           workload.inFlight(),
@@ -244,7 +244,7 @@ final class IterationSteps {
       record(mark, mark.call(call));
       recordError(mark.step(), call.failure());
     }
-    listener.requestRecorded(name, call.took(), call.failure());
+    listener.requestRecorded(name, call.took(), call.failure(), report);
   }
 
   void recordPhase(String request, String phase, Call call) {
@@ -311,7 +311,7 @@ final class IterationSteps {
     return id;
   }
 
-  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated state would reuse ids. */
+  /** Returns 16 digits, not all zero. They ignore the seed, or a repeated run would reuse ids. */
   private static String randomId() {
     return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | 1);
   }
@@ -321,8 +321,8 @@ final class IterationSteps {
     return Objects.requireNonNullElse(trace, "");
   }
 
-  void note(Supplier<String> text) {
-    listener.noted(text);
+  boolean hasRequestLog() {
+    return workload.requestLog() != null;
   }
 
   /** Pauses for a time in nanoseconds. */

@@ -25,6 +25,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private long arrivedAt = Long.MAX_VALUE;
   private volatile Reply reply = Reply.NONE;
   private @Nullable Supplier<RequestDetails> details;
+  private Supplier<String> note = () -> "";
 
   /** Null unless the request is running. */
   private StepRecorder.@Nullable Mark mark;
@@ -37,11 +38,15 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   @Override
   public ClientRequest timeout(Duration limit) {
     timeout = limit;
+    if (mark != null) {
+      mark.timeout(TimeUnit.NANOSECONDS.convert(limit));
+    }
     return this;
   }
 
   @Override
   public ClientRequest allowSteps() {
+    requireUnused();
     allowsSteps = true;
     return this;
   }
@@ -66,14 +71,21 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   }
 
   private void useOnce() {
+    requireUnused();
+    isUsed = true;
+  }
+
+  private void requireUnused() {
     if (isUsed) {
       throw new IllegalStateException("request \"%s\" was already run or recorded".formatted(name));
     }
-    isUsed = true;
   }
 
   @Override
   public void responded(String status, long sentBytes, long receivedBytes) {
+    if (mark == null) {
+      requireUnused();
+    }
     reply = new Reply(status, sentBytes, receivedBytes, false);
   }
 
@@ -93,8 +105,16 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   }
 
   @Override
-  public Runnable suspend() {
-    return steps.trail().suspend(steps::now);
+  public <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception {
+    if (mark == null) {
+      return work.call();
+    }
+    Runnable resume = steps.trail().suspend(mark, steps::now);
+    try {
+      return work.call();
+    } finally {
+      resume.run();
+    }
   }
 
   @Override
@@ -104,14 +124,19 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public void note(Supplier<String> text) {
-    if (mark != null) {
-      steps.note(text);
-    }
+    note = text;
   }
 
   @Override
   public void describe(Supplier<RequestDetails> source) {
-    details = source;
+    if (steps.hasRequestLog()) {
+      details = source;
+    }
+  }
+
+  @Override
+  public String noteText() {
+    return note.get();
   }
 
   @Override

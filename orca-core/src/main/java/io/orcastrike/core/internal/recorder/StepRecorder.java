@@ -83,6 +83,11 @@ public final class StepRecorder {
       return Long.MAX_VALUE;
     }
 
+    /** Returns the outcome in a few words, or an empty string. */
+    default String noteText() {
+      return "";
+    }
+
     /** Returns the details for the request log, if any. */
     default @Nullable RequestDetails details() {
       return null;
@@ -156,9 +161,9 @@ public final class StepRecorder {
       }
     }
 
-    /** Returns what its client has reported of the response. */
-    public Reply reply() {
-      return report.reply();
+    /** Returns what its client has reported. Available until the step has ended. */
+    public Report report() {
+      return report;
     }
 
     /**
@@ -194,11 +199,6 @@ public final class StepRecorder {
     /** Returns by how much it began late. */
     public long delay() {
       return delay;
-    }
-
-    /** Returns what its client knows about it, if anything. Available until the step has ended. */
-    public @Nullable RequestDetails details() {
-      return report.details();
     }
 
     private void progressed(long nanos) {
@@ -342,14 +342,11 @@ public final class StepRecorder {
     return previous != null;
   }
 
-  /**
-   * Sets the thread's open request aside, and returns what opens it again without the time in
-   * between.
-   */
-  public Runnable suspend(LongSupplier nanos) {
-    Mark mark = open();
-    if (mark == null || !mark.isCall) {
-      return () -> {};
+  /** Sets an open request aside, and returns what opens it again without the time in between. */
+  public Runnable suspend(Mark mark, LongSupplier nanos) {
+    if (!mark.equals(open())) {
+      throw new IllegalStateException(
+          "request \"%s\" is not the innermost step of this thread".formatted(mark.step.name()));
     }
     long begin = nanos.getAsLong();
     open(mark.around);

@@ -425,6 +425,27 @@ class RequestsTest {
   }
 
   @Test
+  void leavesUntimedWorkOutOfItsOwnRequestOnly() {
+    Stats run =
+        once(
+            it -> {
+              ClientRequest own = ClientIteration.of(it).request("own").allowSteps();
+              own.run(() -> own.untimed(() -> logIn(it)));
+              ClientRequest reconnect = ClientIteration.of(it).request("reconnect");
+              ClientIteration.of(it).request("wait").run(() -> reconnect.untimed(() -> logIn(it)));
+            });
+
+    assertThat(run.step("own").max()).contains(Duration.ZERO);
+    assertThat(run.step("wait").max()).contains(ofMillis(1));
+    assertThat(run.step("login").count()).isEqualTo(2);
+  }
+
+  private boolean logIn(Iteration it) throws Exception {
+    it.step("login", () -> take(1));
+    return true;
+  }
+
+  @Test
   void keepsTheReportsOfOverlappingRequestsApart() {
     Stats run =
         once(

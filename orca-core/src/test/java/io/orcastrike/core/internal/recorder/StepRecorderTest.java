@@ -49,7 +49,7 @@ class StepRecorderTest {
         trail.begin("call", SeriesKey.Kind.REQUEST, StepRecorder.Report.NONE, 0);
     AtomicLong now = new AtomicLong(MILLI);
 
-    Runnable resume = trail.suspend(now::get);
+    Runnable resume = trail.suspend(request, now::get);
     end(begin("login", MILLI), IterationOutcome.SUCCEEDED, 8 * MILLI);
     now.set(8 * MILLI);
     resume.run();

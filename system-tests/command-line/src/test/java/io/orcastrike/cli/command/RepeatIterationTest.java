@@ -27,6 +27,7 @@ class RepeatIterationTest {
   private static final String SOURCE =
       """
       import io.orcastrike.api.*;
+      import io.orcastrike.api.client.ClientIteration;
       public class Shop implements LoadTest {
         final Feeder<Row> rows = Feeder.csv("rows.csv");
         public Plan plan(Parameters p) {
