@@ -79,8 +79,10 @@ record ExtensionSettings(
           .ifPresent(text -> texts.put(key, text));
     }
     texts.replace("orca.smoke", "", "true");
-// A bare flag is safe to read as true here, but not for accepting.
-given.apply("orca.baselineReadOnly").ifPresent(bare -> texts.putIfAbsent("orca.baselineReadOnly", "true"));
+    // A bare flag is safe to read as true here, but not for accepting.
+    given
+        .apply("orca.baselineReadOnly")
+        .ifPresent(bare -> texts.putIfAbsent("orca.baselineReadOnly", "true"));
     Parameters read = Parameters.of(texts);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),

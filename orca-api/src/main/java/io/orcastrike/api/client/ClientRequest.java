@@ -54,8 +54,8 @@ public interface ClientRequest {
   <T extends @Nullable Object> T run(Callable<T> action) throws Exception;
 
   /**
-   * Records this request between two instants of {@link System#nanoTime()}. Does nothing once the
-   * iteration has ended.
+   * Records this request between two instants of {@link System#nanoTime()}. Once the iteration has
+   * returned, the request is not counted, and a warning names it.
    *
    * @param failure why it failed, or null if it succeeded. It fails the iteration only if it is
    *     also thrown

@@ -243,6 +243,8 @@ final class IterationSteps {
       StepRecorder.Mark mark = trail.request(name, call, report, now());
       record(mark, mark.call(call));
       recordError(mark.step(), call.failure());
+    } else if (state.hasReturned()) {
+      workload.unsent().add(name);
     }
     listener.requestRecorded(name, call.took(), call.failure(), report);
   }

@@ -114,8 +114,10 @@ record Advice(RunReport report) {
                   .orElse(
                       "Compare the report's charts of the service with those of the requests."));
     }
-    if (hasFailed(kind -> kind == Threshold.Kind.CHECK_RATE) ) {
-      steps.add("Run orca check --once. If the check passes there, it fails only under load or for some data.");
+    if (hasFailed(kind -> kind == Threshold.Kind.CHECK_RATE)) {
+      steps.add(
+          "Run orca check --once. If the check passes there, it fails only under load or for some"
+              + " data.");
     }
     if (hasFailed(kind -> kind == Threshold.Kind.LOST_CONNECTIONS)) {
       steps.add("Look in the service's log for a restart, a timeout or a limit on connections.");
