@@ -187,7 +187,7 @@ public final class Baseline {
         case READ_ONLY -> {
           if (isAccepted()) {
             yield "run accepted, but not stored. The first run after the merge may need accepting"
-                      + " too";
+                + " too";
           }
           yield passed() ? "run not stored: the baseline is read-only" : advice;
         }

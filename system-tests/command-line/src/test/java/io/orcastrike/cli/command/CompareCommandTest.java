@@ -60,9 +60,7 @@ class CompareCommandTest {
     assertThat(console.out()).startsWith("NO CLEAR CHANGE");
     console = console.again();
     assertThat(console.run("compare", "a", "fast")).isZero();
-    assertThat(console.out())
-        .startsWith("BETTER  shop")
-        .contains("step browse / step 1 is new");
+    assertThat(console.out()).startsWith("BETTER  shop").contains("step browse / step 1 is new");
   }
 
   @Test
