@@ -126,6 +126,22 @@ class MistakesTest {
   }
 
   @Test
+  void warnsOfRequestThatIsRecordedAfterItsIteration() throws Exception {
+    AtomicReference<Iteration> first = new AtomicReference<>();
+    Scenario body =
+        it -> {
+          Script.step(it);
+          if (!first.compareAndSet(null, it)) {
+            Thread.startVirtualThread(() -> first.get().recordRequest("pay", Duration.ZERO)).join();
+          }
+        };
+    RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
+
+    assertThat(report.reasons())
+        .containsExactly(Notice.of(Notice.Kind.TEST, unrecorded("step \"pay\"")));
+  }
+
+  @Test
   void ignoresCallThatAnExceptionLeftUnsent() throws Exception {
     DebugRun run =
         DebugRun.of(
