@@ -18,6 +18,8 @@ import java.util.function.LongSupplier;
  * <p>Safe for use by many threads.
  */
 final class ClientTokens {
+  private static final Set<Thread> IN_ANY_LOGIN = ConcurrentHashMap.newKeySet();
+
   private final Function<Iteration, HttpUser> users;
   private final Consumer<String> warnings;
   private final BoundedCache<Object, TokenState> shared = newCache();
@@ -50,9 +52,13 @@ final class ClientTokens {
   /** Runs a login. All of its thread's calls on this client are part of it. */
   Grant logIn(Login login, Iteration iteration, Optional<String> refreshToken) throws Exception {
     boolean isOutermost = loggingIn.add(Thread.currentThread());
+    boolean isOutermostOfAll = IN_ANY_LOGIN.add(Thread.currentThread());
     try {
       return login.logIn(users.apply(iteration), refreshToken);
     } finally {
+      if (isOutermostOfAll) {
+        IN_ANY_LOGIN.remove(Thread.currentThread());
+      }
       if (isOutermost) {
         loggingIn.remove(Thread.currentThread());
       }
@@ -61,6 +67,11 @@ final class ClientTokens {
 
   boolean isLoggingIn() {
     return !loggingIn.isEmpty() && loggingIn.contains(Thread.currentThread());
+  }
+
+  /** Tells whether the current thread runs a login of any client. */
+  static boolean isInAnyLogin() {
+    return !IN_ANY_LOGIN.isEmpty() && IN_ANY_LOGIN.contains(Thread.currentThread());
   }
 
   /** Warns only once, since the reasons vary and would crowd out other warnings. */

@@ -69,6 +69,7 @@ public final class HttpCall {
   private @Nullable Grant grant;
 
   private boolean isLogin;
+  private boolean isConfidential;
 
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
@@ -186,22 +187,25 @@ public final class HttpCall {
 
   /** Notes that the current thread is about to send this call. */
   HttpCall begin() {
-    isLogin = user.http().tokens().isLoggingIn();
+    isConfidential = ClientTokens.isInAnyLogin();
+    isLogin = isConfidential && user.http().tokens().isLoggingIn();
     return this;
   }
 
-  /** Tells whether a {@link Login} sends this call. */
-  boolean isLogin() {
-    return isLogin;
+  /** Tells whether a {@link Login} sends this call, even one of another client. */
+  boolean isConfidential() {
+    return isConfidential;
   }
 
-  /** Returns what takes tokens out of the texts that describe this call's response. */
-  UnaryOperator<String> mask() {
+  /** Returns what takes tokens out of the texts about a response, or about none for status 0. */
+  UnaryOperator<String> mask(int status) {
+    UnaryOperator<String> ofLogin =
+        isConfidential ? text -> Transcript.withoutTokens(text, status) : UnaryOperator.identity();
     Grant sent = grant;
     if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
-      return isLogin ? Transcript::withoutTokens : UnaryOperator.identity();
+      return ofLogin;
     }
-    return text -> (isLogin ? Transcript.withoutTokens(text) : text).replace(sent.token(), "***");
+    return text -> ofLogin.apply(text).replace(sent.token(), "***");
   }
 
   /** Reports that a new token is not known to help. */

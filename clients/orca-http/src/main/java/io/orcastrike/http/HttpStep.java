@@ -76,7 +76,7 @@ final class HttpStep {
     JsonCodec codec = call.user().http().settings().json();
     return response == null
         ? new Response(
-            route.call(), route.hop(target, false), 0, null, null, codec, call.mask(), failure)
+            route.call(), route.hop(target, false), 0, null, null, codec, call.mask(0), failure)
         : response.with(failure);
   }
 
@@ -135,7 +135,7 @@ final class HttpStep {
     }
     response = received;
     requireNoLeak(received.status()); // first, because other errors quote the response
-    request.note(call.isLogin() ? received::toString : received::summary);
+    request.note(call.isConfidential() ? received::toString : received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received, call.user().http().settings());
     }

@@ -134,11 +134,11 @@ final class RedirectingExchange {
                 reply.head(),
                 body,
                 settings.json(),
-                call.mask(),
+                call.mask(reply.status()),
                 null);
         iteration.exchange(
             () ->
-                call.isLogin()
+                call.isConfidential()
                     ? ofLogin(response)
                     : response.masked(
                         Transcript.of(request, origin, timings)
@@ -161,9 +161,9 @@ final class RedirectingExchange {
       } catch (IOException e) {
         iteration.exchange(
             () ->
-                call.isLogin()
+                call.isConfidential()
                     ? ofLogin(e)
-                    : call.mask().apply(Transcript.of(request, origin, timings) + e));
+                    : call.mask(0).apply(Transcript.of(request, origin, timings) + e));
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings, received);

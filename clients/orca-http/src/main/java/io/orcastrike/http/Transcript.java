@@ -36,11 +36,18 @@ final class Transcript {
   private static final Pattern TOKENS =
       Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=|>))[^\"&<]+|eyJ[\\w.-]+");
 
+  /** Matches the strings in JSON that are not the names of fields. */
+  private static final Pattern JSON_STRINGS =
+      Pattern.compile("([:\\[,]\\s*+\")(?:[^\"\\\\]++|\\\\.)*+(?!\"\\s*:)");
+
   private Transcript() {}
 
-  /** Masks the tokens in a response to a login. */
-  static String withoutTokens(String text) {
-    return TOKENS.matcher(text).replaceAll("$1***");
+  /**
+   * Masks the tokens in a response to a login. Unless it is an error, any JSON string may be one.
+   */
+  static String withoutTokens(String text, int status) {
+    String rest = status < 400 ? JSON_STRINGS.matcher(text).replaceAll("$1***") : text;
+    return TOKENS.matcher(rest).replaceAll("$1***");
   }
 
   /** Returns a request as the protocol of its exchange has it. */

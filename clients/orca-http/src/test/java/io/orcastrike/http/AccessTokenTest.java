@@ -208,6 +208,51 @@ class AccessTokenTest {
   }
 
   @Test
+  void masksEveryStringOfALoginAfterAWrongPointer() {
+    String body = "{\"sid\": \"a\\\"b\", \"keys\": [\"c\", \"d\"], \"ttl\": 60}";
+    String shown = "{\"sid\": \"***\", \"keys\": [\"***\", \"***\"], \"ttl\": 60}";
+    target.on("/sid", exchange -> Target.answer(exchange, 200, body));
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) ->
+                Grant.of(me.post("/sid").json("/t", String.class), Duration.ofHours(1)));
+
+    assertThatThrownBy(() -> token.value(it))
+        .hasMessageContaining("no JSON value at \"/t\"")
+        .hasMessageEndingWith(shown)
+        .cause()
+        .isInstanceOfSatisfying(
+            InvalidJsonException.class, e -> assertThat(e.responseText()).endsWith(shown));
+  }
+
+  @Test
+  void masksCallsOnASecondClientOnlyDuringALogin() throws Exception {
+    try (Http second = Protocol.to(target.url()).sharedConnections(1).open()) {
+      Callable<String> call = () -> second.user(it).post("/token").json("/t", String.class);
+      AccessToken token =
+          http.token("own", (me, refreshToken) -> Grant.of(call.call(), Duration.ofHours(1)));
+
+      assertThatThrownBy(() -> token.value(it)).hasMessageContaining("\"access_token\": \"***\"");
+      assertThatThrownBy(call::call).hasMessageContaining("\"access_token\": \"t2\"");
+    }
+  }
+
+  @Test
+  void warnsOfALongWaitForASharedToken() throws Exception {
+    try (FakeDrone drone = new FakeDrone()) {
+      Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
+      own.tokens().clock(() -> nanos.addAndGet(Duration.ofSeconds(2).toNanos()));
+      own.token("own", (me, refreshToken) -> Grant.of("t", Duration.ofHours(1))).value(it);
+
+      assertThat(drone.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("calls waited more than 1 s for the login");
+    }
+  }
+
+  @Test
   void throwsABugInARenewalAlthoughTheOldTokenIsValid() throws Exception {
     AccessToken token =
         http.token(
