@@ -131,8 +131,9 @@ public interface HttpCheck {
    * Checks the value at a JSON pointer. The expected value is converted to JSON, so {@code 1}
    * differs from {@code "1"}, a list matches an array, and a map or a record matches an object.
    * Numbers are compared by value, and the order of properties is ignored. A missing value, null or
-   * invalid JSON fails the check. With a wildcard in the pointer, every element must have the
-   * value. If the expected value cannot be converted, {@link #passes} throws an exception.
+   * invalid JSON fails the check. With a wildcard in the pointer, expect a list; an element without
+   * the field fails the check. If the expected value cannot be converted, {@link #passes} throws an
+   * exception.
    */
   static HttpCheck json(String pointer, Object expected) {
     return new BuiltInCheck(

@@ -36,9 +36,11 @@ final class Transcript {
   private static final Pattern TOKENS =
       Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=|>))[^\"&<]+|eyJ[\\w.-]+");
 
-  /** Matches the strings in JSON that are not the names of fields. */
-  private static final Pattern JSON_STRINGS =
-      Pattern.compile("([:\\[,]\\s*+\")(?:[^\"\\\\]++|\\\\.)*+(?!\"\\s*:)");
+  private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"?";
+
+  /** Matches each string. The group is the name of a field, or the place that an error names. */
+  private static final Pattern STRINGS =
+      Pattern.compile("([{,]\\s*+%1$s(?=\\s*:)|\\bat %1$s)|%1$s".formatted(STRING));
 
   private Transcript() {}
 
@@ -46,7 +48,10 @@ final class Transcript {
    * Masks the tokens in a response to a login. Unless it is an error, any JSON string may be one.
    */
   static String withoutTokens(String text, int status) {
-    String rest = status < 400 ? JSON_STRINGS.matcher(text).replaceAll("$1***") : text;
+    String rest =
+        status < 400
+            ? STRINGS.matcher(text).replaceAll(it -> it.group(1) == null ? "\"***\"" : "$1")
+            : text;
     return TOKENS.matcher(rest).replaceAll("$1***");
   }
 

@@ -227,6 +227,21 @@ class AccessTokenTest {
   }
 
   @Test
+  void masksAValueOfTheWrongTypeInALogin() {
+    target.on(
+        "/sid", exchange -> Target.answer(exchange, 200, "{\"a:\":\"hush\",\"sid\":\"hush\"}"));
+    AccessToken token =
+        http.token(
+            "own",
+            (me, refreshToken) ->
+                Grant.of("t" + me.post("/sid").json("/sid", Long.class), Duration.ofHours(1)));
+
+    assertThatThrownBy(() -> token.value(it))
+        .hasMessageContaining("\"/sid\"")
+        .hasMessageNotContaining("hush");
+  }
+
+  @Test
   void masksCallsOnASecondClientOnlyDuringALogin() throws Exception {
     try (Http second = Protocol.to(target.url()).sharedConnections(1).open()) {
       Callable<String> call = () -> second.user(it).post("/token").json("/t", String.class);

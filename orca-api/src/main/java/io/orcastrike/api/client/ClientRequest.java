@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public interface ClientRequest {
   /**
    * Reports the timeout that the client applies; Orca does not enforce it. After the load, the
-   * request does not count as stuck before it has passed. Call it before or during {@link #run}.
+   * request does not count as stuck before it has passed. Of several, the longest counts. Call it
+   * before or during {@link #run}.
    *
    * @return this request
    */
@@ -117,7 +118,7 @@ public interface ClientRequest {
    * Describes the outcome of the request in a few words, which {@code orca check --once} shows on
    * its line.
    *
-   * @param text called only outside of a run, when the request ends. It must not throw
+   * @param text never called during a load test, when the request ends. It must not throw
    */
   void note(Supplier<String> text);
 

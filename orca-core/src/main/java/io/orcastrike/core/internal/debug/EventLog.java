@@ -89,15 +89,15 @@ final class EventLog implements IterationListener {
 
   @Override
   public synchronized void stepEnded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {
+      String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {
     OpenStep step = Objects.requireNonNull(current());
     open.compute(Thread.currentThread(), (thread, ended) -> step.around);
     if (step.around != null) {
       step.around.inside += step.inside + 1;
     }
-    String reported = report.noteText();
+    String reported = mark.report().noteText();
     String note =
-        reported.isEmpty() && step.inside > 0
+        reported.isEmpty() && mark.isGroup() && step.inside > 0
             ? "group of the %s above".formatted(step.inside == 1 ? "step" : step.inside + " steps")
             : reported;
     events.add(

@@ -20,7 +20,7 @@ public interface IterationListener {
 
   /** The calling thread's current step has ended. */
   default void stepEnded(
-      String name, long took, @Nullable Throwable failure, StepRecorder.Report report) {}
+      String name, long took, @Nullable Throwable failure, StepRecorder.Mark mark) {}
 
   /** A request that was timed elsewhere has ended. */
   default void requestRecorded(

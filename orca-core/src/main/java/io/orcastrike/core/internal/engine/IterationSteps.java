@@ -130,7 +130,7 @@ final class IterationSteps {
 
   private void recordStep(String name, StepRecorder.Mark mark, @Nullable Throwable thrown) {
     Call call = mark.call(thrown, now());
-    listener.stepEnded(name, call.took(), call.failure(), mark.report());
+    listener.stepEnded(name, call.took(), call.failure(), mark);
     if (state.hasEnded()) {
       if (state.hasReturned()) {
         workload.unsent().add(name);

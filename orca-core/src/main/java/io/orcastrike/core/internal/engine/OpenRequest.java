@@ -37,7 +37,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public ClientRequest timeout(Duration limit) {
-    timeout = limit;
+    timeout = limit.compareTo(timeout) > 0 ? limit : timeout;
     if (mark != null) {
       mark.timeout(TimeUnit.NANOSECONDS.convert(limit));
     }
