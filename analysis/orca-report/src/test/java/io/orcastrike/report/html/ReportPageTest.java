@@ -102,8 +102,8 @@ class ReportPageTest {
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
-        .contains("FAILED browse: a threshold failed", "p99 of scenario \"browse\"")
-        .contains("threshold p99(scenario browse) < 100 ms failed");
+        .contains("p99 of scenario \"browse\"")
+        .contains("FAILED browse: threshold p99(scenario browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
         .contains("Load generated, but on a busy machine")
