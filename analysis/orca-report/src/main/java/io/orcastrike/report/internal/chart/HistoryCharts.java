@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -95,7 +96,14 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     double[] numbers = IntStream.rangeClosed(1, runs.size()).asDoubleStream().toArray();
     double[] values = each(kind, subject, Measure::value);
     chart.line(name, ink, false, numbers, values);
-    chart.line("", ink, true, numbers, each(kind, subject, HistoryCharts::limit));
+    // Each limit spans the width of its run, so that even a single one is a line.
+    double[] edges =
+        Arrays.stream(numbers).flatMap(at -> DoubleStream.of(at - 0.5, at + 0.5)).toArray();
+    double[] limits =
+        Arrays.stream(each(kind, subject, HistoryCharts::limit))
+            .flatMap(limit -> DoubleStream.of(limit, limit))
+            .toArray();
+    chart.line("", ink, true, edges, limits);
     if (Double.isFinite(values[values.length - 1])) {
       chart.dot(ink, runs.size(), values[values.length - 1]);
     }
