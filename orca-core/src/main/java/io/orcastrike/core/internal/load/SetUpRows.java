@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -53,9 +54,10 @@ public final class SetUpRows {
       Plan plan, Plan running, ClassLoader tests, Predicate<String> hasSecret) throws IOException {
     Map<String, Integer> counts = new HashMap<>();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Set<String> needed = feeders(running).keySet();
     for (Feeder<?> feeder : feeders(plan).values()) {
       List<?> rows =
-          feeders(running).containsKey(feeder.name())
+          needed.contains(feeder.name())
               ? FeederFiles.rows(feeder, tests)
               : Objects.requireNonNullElse(
                   ((Inspection.Source.FromSetUp) Inspection.source(feeder)).rows().get(),

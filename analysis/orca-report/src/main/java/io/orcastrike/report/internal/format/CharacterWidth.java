@@ -4,6 +4,11 @@ package io.orcastrike.report.internal.format;
 public final class CharacterWidth {
   private CharacterWidth() {}
 
+  /** Returns how many columns a text takes. */
+  public static int columns(String text) {
+    return text.codePoints().map(CharacterWidth::of).sum();
+  }
+
   /** Returns 0 for combining and invisible characters, 2 for East Asian ones and emoji, else 1. */
   public static int of(int character) {
     return switch (Character.getType(character)) {

@@ -24,7 +24,7 @@ public final class MarkdownFormatter {
       String line = words[0];
       for (int i = 1; i < words.length; i++) {
         String longer = line + " " + words[i];
-        if (i == 1 || longer.codePoints().map(CharacterWidth::of).sum() <= MAX_COLUMNS) {
+        if (i == 1 || CharacterWidth.columns(longer) <= MAX_COLUMNS) {
           line = longer;
         } else {
           lines.add(line);

@@ -52,7 +52,7 @@ record Headline(String text, Optional<Notice> quoted) {
         start
             + ": "
             + threshold.map(ThresholdWords::new).map(ThresholdWords::outcome).orElse(reason.text());
-    if (whole.codePoints().map(CharacterWidth::of).sum() <= MAX_LENGTH) {
+    if (CharacterWidth.columns(whole) <= MAX_LENGTH) {
       return new Headline(whole, first);
     }
     Stats all = report.measured();

@@ -142,7 +142,7 @@ public final class TerminalText {
 
   /** Returns how many columns of a terminal a text takes. */
   public static int columns(String text) {
-    return text.codePoints().map(CharacterWidth::of).sum();
+    return CharacterWidth.columns(text);
   }
 
   private static boolean isControl(int character) {
