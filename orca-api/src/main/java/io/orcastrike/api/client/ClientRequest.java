@@ -118,7 +118,7 @@ public interface ClientRequest {
    * Describes the outcome of the request in a few words, which {@code orca check --once} shows on
    * its line.
    *
-   * @param text never called during a load test, when the request ends. It must not throw
+   * @param text called when the request ends, but never during a load test. It must not throw
    */
   void note(Supplier<String> text);
 

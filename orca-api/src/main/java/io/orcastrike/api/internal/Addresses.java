@@ -39,7 +39,9 @@ public final class Addresses {
 
   /** A bare {@code key} or {@code token} is left out, since it often selects a record or a page. */
   private static final String SECRET_NAME =
-      "([\\w.-]*(?:password|pwd|secret|(?:api|access|auth|secret)[_-]?(?:key|token))=)";
+      "([\\w.-]*(?:password|pwd|secret|id_token"
+          + "|(?:api|access|auth|secret|refresh|private|session|security|subscription|account)"
+          + "[_-]?(?:key|token))=)";
 
   /** A credential in a query, or among options that semicolons separate and braces may quote. */
   private static final Pattern PASSWORD_OPTION =

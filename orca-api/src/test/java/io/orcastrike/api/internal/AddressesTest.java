@@ -87,7 +87,9 @@ class AddressesTest {
 
   @Test
   void masksKeysButNotTokensOfPages() {
-    assertThat(Addresses.maskPasswords("http://a/?apiKey=x&access_token=y&pageToken=3"))
-        .isEqualTo("http://a/?apiKey=***&access_token=***&pageToken=3");
+    assertThat(
+            Addresses.maskPasswords(
+                "http://a/?apiKey=x&access_token=y&refresh_token=z&pageToken=3"))
+        .isEqualTo("http://a/?apiKey=***&access_token=***&refresh_token=***&pageToken=3");
   }
 }
