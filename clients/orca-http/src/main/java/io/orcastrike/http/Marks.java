@@ -80,13 +80,10 @@ final class Marks {
    *
    * @param body null: it was not kept
    */
-  Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body)
-      throws IOException {
+  Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body) {
     String own = of(it);
     String headers = head.toString();
-    String text =
-        (body == null ? headers : headers + new String(body.bytes(), ISO_8859_1))
-            .toLowerCase(Locale.ROOT);
+    String text = (headers + textOf(body)).toLowerCase(Locale.ROOT);
     it.record(OWN_SEEN, text.contains(own));
     int at = indexOfOther(text, own);
     if (it.check(CHECK, at < 0)) {
@@ -100,6 +97,14 @@ final class Marks {
             at < headers.length()
                 ? Optional.of(headers.substring(line, headers.indexOf(':', line)))
                 : Optional.empty()));
+  }
+
+  private static String textOf(@Nullable KeptBody body) {
+    try {
+      return body == null ? "" : new String(body.bytes(), ISO_8859_1);
+    } catch (IOException e) {
+      return ""; // the call reports that when it decodes the body
+    }
   }
 
   private int indexOfOther(String text, String own) {

@@ -124,8 +124,12 @@ final class RedirectingExchange {
           user.keep(hop.address(), reply.head().all("Set-Cookie"), notes::add);
         }
         Redirect redirect = redirect(hop, reply, followed);
-        KeptBody body = redirect == null ? body(reply) : null;
-        checkMarks(reply, body);
+        KeptBody body = null;
+        try {
+          body = redirect == null ? body(reply) : null;
+        } finally {
+          checkMarks(reply, body); // the headers count even if the body cannot be read
+        }
         Response response =
             new Response(
                 route.call(),
@@ -177,7 +181,7 @@ final class RedirectingExchange {
     }
   }
 
-  private void checkMarks(WireResponse reply, @Nullable KeptBody body) throws IOException {
+  private void checkMarks(WireResponse reply, @Nullable KeptBody body) {
     Optional<Marks> marks = call.marks();
     if (marks.isPresent()) {
       Optional<Marks.Leak> found = marks.get().check(user.iteration(), reply.head(), body);

@@ -75,6 +75,13 @@ class LeaksTest {
   }
 
   @Test
+  void searchesTheHeadersIfTheBodyCannotBeDecoded() {
+    serve(200, "not gzip", "Content-Encoding", "gzip", "X-Name", bobs);
+
+    assertThatThrownBy(() -> ann.get("/me")).hasMessageContaining("\"bob\" in the header");
+  }
+
+  @Test
   void ignoresTruncatedMarksAndThoseOfOtherRuns() throws Exception {
     StringBuilder body = new StringBuilder(new Marks("run-0").of(other));
     for (int length = 1; length < 24; length++) {

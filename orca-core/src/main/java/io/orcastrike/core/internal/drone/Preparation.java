@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,10 +152,10 @@ public final class Preparation {
 
   private DroneTestContext prepare() throws Exception {
     Map<String, byte[]> received = new HashMap<>();
-    SetUpRows rows = rows(received);
+    Supplier<SetUpRows> rows = rows(received);
     LoadedBundle loaded = load(received);
     try {
-      DroneTestContext test = prepare(loaded, rows);
+      DroneTestContext test = prepare(loaded, rows.get());
       if (finishWork() == Stage.CLEANING) {
         cleanUp(test);
         throw new CancellationException("preparation cancelled");
@@ -166,15 +167,18 @@ public final class Preparation {
     }
   }
 
-  /** Comes before loading the test, so that all drones ask at once and one message serves them. */
-  private SetUpRows rows(Map<String, byte[]> received)
+  /**
+   * Comes before loading the test, so that all drones ask at once and one message serves them. They
+   * are parsed only once the test is known to be allowed.
+   */
+  private Supplier<SetUpRows> rows(Map<String, byte[]> received)
       throws IOException, InterruptedException, RefusedException {
     String digest = invitation.rowsDigest();
     if (digest.isEmpty()) {
-      return SetUpRows.NONE;
+      return () -> SetUpRows.NONE;
     }
     if (settings.localRows().isPresent()) {
-      return settings.localRows().get().get(); // drones in the leader's process share one copy
+      return settings.localRows().get(); // drones in the leader's process share one copy
     }
     Optional<byte[]> content = await(digest, received);
     if (content.isEmpty()) {
@@ -182,7 +186,7 @@ public final class Preparation {
           "the rows from setUp did not arrive within " + Formats.duration(MAX_WAITING_FOR_BUNDLE),
           false);
     }
-    return SetUpRows.decode(invitation.rowCounts(), content.get());
+    return () -> SetUpRows.decode(invitation.rowCounts(), content.get());
   }
 
   private LoadedBundle load(Map<String, byte[]> received) throws TestNotFoundException {

@@ -137,6 +137,9 @@ record Advice(RunReport report) {
           ? CHECK_ADDRESS
           : "Check that address, and look in the service's log for a crash or a restart.";
     }
+    if (commonest.key().status() / 100 == 2) {
+      return "The server reported success, so start with what the error says about its answer.";
+    }
     return commonest.key().status() == 0
         ? "Repeat a failed iteration with orca check, to see what it sent and received."
         : "Look for these errors in the log of the server that sent them.";
