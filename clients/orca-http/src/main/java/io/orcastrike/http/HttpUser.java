@@ -194,7 +194,7 @@ public final class HttpUser {
    * @param account any text that identifies the account; errors may show it
    */
   public HttpUser actAs(String account) {
-    Marks.account(iteration).set(Optional.of(account));
+    Marks.actAs(iteration, account);
     return this;
   }
 

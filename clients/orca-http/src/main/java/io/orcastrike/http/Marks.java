@@ -55,18 +55,33 @@ final class Marks {
     }
   }
 
+  /** A user's account, and the mark that each client has computed for it. */
+  private record Owner(Optional<String> account, Map<Marks, String> marks) {
+    Owner(Optional<String> account) {
+      this(account, new ConcurrentHashMap<>(1));
+    }
+  }
+
   Marks(String runId) {
     this.run = "m" + digest(runId, RUN - 1);
   }
 
-  /** Returns where a user keeps its account, which is the same place for all clients. */
-  static AtomicReference<Optional<String>> account(Iteration it) {
-    return it.userState(Marks.class, () -> new AtomicReference<>(Optional.empty()));
+  /** Makes an account the owner of a user's mark, in all clients. */
+  static void actAs(Iteration it, String account) {
+    owner(it).set(new Owner(Optional.of(account)));
+  }
+
+  private static AtomicReference<Owner> owner(Iteration it) {
+    return it.userState(Marks.class, () -> new AtomicReference<>(new Owner(Optional.empty())));
   }
 
   /** Returns the mark of an iteration's user. */
   String of(Iteration it) {
-    Optional<String> account = account(it).get();
+    Owner owner = owner(it).get();
+    return owner.marks().computeIfAbsent(this, client -> compute(it, owner.account()));
+  }
+
+  private String compute(Iteration it, Optional<String> account) {
     String owner =
         account.isPresent()
             ? key('a', account.get(), OWNER)
