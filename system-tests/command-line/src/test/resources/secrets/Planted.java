@@ -109,6 +109,10 @@ public class Planted implements LoadTest {
     AccessToken token =
         http.oauth(parameters.text("url") + "/token", "ann", secret("oauth")).token();
     ignoreFailure(() -> user.step("log in").bearer(token).get("/denied"));
+    for (String path : new String[] {"/login/plain", "/login/quote"}) {
+      Login login = (me, refreshToken) -> Grant.of(me.request().require(HttpCheck.json("/sid", 1)).post(path));
+      ignoreFailure(() -> http.token(path, login).value(it));
+    }
     ignoreFailure(
         () ->
             Stomp.connect(

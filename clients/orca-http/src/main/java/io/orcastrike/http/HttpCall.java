@@ -197,10 +197,10 @@ public final class HttpCall {
     return isConfidential;
   }
 
-  /** Returns what takes tokens out of the texts about a response, or about none for status 0. */
-  UnaryOperator<String> mask(int status) {
+  /** Returns what takes tokens out of the texts about this call. */
+  UnaryOperator<String> mask() {
     UnaryOperator<String> ofLogin =
-        isConfidential ? text -> Transcript.withoutTokens(text, status) : UnaryOperator.identity();
+        isConfidential ? Transcript::withoutTokens : UnaryOperator.identity();
     Grant sent = grant;
     if (sent == null || sent.token().length() < MIN_MASKED_TOKEN) {
       return ofLogin;

@@ -76,7 +76,15 @@ final class HttpStep {
     JsonCodec codec = call.user().http().settings().json();
     return response == null
         ? new Response(
-            route.call(), route.hop(target, false), 0, null, null, codec, call.mask(0), failure)
+            route.call(),
+            route.hop(target, false),
+            0,
+            null,
+            null,
+            codec,
+            call.mask(),
+            false,
+            failure)
         : response.with(failure);
   }
 
@@ -147,7 +155,7 @@ final class HttpStep {
     }
     for (HttpCheck each : call.requirements()) {
       if (!count(each, received)) {
-        String found = received.masked(each.found(received));
+        String found = received.quoteOr(each.found(received), "");
         throw new HttpRequirementException(
             found.isEmpty() ? each.name() : each.name() + ", " + found, received);
       }
@@ -238,7 +246,8 @@ final class HttpStep {
   private boolean count(HttpCheck check, Response received) {
     boolean passed = check.passes(received);
     ClientIteration.of(iteration)
-        .check(nameOf(check), passed, () -> passed ? "" : received.masked(check.found(received)));
+        .check(
+            nameOf(check), passed, () -> passed ? "" : received.quoteOr(check.found(received), ""));
     return passed;
   }
 

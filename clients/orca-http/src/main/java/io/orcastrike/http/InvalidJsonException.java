@@ -16,7 +16,10 @@ public final class InvalidJsonException extends RuntimeException implements Resp
     super(
         source instanceof Response response
             ? "%s (%s); body: %s"
-                .formatted(response.masked(reason), response, start(response.masked(source.text())))
+                .formatted(
+                    response.masked(reason),
+                    response,
+                    start(response.quoteOr(source.text(), Response.OMITTED)))
             : "%s; message: %s".formatted(reason, start(source.text())));
     this.source = source;
   }

@@ -29,6 +29,11 @@ public abstract class JsonText {
   /** Returns the text. */
   public abstract String text();
 
+  /** Returns words that quote this text, for an error, or the substitute if the text is secret. */
+  String quoteOr(String quote, String substitute) {
+    return quote;
+  }
+
   byte[] utf8() {
     return text().getBytes(UTF_8);
   }
@@ -47,7 +52,7 @@ public abstract class JsonText {
     try {
       return Optional.ofNullable(Json.at(utf8(), pointer));
     } catch (JsonException e) {
-      throw new InvalidJsonException(JsonException.reason(e), this);
+      throw new InvalidJsonException(quoteOr(JsonException.reason(e), "cannot read JSON"), this);
     }
   }
 
@@ -77,11 +82,11 @@ public abstract class JsonText {
     } catch (IOException | RuntimeException e) {
       String place = pointer + JsonException.place(e);
       throw new InvalidJsonException(
-          "cannot read JSON as %s%s: %s"
+          "cannot read JSON as %s%s%s"
               .formatted(
                   type.getSimpleName(),
                   place.isEmpty() ? "" : " at " + HeaderField.quoted(place),
-                  JsonException.reason(e)),
+                  quoteOr(": " + JsonException.reason(e), "")),
           this);
     }
     if (value == null) {
@@ -113,7 +118,7 @@ public abstract class JsonText {
     try {
       return Optional.ofNullable(Json.jsonAt(utf8(), pointer));
     } catch (JsonException e) {
-      throw new InvalidJsonException(JsonException.reason(e), this);
+      throw new InvalidJsonException(quoteOr(JsonException.reason(e), "cannot read JSON"), this);
     }
   }
 

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * A test's own way to get an {@link AccessToken}. It runs on the thread of an iteration that needs
- * the token, and never twice at once for one token. Calls that it makes on other threads are not
- * part of the login, and are logged in full.
+ * the token, and never twice at once for one token. Calls that it makes on other threads, or with
+ * other protocols than HTTP, are not part of the login, and are logged in full.
  */
 @FunctionalInterface
 public interface Login {

@@ -138,7 +138,8 @@ final class RedirectingExchange {
                 reply.head(),
                 body,
                 settings.json(),
-                call.mask(reply.status()),
+                call.mask(),
+                call.isConfidential() && reply.status() < 400,
                 null);
         iteration.exchange(
             () ->
@@ -167,7 +168,7 @@ final class RedirectingExchange {
             () ->
                 call.isConfidential()
                     ? ofLogin(e)
-                    : call.mask(0).apply(Transcript.of(request, origin, timings) + e));
+                    : call.mask().apply(Transcript.of(request, origin, timings) + e));
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings, received);

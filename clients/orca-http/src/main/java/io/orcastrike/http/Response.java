@@ -40,6 +40,7 @@ public final class Response extends JsonText implements ResponseDetails {
   private static final Pattern CHARSET =
       Pattern.compile("charset\\s*=\\s*\"?([^\\s\";]+)", Pattern.CASE_INSENSITIVE);
 
+  static final String OMITTED = "(not shown for a login)";
   private static final int MAX_SHOWN = 16 * 1024;
 
   private final String call;
@@ -48,6 +49,7 @@ public final class Response extends JsonText implements ResponseDetails {
   private final @Nullable ResponseHead head;
   private final @Nullable KeptBody body;
   private final UnaryOperator<String> mask;
+  private final boolean isSecret;
   private final @Nullable Exception failure;
 
   /**
@@ -57,6 +59,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * @param head null: no response arrived
    * @param body null: it was not kept
    * @param mask takes tokens out of a text
+   * @param isSecret whether any part of it may be a token, as in the successful response to a login
    * @param failure null: the call has not failed, or throws
    */
   Response(
@@ -67,9 +70,11 @@ public final class Response extends JsonText implements ResponseDetails {
       @Nullable KeptBody body,
       JsonCodec codec,
       UnaryOperator<String> mask,
+      boolean isSecret,
       @Nullable Exception failure) {
     super(codec);
     this.mask = mask;
+    this.isSecret = isSecret;
     this.call = call;
     this.hop = hop;
     this.status = status;
@@ -80,7 +85,7 @@ public final class Response extends JsonText implements ResponseDetails {
 
   /** Returns this response as the result of a call that has failed. */
   Response with(Exception thrown) {
-    return new Response(call, hop, status, head, body, codec, mask, thrown);
+    return new Response(call, hop, status, head, body, codec, mask, isSecret, thrown);
   }
 
   /**
@@ -268,7 +273,8 @@ public final class Response extends JsonText implements ResponseDetails {
       return toString();
     }
     String text =
-        masked(PageSummary.of(text(Transcript.MAX_CHARACTERS), head().first("Content-Type")));
+        quoteOr(
+            PageSummary.of(text(Transcript.MAX_CHARACTERS), head().first("Content-Type")), OMITTED);
     // Longer than what a result keeps, so that a secret at the cut-off can still be masked.
     return head().statusLine() + "\n" + text.substring(0, Math.min(text.length(), MAX_SHOWN));
   }
@@ -276,6 +282,11 @@ public final class Response extends JsonText implements ResponseDetails {
   /** Returns a text about this response without the tokens that it may quote. */
   String masked(String text) {
     return mask.apply(text);
+  }
+
+  @Override
+  String quoteOr(String quote, String substitute) {
+    return isSecret ? substitute : masked(quote);
   }
 
   /** Returns the status and the final address. */

@@ -36,23 +36,11 @@ final class Transcript {
   private static final Pattern TOKENS =
       Pattern.compile("((?i:token)(?:\"\\s*:\\s*\"|=|>))[^\"&<]+|eyJ[\\w.-]+");
 
-  private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"?";
-
-  /** Matches each string. The group is the name of a field, or the place that an error names. */
-  private static final Pattern STRINGS =
-      Pattern.compile("([{,]\\s*+%1$s(?=\\s*:)|\\bat %1$s)|%1$s".formatted(STRING));
-
   private Transcript() {}
 
-  /**
-   * Masks the tokens in a response to a login. Unless it is an error, any JSON string may be one.
-   */
-  static String withoutTokens(String text, int status) {
-    String rest =
-        status < 400
-            ? STRINGS.matcher(text).replaceAll(it -> it.group(1) == null ? "\"***\"" : "$1")
-            : text;
-    return TOKENS.matcher(rest).replaceAll("$1***");
+  /** Masks what looks like a token. */
+  static String withoutTokens(String text) {
+    return TOKENS.matcher(text).replaceAll("$1***");
   }
 
   /** Returns a request as the protocol of its exchange has it. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
@@ -197,47 +198,56 @@ class AccessTokenTest {
   @Test
   void masksTokensEvenIfTheLoginUsesTheScenariosSession() {
     target.on(
-        "/xml", exchange -> Target.answer(exchange, 200, "<SessionToken>hidden</SessionToken>"));
+        "/xml", exchange -> Target.answer(exchange, 400, "<SessionToken>hidden</SessionToken>"));
     AccessToken token =
         http.token(
             "own",
             (me, refreshToken) ->
-                Grant.of(user.post("/xml").json("/t", String.class), Duration.ofHours(1)));
+                Grant.of(
+                    user.request().acceptStatus(400).post("/xml").json("/t", String.class),
+                    Duration.ofHours(1)));
 
     assertThatThrownBy(() -> token.value(it)).hasMessageContaining("<SessionToken>***<");
   }
 
-  @Test
-  void masksEveryStringOfALoginAfterAWrongPointer() {
-    String body = "{\"sid\": \"a\\\"b\", \"keys\": [\"c\", \"d\"], \"ttl\": 60}";
-    String shown = "{\"sid\": \"***\", \"keys\": [\"***\", \"***\"], \"ttl\": 60}";
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{\"sid\": \"hush\"} | no JSON value at \"/t\"",
+        "{\"t\": \"hush\"} | cannot read JSON as Long at \"/t\"",
+        "x\" {\"sid\": \"hush\"} | cannot read JSON",
+        "hush | cannot read JSON"
+      })
+  void omitsTheBodyOfASuccessfulLogin(String body, String problem) {
+    String shown = "(not shown for a login)";
     target.on("/sid", exchange -> Target.answer(exchange, 200, body));
     AccessToken token =
         http.token(
             "own",
             (me, refreshToken) ->
-                Grant.of(me.post("/sid").json("/t", String.class), Duration.ofHours(1)));
+                Grant.of("t" + me.post("/sid").json("/t", Long.class), Duration.ofHours(1)));
 
     assertThatThrownBy(() -> token.value(it))
-        .hasMessageContaining("no JSON value at \"/t\"")
-        .hasMessageEndingWith(shown)
+        .hasMessageEndingWith(problem + " (http 200 from POST /sid); body: " + shown)
+        .hasMessageNotContaining("hush")
         .cause()
         .isInstanceOfSatisfying(
             InvalidJsonException.class, e -> assertThat(e.responseText()).endsWith(shown));
   }
 
   @Test
-  void masksAValueOfTheWrongTypeInALogin() {
+  void omitsWhatACheckFoundInALogin() {
     target.on(
         "/sid", exchange -> Target.answer(exchange, 200, "{\"a:\":\"hush\",\"sid\":\"hush\"}"));
     AccessToken token =
         http.token(
             "own",
             (me, refreshToken) ->
-                Grant.of("t" + me.post("/sid").json("/sid", Long.class), Duration.ofHours(1)));
+                Grant.of(me.request().require(HttpCheck.json("/sid", 1)).post("/sid")));
 
     assertThatThrownBy(() -> token.value(it))
-        .hasMessageContaining("\"/sid\"")
+        .hasMessageContaining("json /sid")
         .hasMessageNotContaining("hush");
   }
 
@@ -248,7 +258,8 @@ class AccessTokenTest {
       AccessToken token =
           http.token("own", (me, refreshToken) -> Grant.of(call.call(), Duration.ofHours(1)));
 
-      assertThatThrownBy(() -> token.value(it)).hasMessageContaining("\"access_token\": \"***\"");
+      assertThatThrownBy(() -> token.value(it))
+          .hasMessageEndingWith("body: (not shown for a login)");
       assertThatThrownBy(call::call).hasMessageContaining("\"access_token\": \"t2\"");
     }
   }

@@ -71,6 +71,9 @@ final class EchoServer implements AutoCloseable {
         case "/metrics" -> answer(out, 200, "text/plain", "process_cpu_usage 0.5\n");
         case "/v1/metrics" -> answer(out, 200, "application/x-protobuf", "");
         case "/orders" -> answer(out, 200, "application/json", request.body());
+        case "/login/plain" -> answer(out, 200, "text/plain", Markers.of("plaintoken"));
+        case "/login/quote" ->
+            answer(out, 200, "text/plain", "\" {\"sid\": \"%s\"}".formatted(Markers.of("sid")));
         case "/page" ->
             answer(out, 200, "text/html", "<img src='/gone/%s'>".formatted(request.body()));
         default -> answer(out, 401, "text/plain", request.head() + request.body());

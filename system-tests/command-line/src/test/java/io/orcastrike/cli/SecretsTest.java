@@ -156,6 +156,8 @@ class SecretsTest {
     outputs.put("once", run("check Planted.java --once -v"));
     outputs.put("again", run("check Planted.java --from out --iteration load:1 -v"));
     Markers.assertNoneIn(outputs);
+    assertThat(outputs.get("out/result.json"))
+        .contains("POST /login/plain", "POST /login/quote", "(not shown for a login)");
     assertThat(outputs)
         .anySatisfy(
             (name, text) -> {
