@@ -168,6 +168,16 @@ class AnswerTest {
   }
 
   @Test
+  void doesNotPointToTheLogIfTheServiceReportedSuccess() {
+    RunReportDataBuilder failing =
+        failed("errorRate < 1%").measured(run(scenario("buy", pay(200)))).errors(errors(200));
+
+    assertThat(next(failing))
+        .containsExactly(
+            "The server reported success, so start with what the error says about its answer.");
+  }
+
+  @Test
   void suspectsACrashIfTheServiceAnsweredAtFirst() {
     assertThat(next(failingAndSlow().errors(errors(0)))).anyMatch(each -> each.contains("a crash"));
   }

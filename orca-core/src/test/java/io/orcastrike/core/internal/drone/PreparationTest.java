@@ -1,0 +1,87 @@
+package io.orcastrike.core.internal.drone;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.EncodedOverrides;
+import io.orcastrike.core.internal.protocol.InvitationBuilder;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.ProtocolTiming;
+import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class PreparationTest {
+  private static final byte[] INVALID_ROWS = "not JSON".getBytes(UTF_8);
+
+  private final ClassPathLoader allowing = new ClassPathLoader(Shop::new);
+
+  private static final class Shop implements LoadTest {
+    @Override
+    public Plan plan(Parameters parameters) {
+      return Plan.named("shop").load("load", iterations(1)).scenario("one", it -> {}).build();
+    }
+  }
+
+  @Test
+  void parsesRowsOnlyForAnAllowedTest() {
+    TestLoader refusing =
+        address -> {
+          throw new TestNotFoundException("not allowed");
+        };
+
+    assertThatThrownBy(() -> prepare(refusing)).hasMessage("not allowed");
+    assertThatThrownBy(() -> prepare(allowing)).hasMessageContaining("the rows from setUp, line 1");
+  }
+
+  private void prepare(TestLoader loader) throws Exception {
+    Message.Invitation invitation =
+        InvitationBuilder.builder()
+            .test(allowing.name())
+            .rowsDigest(Sha256.hex(INVALID_ROWS))
+            .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
+            .min(1)
+            .max(1)
+            .build();
+    try (InProcessTransport transport = new InProcessTransport()) {
+      Preparation preparation = new Preparation(settings(transport, loader), "run", invitation);
+      while (!preparation.needsBundle() && !preparation.isDone()) {
+        Thread.yield(); // the preparation limits its own wait
+      }
+      transport.publish(new Channels("tests").bundle("run"), INVALID_ROWS);
+      preparation.result();
+    }
+  }
+
+  private static DroneSettings settings(InProcessTransport transport, TestLoader loader) {
+    Clock clock = new FreezeProofClock();
+    return DroneSettingsBuilder.builder()
+        .name("drone")
+        .namespace("tests")
+        .transport(transport)
+        .loader(loader)
+        .clock(clock)
+        .timing(ProtocolTiming.IN_PROCESS)
+        .secrets(secret -> Optional.empty())
+        .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
+        .unsent(new UnsentBatches(Optional.empty()))
+        .limits(DroneLimits.NONE)
+        .build();
+  }
+}
