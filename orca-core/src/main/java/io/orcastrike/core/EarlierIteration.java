@@ -61,7 +61,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
       boolean isMasked = !Addresses.credentials(recorded.getValue()).isEmpty();
       if (isMasked && !asked.parameters().containsKey(name)) {
         throw new ParameterException(
-            "parameter \"%s\" must be given again, because the result omits its password"
+            "parameter \"%s\" must be given again, because the result omits its credentials"
                 .formatted(name));
       }
     }
