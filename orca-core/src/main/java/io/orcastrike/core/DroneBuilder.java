@@ -4,6 +4,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
@@ -64,8 +65,7 @@ public final class DroneBuilder {
 
   /** Adds a function that looks up secrets by name. The first source that has a secret wins. */
   public DroneBuilder secrets(Function<String, Optional<String>> source) {
-    Function<String, Optional<String>> before = secrets;
-    secrets = key -> before.apply(key).or(() -> source.apply(key));
+    secrets = TestEnvironment.firstOf(secrets, source);
     return this;
   }
 

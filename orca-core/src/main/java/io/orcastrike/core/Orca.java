@@ -267,8 +267,7 @@ public final class Orca {
 
     /** Adds a function that looks up secrets by name. The first source that has a secret wins. */
     public Builder secrets(Function<String, Optional<String>> source) {
-      Function<String, Optional<String>> before = secrets;
-      secrets = name -> before.apply(name).or(() -> source.apply(name));
+      secrets = TestEnvironment.firstOf(secrets, source);
       return this;
     }
 

@@ -2,6 +2,7 @@ package io.orcastrike.core;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.BundleLock;
+import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.leader.RunRecovery;
 import io.orcastrike.core.internal.leader.TestLifecycle;
@@ -46,8 +47,7 @@ public final class Recovery {
    * a secret wins.
    */
   public Recovery secrets(Function<String, Optional<String>> source) {
-    Function<String, Optional<String>> before = secrets;
-    secrets = name -> before.apply(name).or(() -> source.apply(name));
+    secrets = TestEnvironment.firstOf(secrets, source);
     return this;
   }
 

@@ -3,8 +3,13 @@ package io.orcastrike.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OrcaBuilderTest {
@@ -35,6 +40,36 @@ class OrcaBuilderTest {
     assertThat(copy).usingRecursiveComparison().isEqualTo(builder);
     copy.parameter("host", "other");
     assertThat(builder.parameters).containsOnlyKeys("port");
+  }
+
+  /** Null is no field's default, so a field that the copy forgets differs from the original. */
+  @Test
+  void copyForgetsNoField() throws IllegalAccessException {
+    for (Field field : Orca.Builder.class.getDeclaredFields()) {
+      if (Modifier.isStatic(field.getModifiers())) {
+        continue;
+      }
+      field.setAccessible(true);
+      if (!Modifier.isFinal(field.getModifiers())) {
+        field.set(builder, field.getType().isPrimitive() ? 42 : null);
+      } else if (field.get(builder) instanceof Map<?, ?> map) {
+        map.put(null, null);
+      } else if (field.get(builder) instanceof Collection<?> collection) {
+        collection.add(null);
+      }
+
+      assertThat(field.get(builder.copy())).as(field.getName()).isEqualTo(field.get(builder));
+    }
+  }
+
+  @Test
+  void asksTheSourcesOfSecretsInOrder() {
+    builder
+        .secrets(name -> Optional.of(name).filter("a"::equals))
+        .secrets(name -> Optional.of("second"));
+
+    assertThat(builder.secrets.apply("a")).contains("a");
+    assertThat(builder.secrets.apply("b")).contains("second");
   }
 
   @Test

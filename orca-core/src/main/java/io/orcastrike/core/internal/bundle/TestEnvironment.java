@@ -111,6 +111,12 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     }
   }
 
+  /** Returns a source of secrets that asks the second source only for what the first lacks. */
+  public static Function<String, Optional<String>> firstOf(
+      Function<String, Optional<String>> first, Function<String, Optional<String>> second) {
+    return name -> first.apply(name).or(() -> second.apply(name));
+  }
+
   private Optional<String> find(String variable) {
     String value = variables.get(variable);
     String file = variables.get(variable + "_FILE");
