@@ -13,6 +13,9 @@ import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -31,8 +34,11 @@ final class IterationContext implements Iteration {
   private final IterationClient client;
   private final ThinkTime thinkTime;
 
-  /** Null until first used, so that other iterations do not pay for it. */
-  private @Nullable IterationInputs inputs;
+  /** Null until first used, as are the rows, so that other iterations do not pay for it. */
+  private @Nullable RandomGenerator random;
+
+  /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
+  private @Nullable Map<Feeder<?>, Object> rows;
 
   /** Whether the iteration's own thread is in a poll. */
   private volatile boolean polling;
@@ -50,13 +56,6 @@ final class IterationContext implements Iteration {
     this.listener = listener;
     this.client = client;
     this.thinkTime = thinkTime;
-  }
-
-  private IterationInputs inputs() {
-    if (inputs == null) {
-      inputs = new IterationInputs(workload.schedule(), number(), user());
-    }
-    return inputs;
   }
 
   boolean isPolling() {
@@ -93,10 +92,14 @@ final class IterationContext implements Iteration {
 
   @Override
   public RandomGenerator random() {
-    return inputs().random();
+    if (random == null) {
+      random = new SplittableRandom(workload.schedule().seedOf(number()));
+    }
+    return random;
   }
 
   @Override
+  @SuppressWarnings("unchecked") // a feeder's rows are of its type
   public <T> T row(Feeder<T> feeder) {
     WeightedScenario scenario = state.scenario();
     if (!scenario.feeders().contains(feeder)) {
@@ -106,7 +109,11 @@ final class IterationContext implements Iteration {
       steps.recordError(null, mistake); // the body may catch it
       throw mistake;
     }
-    return inputs().row(feeder);
+    if (rows == null) {
+      rows = new HashMap<>();
+    }
+    return (T)
+        rows.computeIfAbsent(feeder, asked -> workload.schedule().row(asked, number(), user()));
   }
 
   @Override
