@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by threads that the body starts and waits for, as a browser loads what a page
  * needs; but {@link #row} and whatever uses {@link #random} are for the iteration's own thread.
  *
+ * <p>Steps, requests and phases are not counted once the iteration has ended. On the thread of
+ * another iteration they throw {@link UsageException}, so do not keep an iteration in a field or in
+ * user state. On any other thread, a late step or request causes a warning if the body had returned
+ * normally.
+ *
  * <p>Only Orca implements this interface, and methods may be added to it.
  */
 public interface Iteration {

@@ -27,12 +27,12 @@ final class CallRecorder {
   private final MethodDescriptor<?, ?> method;
   private final String name;
   private final BuiltCall built;
-  private final ClientRequest step;
 
   /** The sizes of the messages on the wire. The transport's threads add to them. */
   final AtomicLong sentBytes = new AtomicLong();
 
   final AtomicLong receivedBytes = new AtomicLong();
+  private @Nullable ClientRequest step;
   private long begin;
   private long firstArrival;
   private long lastArrival;
@@ -46,19 +46,24 @@ final class CallRecorder {
     this.settings = settings;
     this.name = settings.stepOf(method);
     this.built = ClientIteration.of(iteration).built(name);
-    this.step = ClientIteration.of(iteration).request(name);
   }
 
   void started(Metadata headers, GrpcClient.Connection connection) {
     settings.addTo(headers, iteration);
     built.sent();
     connection.started(iteration);
+    step = ClientIteration.of(iteration).request(name);
+    step.describe(() -> new RequestDetails(method.getFullMethodName()));
     begin = System.nanoTime();
+  }
+
+  private ClientRequest startedStep() {
+    return Objects.requireNonNull(step, "call not started");
   }
 
   /** Returns a recorder for the call as a stream. */
   StreamRecorder stream() {
-    long due = begin - step.delay().toNanos();
+    long due = begin - startedStep().delay().toNanos();
     return new StreamRecorder(
         () -> ClientIteration.of(iteration).opened(StreamRecorder.PROTOCOL), method, settings, due);
   }
@@ -88,7 +93,8 @@ final class CallRecorder {
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */
   void step(Deadline deadline, Iteration.Action wait) throws Exception {
-    step.timeout(remaining(deadline))
+    startedStep()
+        .timeout(remaining(deadline))
         .run(
             () -> {
               wait.run();
@@ -98,7 +104,7 @@ final class CallRecorder {
 
   /** Lets a step of the test wait for the call until its deadline. */
   void reportDeadline(Deadline deadline) {
-    ClientIteration.of(iteration).mayWait(remaining(deadline));
+    startedStep().mayWait(remaining(deadline));
   }
 
   private static Duration remaining(Deadline deadline) {
@@ -107,16 +113,14 @@ final class CallRecorder {
 
   /** Describes the outcome from within {@link #step(Deadline, Iteration.Action)}. */
   void stepEnded(Status status, long end) {
-    step.arrived(Duration.ofNanos(System.nanoTime() - end));
-    step.note(() -> status.getCode().name());
-    step.describe(() -> new RequestDetails(method.getFullMethodName()));
+    startedStep().arrived(Duration.ofNanos(System.nanoTime() - end));
     report(status);
   }
 
   /** Records a call that did not run in {@link #step(Deadline, Iteration.Action)}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
     report(status);
-    step.record(begin, end, failure);
+    startedStep().record(begin, end, failure);
     if (lastArrival - firstArrival > 0) {
       double rate = (received - 1) * 1e9 / (lastArrival - firstArrival);
       iteration.record(name + " messages per second", rate);
@@ -124,7 +128,8 @@ final class CallRecorder {
   }
 
   private void report(Status status) {
-    step.responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
+    startedStep().note(() -> status.getCode().name());
+    startedStep().responded(status.getCode().name(), sentBytes.get(), receivedBytes.get());
     ClientIteration.of(iteration)
         .exchange(
             () ->

@@ -15,6 +15,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
@@ -103,6 +104,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   /** Starts the call, and waits until it has a place on a connection. */
   GrpcStream<Q, R> open(ClientRequest opening, @Nullable Q onlyRequest)
       throws IOException, InterruptedException, TimeoutException {
+    opening.describe(() -> new RequestDetails(method.getFullMethodName()));
     Metadata headers = new Metadata();
     settings.addTo(headers, state.iteration());
     state.onClose(this::cancel);
@@ -116,6 +118,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
     Status refused = refusal;
     if (refused != null) {
+      opening.note(() -> refused.getCode().name());
       opening.responded(refused.getCode().name(), 0, 0);
       throw settings.failure(refused, method, origin);
     }

@@ -38,6 +38,7 @@ import io.orcastrike.api.Target;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
@@ -201,6 +202,8 @@ class GrpcClientTest {
             "t.Echo/Down");
     assertThat(it.counters()).containsEntry("grpc messages received", 3L);
     assertThat(it.values("t.Echo/Down messages per second")).hasSize(1);
+    assertThat(it.events())
+        .anyMatch(event -> event instanceof IterationEvent.Step step && step.note().equals("OK"));
   }
 
   @Test

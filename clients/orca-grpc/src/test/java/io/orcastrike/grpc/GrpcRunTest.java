@@ -56,6 +56,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole runs against grpc-java's server. */
 @Timeout(120)
 class GrpcRunTest {
+  @TempDir Path requestLog;
+
   /** The server answers nobody until all users are waiting, far more than there are carriers. */
   @Test
   void slowCallsDoNotStallOtherUsers() throws Exception {
@@ -126,6 +128,24 @@ class GrpcRunTest {
   }
 
   @Test
+  void logsTheAddressOfEveryKindOfCall() throws Exception {
+    measure(
+        LoadProfile.iterations(1),
+        (channel, it) -> {
+          ClientCalls.blockingUnaryCall(
+              channel.step("one"), EchoServer.UNARY, CallOptions.DEFAULT, "a OK");
+          readAll(channel.step("many"), "a OK");
+          channel.step("news").stream(EchoServer.DOWN, "a").step("a").await("a"::equals);
+        });
+
+    try (Stream<Path> files = Files.list(requestLog)) {
+      assertThat(Files.readAllLines(files.findFirst().orElseThrow()))
+          .filteredOn(row -> row.contains(",t.Echo/"))
+          .hasSize(3);
+    }
+  }
+
+  @Test
   void reportsStatusesSizesAndTimeouts() throws Exception {
     Stats all =
         measure(
@@ -160,7 +180,7 @@ class GrpcRunTest {
     void run(GrpcChannel channel, Iteration it) throws Exception;
   }
 
-  private static Stats measure(LoadProfile load, Body body) throws Exception {
+  private Stats measure(LoadProfile load, Body body) throws Exception {
     class Load implements LoadTest {
       private GrpcClient grpc;
 
@@ -178,7 +198,8 @@ class GrpcRunTest {
       }
     }
     try (EchoServer server = new EchoServer();
-        Run run = local(Load::new).parameter("target", server.target()).start()) {
+        Run run =
+            local(Load::new).requestLog(requestLog).parameter("target", server.target()).start()) {
       return run.await().measured();
     }
   }

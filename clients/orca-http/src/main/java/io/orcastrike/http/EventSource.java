@@ -201,7 +201,9 @@ final class EventSource implements EventReader.Listener {
     long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
     while (!state.isClosing()) {
       // A step around the reading is waiting for this stream.
-      ClientIteration.of(state.iteration()).mayWait((hasDefault ? DEFAULT : limit).time());
+      ClientIteration.of(state.iteration())
+          .request(name)
+          .mayWait((hasDefault ? DEFAULT : limit).time());
       Message<Event> next = state.buffer().oldest(until, removes);
       if (next != null) {
         return next.content();

@@ -36,12 +36,12 @@ final class HttpStep {
   Response run() throws IOException, InterruptedException {
     call.built().sent();
     call.authorize();
+    request.describe(this::details);
     try {
       try {
         if (call.eventCall() != null && call.eventCall().hasAttemptsLeft()) {
           attempt();
         } else {
-          request.describe(this::details);
           request.timeout(call.timeouts().whole()).run(this::exchangeAndReport);
         }
       } catch (IOException | HttpRequirementException | LeakException e) {

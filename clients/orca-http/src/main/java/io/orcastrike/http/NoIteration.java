@@ -103,9 +103,6 @@ final class NoIteration implements Iteration, ClientIteration {
   public void record(String share, boolean value) {}
 
   @Override
-  public void mayWait(Duration timeout) {}
-
-  @Override
   public Optional<String> traceparent() {
     return Optional.empty();
   }
@@ -186,6 +183,9 @@ final class NoIteration implements Iteration, ClientIteration {
     public ClientRequest timeout(Duration timeout) {
       return this;
     }
+
+    @Override
+    public void mayWait(Duration timeout) {}
 
     @Override
     public ClientRequest allowSteps() {

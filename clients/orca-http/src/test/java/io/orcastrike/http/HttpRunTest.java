@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the result of a run says about HTTP calls, compared with what the server saw. */
 @Timeout(120)
 class HttpRunTest {
+  @TempDir Path requestLog;
+
   private static final String TRACE_URL = "http://localhost:16686/trace/{traceId}";
 
   private final Target target = new Target();
@@ -279,7 +282,7 @@ class HttpRunTest {
   }
 
   @Test
-  void reportsTheStatusOfEachReconnect() throws Exception {
+  void reportsTheStatusAndAddressOfEachReconnect() throws Exception {
     target.on(
         "/news",
         exchange ->
@@ -298,6 +301,11 @@ class HttpRunTest {
                     http.user(it).step("news").events("GET", "/news").reconnects(5)));
 
     assertThat(report.measured().statuses()).containsExactly(entry("200", 2L), entry("503", 1L));
+    try (Stream<Path> files = Files.list(requestLog)) {
+      assertThat(Files.readAllLines(files.findFirst().orElseThrow()))
+          .filteredOn(row -> row.contains("/news,"))
+          .hasSize(3);
+    }
   }
 
   @Test
@@ -376,7 +384,7 @@ class HttpRunTest {
         http = (isTraced ? builder.traced() : builder).open(drone);
       }
     }
-    return run(Orca.test(Load::new));
+    return run(Orca.test(Load::new).requestLog(requestLog));
   }
 
   private static RunReport run(Orca.Builder test) throws Exception {

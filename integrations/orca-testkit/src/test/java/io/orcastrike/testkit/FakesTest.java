@@ -12,6 +12,7 @@ import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.result.IterationEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -200,6 +201,12 @@ class FakesTest {
 
     assertThatIllegalStateException().isThrownBy(request::allowSteps);
     assertThatIllegalStateException().isThrownBy(() -> request.responded("200", 0, 0));
+    assertThatIllegalStateException().isThrownBy(() -> request.timeout(Duration.ZERO));
+    assertThatIllegalStateException().isThrownBy(() -> request.mayWait(Duration.ZERO));
+    assertThatIllegalStateException().isThrownBy(() -> request.arrived(Duration.ZERO));
+    assertThatIllegalStateException().isThrownBy(() -> request.note(() -> "late"));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> request.describe(() -> new RequestDetails("")));
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.orcastrike.api.client;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.CheckReturnValue;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -39,13 +38,6 @@ public interface ClientIteration {
    * a {@linkplain Iteration#write write}, which would then count as acknowledged.
    */
   boolean mayContinueAfter(Throwable failure);
-
-  /**
-   * Reports a timeout for the calling thread's innermost step, which the test has put around a wait
-   * that is no request, such as reading a stream. After the load, that step does not count as stuck
-   * before its longest timeout has passed. Does nothing outside of a step.
-   */
-  void mayWait(Duration timeout);
 
   /**
    * Returns the value of the W3C {@code traceparent} header for one call, or empty if the iteration

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One request that a client makes. {@link ClientIteration#request} returns it. The client reports
  * what it learns to this object, which is recorded once: by {@link #run}, or by {@link #record} if
- * no thread waits for the response. Only phases can be added after that.
+ * no thread waits for the response.
  *
  * <pre>{@code
  * ClientRequest request = ClientIteration.of(it).request("get").timeout(timeout);
@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  *   return answer;
  * });
  * }</pre>
+ *
+ * <p>Once the request has been recorded, only phases can be added: any other report throws {@link
+ * IllegalStateException}. For a request or phase that comes after the end of its iteration, see
+ * {@link Iteration}.
  *
  * <p>Used by one thread at a time. Only Orca implements this interface, and methods may be added to
  * it.
@@ -34,6 +38,13 @@ public interface ClientRequest {
    * @return this request
    */
   ClientRequest timeout(Duration timeout);
+
+  /**
+   * Reports a timeout for a wait outside of {@link #run}, such as for a future or for a stream's
+   * next message. After the load, the step in which this request was created, if any, does not
+   * count as stuck before its longest timeout has passed.
+   */
+  void mayWait(Duration timeout);
 
   /**
    * Makes this a group if steps run inside it, as with {@link Iteration#step}. That suits an action
@@ -55,8 +66,7 @@ public interface ClientRequest {
   <T extends @Nullable Object> T run(Callable<T> action) throws Exception;
 
   /**
-   * Records this request between two instants of {@link System#nanoTime()}. Once the iteration has
-   * returned, the request is not counted, and a warning names it.
+   * Records this request between two instants of {@link System#nanoTime()}.
    *
    * @param failure why it failed, or null if it succeeded. It fails the iteration only if it is
    *     also thrown
@@ -72,7 +82,6 @@ public interface ClientRequest {
    * @param status such as {@code 200} or {@code NOT_FOUND}; empty if there was no response
    * @param sentBytes of the request's body
    * @param receivedBytes of the response's body
-   * @throws IllegalStateException if the request has ended
    */
   void responded(String status, long sentBytes, long receivedBytes);
 
@@ -108,9 +117,9 @@ public interface ClientRequest {
   <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
-   * Returns by how much a running request began late, or else would if it began now. That is part
-   * of its time, and is zero except for an arrival's first request. A client adds it to a time that
-   * users wait for, such as that to a stream's first event.
+   * Returns by how much this request began late. Until it runs, it counts as begun when it was
+   * created. The delay is part of its time, and is zero except for an arrival's first request. A
+   * client adds it to a time that users wait for, such as that to a stream's first event.
    */
   Duration delay();
 

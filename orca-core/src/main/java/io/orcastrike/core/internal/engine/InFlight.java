@@ -132,7 +132,8 @@ public final class InFlight {
 
   /** Tells whether the calling thread is that of a running iteration. Searches all of them. */
   boolean ownsCurrentThread() {
-    return running().anyMatch(RunningIteration::isOwnThread);
+    // Iterations run on virtual threads, so the event loops of clients need not search.
+    return Thread.currentThread().isVirtual() && running().anyMatch(RunningIteration::isOwnThread);
   }
 
   /** Returns when the longest-running iteration was due, or now. Holds do not count. */

@@ -9,12 +9,10 @@ import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.IterationEvent;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +57,6 @@ final class IterationClient implements ClientIteration {
   @Override
   public String workload() {
     return workload.schedule().workload().name();
-  }
-
-  @Override
-  public void mayWait(Duration timeout) {
-    steps.trail().timeout(TimeUnit.NANOSECONDS.convert(timeout));
   }
 
   @Override

@@ -104,13 +104,17 @@ final class IterationSteps {
   StepRecorder.Mark begin(String name, SeriesKey.@Nullable Kind kind, StepRecorder.Report report)
       throws InterruptedException {
     checkName("step", name);
+    requireNotKept(name);
+    state.beforeStep();
+    return trail.begin(name, kind, report, now());
+  }
+
+  /** Rejects a step, request or phase that another iteration makes in the name of this one. */
+  private void requireNotKept(String name) {
     state.user().requireCurrent(state.number(), name);
     if (state.hasEnded() && !state.isOwnThread() && workload.inFlight().ownsCurrentThread()) {
       throw User.keptIteration(name);
     }
-
-    state.beforeStep();
-    return trail.begin(name, kind, report, now());
   }
 
   /** Runs the action of a step that has begun, and records the step. */
@@ -246,11 +250,13 @@ final class IterationSteps {
     } else if (state.hasReturned()) {
       workload.unsent().add(name);
     }
+    requireNotKept(name); // after the warning, since a callback may swallow the exception
     listener.requestRecorded(name, call.took(), call.failure(), report);
   }
 
   void recordPhase(String request, String phase, Call call) {
     Arguments.checkPhase(request, phase, call.took());
+    requireNotKept(request);
     if (!state.hasEnded()) {
       ScenarioRecorder.Step step = recorder.phase(request, phase);
       recorder.recordPhase(step, call);
@@ -261,8 +267,7 @@ final class IterationSteps {
   }
 
   /** Returns a call that a client has timed by the system's clock. */
-  Call between(String step, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    state.user().requireCurrent(state.number(), step);
+  Call between(long beginNanos, long endNanos, @Nullable Throwable failure) {
     return endedAgo(Clock.system().nanos() - endNanos, endNanos - beginNanos, failure);
   }
 

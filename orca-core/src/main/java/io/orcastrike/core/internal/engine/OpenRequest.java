@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class OpenRequest implements ClientRequest, StepRecorder.Report {
   private final IterationSteps steps;
   private final String name;
+
+  /** The step in which the request was created, if any. */
+  private final StepRecorder.@Nullable Mark around;
+
+  private long delay;
   private boolean allowsSteps;
   private boolean isUsed;
   private Duration timeout = Duration.ZERO;
@@ -33,15 +38,26 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   OpenRequest(IterationSteps steps, String name) {
     this.steps = steps;
     this.name = name;
+    this.around = steps.trail().open();
+    this.delay = steps.trail().delay(around);
   }
 
   @Override
   public ClientRequest timeout(Duration limit) {
+    requireUnrecorded();
     timeout = limit.compareTo(timeout) > 0 ? limit : timeout;
     if (mark != null) {
       mark.timeout(TimeUnit.NANOSECONDS.convert(limit));
     }
     return this;
+  }
+
+  @Override
+  public void mayWait(Duration limit) {
+    requireUnrecorded();
+    if (around != null) {
+      around.timeout(TimeUnit.NANOSECONDS.convert(limit));
+    }
   }
 
   @Override
@@ -57,6 +73,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
     StepRecorder.Mark begun = steps.begin(name, allowsSteps ? null : SeriesKey.Kind.REQUEST, this);
     begun.timeout(TimeUnit.NANOSECONDS.convert(timeout));
     mark = begun;
+    delay = begun.delay();
     try {
       return steps.run(name, begun, action);
     } finally {
@@ -67,12 +84,18 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
   @Override
   public void record(long beginNanos, long endNanos, @Nullable Throwable failure) {
     useOnce();
-    steps.recordRequest(name, steps.between(name, beginNanos, endNanos, failure), this);
+    steps.recordRequest(name, steps.between(beginNanos, endNanos, failure), this);
   }
 
   private void useOnce() {
     requireUnused();
     isUsed = true;
+  }
+
+  private void requireUnrecorded() {
+    if (mark == null) {
+      requireUnused();
+    }
   }
 
   private void requireUnused() {
@@ -83,14 +106,13 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public void responded(String status, long sentBytes, long receivedBytes) {
-    if (mark == null) {
-      requireUnused();
-    }
+    requireUnrecorded();
     reply = new Reply(status, sentBytes, receivedBytes, false);
   }
 
   @Override
   public void arrived(Duration ago) {
+    requireUnrecorded();
     arrivedAt = steps.now() - ago.toNanos();
   }
 
@@ -101,7 +123,7 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public void phase(String phase, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    steps.recordPhase(name, phase, steps.between(name, beginNanos, endNanos, failure));
+    steps.recordPhase(name, phase, steps.between(beginNanos, endNanos, failure));
   }
 
   @Override
@@ -119,16 +141,18 @@ final class OpenRequest implements ClientRequest, StepRecorder.Report {
 
   @Override
   public Duration delay() {
-    return Duration.ofNanos(mark == null ? steps.trail().delay() : mark.delay());
+    return Duration.ofNanos(delay);
   }
 
   @Override
   public void note(Supplier<String> text) {
+    requireUnrecorded();
     note = text;
   }
 
   @Override
   public void describe(Supplier<RequestDetails> source) {
+    requireUnrecorded();
     if (steps.hasRequestLog()) {
       details = source;
     }

@@ -371,10 +371,13 @@ public final class StepRecorder {
     open(mark.around);
   }
 
-  /** Returns the late start that the thread's open request includes, or else its next one will. */
-  public long delay() {
-    Mark mark = open();
-    return Objects.equals(mark == null ? OPEN.getAcquire(this) : mark, delayed) ? delay : 0;
+  /**
+   * Returns the late start that a request would include if it began now.
+   *
+   * @param around the {@linkplain #open() open step} of its thread
+   */
+  public long delay(@Nullable Mark around) {
+    return Objects.equals(around == null ? OPEN.getAcquire(this) : around, delayed) ? delay : 0;
   }
 
   /** Notes the timeout of the thread's open step. */
@@ -431,7 +434,8 @@ public final class StepRecorder {
     return mark;
   }
 
-  private @Nullable Mark open() {
+  /** Returns the calling thread's innermost open step, if any. */
+  public @Nullable Mark open() {
     return isOwner() ? open : others().open();
   }
 

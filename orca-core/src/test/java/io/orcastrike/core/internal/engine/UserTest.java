@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Plans;
 import java.io.IOException;
@@ -21,6 +23,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(30)
 class UserTest {
@@ -151,12 +155,21 @@ class UserTest {
         .withMessageContaining("asks for the same key");
   }
 
-  @Test
-  void rejectsStepsOfIterationKeptInState() {
+  static List<Scenario> measurements() {
+    return List.of(
+        it -> it.step("a", () -> 1),
+        it -> it.recordRequest("a", Duration.ZERO),
+        it -> it.recordPhase("a", "b", Duration.ZERO),
+        it -> ClientIteration.of(it).request("a").record(0, 1, null),
+        it -> ClientIteration.of(it).request("a").phase("b", Duration.ZERO));
+  }
+
+  @ParameterizedTest
+  @MethodSource("measurements")
+  void rejectsMeasurementsOfIterationKeptInState(Scenario measurement) {
     Bench bench =
         Bench.started(
-            Plans.of(
-                iterations(2).users(1), it -> it.userState("it", () -> it).step("a", () -> 1)));
+            Plans.of(iterations(2).users(1), it -> measurement.run(it.userState("it", () -> it))));
 
     assertThat(bench.at(0).ended().errors())
         .singleElement()

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
@@ -199,6 +200,26 @@ class JourneyTest {
     assertThat(texts(bench.at(62_000).ended()))
         .containsExactlyInAnyOrder(
             "ITERATION / FAILED 1", "GROUP /checkout FAILED 1", "REQUEST checkout/pay FAILED 1");
+  }
+
+  @Test
+  void letsTheStepThatCreatedARequestWaitForIt() {
+    Scenario body =
+        it ->
+            it.step(
+                "read",
+                () -> {
+                  ClientRequest request = ClientIteration.of(it).request("news");
+                  Thread.startVirtualThread(() -> request.mayWait(ofSeconds(60))).join();
+                  reached.set(1);
+                  new CountDownLatch(1).await();
+                });
+    Bench bench = Bench.started(Plans.of(ONE, body));
+    bench.at(0).until(() -> reached.get() == 1).at(1_000).until(bench.load::isStopped).at(61_000);
+    assertThat(bench.load.inFlight()).isEqualTo(1);
+
+    assertThat(texts(bench.at(62_000).ended()))
+        .containsExactlyInAnyOrder("ITERATION / FAILED 1", "REQUEST /read FAILED 1");
   }
 
   @Test

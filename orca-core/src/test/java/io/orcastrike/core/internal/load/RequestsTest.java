@@ -74,6 +74,23 @@ class RequestsTest {
   }
 
   @Test
+  void tellsTheDelayOfARequestInWhicheverStepItIsAsked() {
+    List<Duration> delays = new CopyOnWriteArrayList<>();
+    run(
+        ONE,
+        400,
+        it -> {
+          ClientRequest first = ClientIteration.of(it).request("first");
+          delays.add(first.delay());
+          first.run(() -> take(1));
+          it.step("later", () -> delays.add(first.delay()));
+          delays.add(ClientIteration.of(it).request("last").delay());
+        });
+
+    assertThat(delays).containsExactly(ofMillis(400), ofMillis(400), Duration.ZERO);
+  }
+
+  @Test
   void addsALateStartToARequestThatWasTimedElsewhere() {
     Stats run =
         measured(
