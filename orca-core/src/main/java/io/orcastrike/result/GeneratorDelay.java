@@ -16,10 +16,10 @@ import java.util.List;
  * <p>Immutable.
  *
  * @param lagMicros microseconds that iterations started late because of the drone
- * @param wakeUpsMicros microseconds that a thread woke late
+ * @param wakeUpLagMicros microseconds that a thread woke late
  */
 @Experimental
-public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros) {
+public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpLagMicros) {
 
   /** No delay is known, or the drone was never late. */
   public static final GeneratorDelay NONE =
@@ -38,13 +38,13 @@ public record GeneratorDelay(Distribution lagMicros, Distribution wakeUpsMicros)
 
   /** Tells whether the 99th percentiles of both delays are within the limit. */
   public boolean isWithin(Duration max) {
-    return Math.max(lagMicros.percentile(99).orElse(0), wakeUpsMicros.percentile(99).orElse(0))
+    return Math.max(lagMicros.percentile(99).orElse(0), wakeUpLagMicros.percentile(99).orElse(0))
         <= max.toNanos() / 1_000;
   }
 
   /** Returns how much of a percentile of requests may be the drones' delay. */
   public Duration percentile(double percent) {
     return Durations.ofMicros(
-        lagMicros.percentile(percent).orElse(0) + wakeUpsMicros.percentile(percent).orElse(0));
+        lagMicros.percentile(percent).orElse(0) + wakeUpLagMicros.percentile(percent).orElse(0));
   }
 }

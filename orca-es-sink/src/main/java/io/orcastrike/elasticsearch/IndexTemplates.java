@@ -103,7 +103,7 @@ final class IndexTemplates {
         .fields("double", Fields.TARGET_MEAN, Fields.TARGET_MAX, Fields.FINDING_SHARE)
         .fields(Mapping.HISTOGRAM, Fields.TIME_MS)
         .statistics(Fields.TIME, Fields.REQUESTS_TIME, Fields.ITERATIONS_TIME)
-        .statistics(Fields.LAG, Fields.DRONE_LAG, Fields.DRONE_PROBE)
+        .statistics(Fields.LAG, Fields.DRONE_LAG, Fields.DRONE_WAKE_UP_LAG)
         .properties();
   }
 

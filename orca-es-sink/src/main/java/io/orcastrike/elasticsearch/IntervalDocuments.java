@@ -48,7 +48,7 @@ final class IntervalDocuments {
                     .put(Fields.HEAP_MB, health.heapMegabytes()));
     body.put(Fields.USERS, generator.users())
         .putFigures(Fields.DRONE_LAG, generator.lagMicros())
-        .putFigures(Fields.DRONE_PROBE, generator.wakeUpLagMicros());
+        .putFigures(Fields.DRONE_WAKE_UP_LAG, generator.wakeUpLagMicros());
     IterationTotals totals = drone.iterationTotals();
     body.put(Fields.ITERATIONS_PLANNED, totals.planned())
         .put(Fields.ITERATIONS_STARTED, totals.started())

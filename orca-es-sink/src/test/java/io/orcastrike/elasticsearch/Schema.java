@@ -67,7 +67,7 @@ public final class Schema {
     add(Datasets.DRONE, DOUBLE, Fields.CPU_SHARE, Fields.GC_SHARE);
     add(Datasets.DRONE, LONG, Fields.HEAP_MB, Fields.USERS, Fields.INTERVAL_MS);
     iterations(Datasets.DRONE);
-    figures(Datasets.DRONE, Fields.DRONE_LAG, Fields.DRONE_PROBE);
+    figures(Datasets.DRONE, Fields.DRONE_LAG, Fields.DRONE_WAKE_UP_LAG);
 
     targetMetric(Datasets.TARGET);
     add(Datasets.TARGET, LONG, Fields.INTERVAL_MS);

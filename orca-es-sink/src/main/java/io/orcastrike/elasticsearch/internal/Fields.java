@@ -151,7 +151,7 @@ public final class Fields {
   public static final String DRONE_LAG = "orca.drone.lag";
 
   /** The prefix of the statistics of how late a drone's threads woke. */
-  public static final String DRONE_PROBE = "orca.drone.probe";
+  public static final String DRONE_WAKE_UP_LAG = "orca.drone.wake_up_lag";
 
   // The system under test, per interval; findings name their metric too
 

@@ -70,7 +70,7 @@ final class TimerProbe implements Runnable {
   private void recordUpTo(long time, long now) {
     for (long due = next.get(); due <= time && !stopped; due = next.get()) {
       if (next.compareAndSet(due, due + EVERY)) {
-        recorder.probe(due, Math.max(0, now - due - tick));
+        recorder.wakeUpLag(due, Math.max(0, now - due - tick));
       }
     }
   }

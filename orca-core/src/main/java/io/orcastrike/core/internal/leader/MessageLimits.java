@@ -246,7 +246,7 @@ final class MessageLimits {
 
   private void check(MetricsSnapshot.DroneStats generator) {
     longest("delay", generator.lag());
-    longest("delay", generator.probe());
+    longest("delay", generator.wakeUpLag());
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.users(), generator.excess());
     generator.userErrors().forEach(this::check);

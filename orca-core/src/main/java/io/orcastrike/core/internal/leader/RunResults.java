@@ -162,7 +162,7 @@ public final class RunResults {
               sum.isFinished() ? 0 : sum.last().inFlight(),
               DroneHealthData.ifKnown(sum.last().health()),
               LongStream.concat(
-                      sum.lag().percentile(99).stream(), sum.probe().percentile(99).stream())
+                      sum.lag().percentile(99).stream(), sum.wakeUpLag().percentile(99).stream())
                   .max()));
     }
     Measurements run = measurements();
@@ -207,7 +207,7 @@ public final class RunResults {
         .failedRequests(sum.failedRequests())
         .requestTimesMicros(sum.requestTimes().packed())
         .lagMicros(sum.lag())
-        .wakeUpLagMicros(sum.probe())
+        .wakeUpLagMicros(sum.wakeUpLag())
         .health(DroneHealthData.ifKnown(sum.worst()));
   }
 

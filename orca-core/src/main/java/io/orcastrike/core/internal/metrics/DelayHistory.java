@@ -36,12 +36,12 @@ public final class DelayHistory {
 
     static Delay of(MetricsSnapshot.DroneStats drone) {
       long stalled = 0;
-      if (drone.probe().max().orElse(0) > PROMPT_MICROS) {
-        for (Distribution.Bucket late : drone.probe().buckets()) {
+      if (drone.wakeUpLag().max().orElse(0) > PROMPT_MICROS) {
+        for (Distribution.Bucket late : drone.wakeUpLag().buckets()) {
           stalled += late.count() * Math.clamp(late.upTo() - PROMPT_MICROS, 0, PROBE_MICROS);
         }
       }
-      return new Delay(drone.lag().max().orElse(0), drone.probe().max().orElse(0), stalled);
+      return new Delay(drone.lag().max().orElse(0), drone.wakeUpLag().max().orElse(0), stalled);
     }
 
     /** Combines the delays of two drones in the same period. */

@@ -18,7 +18,7 @@ public final class DroneAggregator {
   private final RecentLosses losses = new RecentLosses();
   private final DistributionBuilder requestTimes = new DistributionBuilder();
   private final DistributionBuilder lag = new DistributionBuilder();
-  private final DistributionBuilder probe = new DistributionBuilder();
+  private final DistributionBuilder wakeUpLag = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private boolean namesOverflowed;
@@ -37,7 +37,7 @@ public final class DroneAggregator {
       covered = Math.max(covered, snapshot.to());
       last = snapshot.drone();
       lag.add(last.lag());
-      probe.add(last.probe());
+      wakeUpLag.add(last.wakeUpLag());
       worst = worst.worst(last.health());
       namesOverflowed |= last.namesOverflowed();
     }
@@ -104,9 +104,9 @@ public final class DroneAggregator {
     return lag.build();
   }
 
-  /** Returns by how many microseconds the probe woke late. */
-  public Distribution probe() {
-    return probe.build();
+  /** Returns by how many microseconds a thread woke late. */
+  public Distribution wakeUpLag() {
+    return wakeUpLag.build();
   }
 
   /** Returns the worst health of any second. */

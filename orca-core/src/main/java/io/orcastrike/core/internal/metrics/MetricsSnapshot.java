@@ -142,7 +142,7 @@ public record MetricsSnapshot(
    * The drone's own stats.
    *
    * @param lag microseconds that iterations started late, excluding warm-up
-   * @param probe microseconds that a virtual thread woken every 10 ms woke late
+   * @param wakeUpLag microseconds that a virtual thread woken every 10 ms woke late
    * @param inFlight iterations running at the end
    * @param users users at the end, including those between two iterations, and arrivals
    * @param oldestMicros the age of the longest-running iteration
@@ -157,7 +157,7 @@ public record MetricsSnapshot(
   @RecordBuilder
   public record DroneStats(
       Distribution lag,
-      Distribution probe,
+      Distribution wakeUpLag,
       DroneHealth health,
       long inFlight,
       long users,
@@ -183,7 +183,7 @@ public record MetricsSnapshot(
     static DroneStats inFlight(long count) {
       return DroneStatsBuilder.builder()
           .lag(Distribution.EMPTY)
-          .probe(Distribution.EMPTY)
+          .wakeUpLag(Distribution.EMPTY)
           .health(DroneHealthData.UNKNOWN)
           .inFlight(count)
           .build();
@@ -216,7 +216,7 @@ public record MetricsSnapshot(
     return Stream.of(
             series.stream().map(SeriesStats::times),
             distributions.stream().map(CustomDistribution::distribution),
-            Stream.of(drone.lag(), drone.probe()))
+            Stream.of(drone.lag(), drone.wakeUpLag()))
         .flatMap(distributions -> distributions)
         .filter(distribution -> !distribution.isEmpty())
         .mapToLong(Distribution::unpackedBytes)

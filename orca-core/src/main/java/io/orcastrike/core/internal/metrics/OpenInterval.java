@@ -8,7 +8,7 @@ import io.orcastrike.result.internal.DroneHealthData;
 final class OpenInterval {
   private MetricsAggregator counts = new MetricsAggregator();
   private DistributionBuilder lag = new DistributionBuilder();
-  private DistributionBuilder probe = new DistributionBuilder();
+  private DistributionBuilder wakeUpLag = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private int from = -1;
@@ -24,7 +24,7 @@ final class OpenInterval {
     if (closes) {
       last = snapshot.drone();
       lag.add(last.lag());
-      probe.add(last.probe());
+      wakeUpLag.add(last.wakeUpLag());
       worst = worst.worst(last.health());
     }
   }
@@ -54,11 +54,15 @@ final class OpenInterval {
   /** Returns what is in it, and begins the next. */
   MetricsSnapshot take() {
     MetricsSnapshot.DroneStats generator =
-        DroneStatsBuilder.builder(last).lag(lag.build()).probe(probe.build()).health(worst).build();
+        DroneStatsBuilder.builder(last)
+            .lag(lag.build())
+            .wakeUpLag(wakeUpLag.build())
+            .health(worst)
+            .build();
     MetricsSnapshot taken = counts.snapshot(from, to, 0).withDrone(generator);
     counts = new MetricsAggregator();
     lag = new DistributionBuilder();
-    probe = new DistributionBuilder();
+    wakeUpLag = new DistributionBuilder();
     worst = DroneHealthData.UNKNOWN;
     from = -1;
     return taken;

@@ -17,7 +17,7 @@ final class RecentLosses {
   private final NavigableMap<Integer, Long> wakeUps = new TreeMap<>();
 
   void add(int second, MetricsSnapshot snapshot) {
-    wakeUps.merge(second, snapshot.drone().probe().max().orElse(0), Math::max);
+    wakeUps.merge(second, snapshot.drone().wakeUpLag().max().orElse(0), Math::max);
     for (MetricsSnapshot.Connections part : snapshot.connections()) {
       if (part.event().state() == State.LOST) {
         lost.computeIfAbsent(second, unused -> new ConnectionAggregator()).add(part);

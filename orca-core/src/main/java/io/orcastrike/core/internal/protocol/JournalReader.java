@@ -119,7 +119,7 @@ public final class JournalReader implements AutoCloseable {
         .stats(
             new DroneStatsData(
                 generator.lag(),
-                generator.probe(),
+                generator.wakeUpLag(),
                 DroneHealthData.ifKnown(generator.health()),
                 generator.users()))
         .build();

@@ -68,7 +68,7 @@ public final class MetricsRecorder {
   private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
   private final Map<String, Long> stoppedMicros = new ConcurrentHashMap<>();
   private final SeriesRecorder lag = ownCell("lag");
-  private final SeriesRecorder probe = ownCell("probe");
+  private final SeriesRecorder wakeUpLag = ownCell("wakeUpLag");
   private int from;
 
   private record ScenarioKey(String workload, String scenario) {}
@@ -142,9 +142,9 @@ public final class MetricsRecorder {
     lag.record(second(startNanos), lagNanos / 1_000);
   }
 
-  /** Records by how much the probe woke late, in the second in which it was due. */
-  public void probe(long dueNanos, long lateNanos) {
-    probe.record(second(dueNanos), lateNanos / 1_000);
+  /** Records by how much a thread woke late, in the second in which it was due. */
+  public void wakeUpLag(long dueNanos, long lateNanos) {
+    wakeUpLag.record(second(dueNanos), lateNanos / 1_000);
   }
 
   /** Counts iterations that started early because a load change arrived late. */
@@ -235,7 +235,7 @@ public final class MetricsRecorder {
             .drone(
                 DroneStatsBuilder.builder()
                     .lag(lag.cut(second).times())
-                    .probe(probe.cut(second).times())
+                    .wakeUpLag(wakeUpLag.cut(second).times())
                     .health(health)
                     .inFlight(inFlight)
                     .users(users)

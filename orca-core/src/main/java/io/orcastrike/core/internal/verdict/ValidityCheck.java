@@ -122,15 +122,15 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
     List<Fault> frozen = new ArrayList<>();
     for (int i = 0; i < run.drones().size(); i++) {
-      Distribution probe = run.drones().get(i).probe();
-      long late = probe.countFrom(limit);
-      if (late > MAX_DELAYED * probe.count() && probe.count() >= MIN_WAKE_UPS) {
+      Distribution wakeUpLag = run.drones().get(i).wakeUpLag();
+      long late = wakeUpLag.countFrom(limit);
+      if (late > MAX_DELAYED * wakeUpLag.count() && wakeUpLag.count() >= MIN_WAKE_UPS) {
         Duration time = Durations.ofMicros(late * DelayHistory.Delay.PROBE_MICROS);
         frozen.add(
             fault(Kind.DRONE_FROZEN)
                 .subject(run.names().get(i))
                 .time(time)
-                .share((double) late / probe.count())
+                .share((double) late / wakeUpLag.count())
                 .build());
       }
     }
@@ -139,7 +139,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   private Distribution wakeUps() {
     DistributionBuilder wakeUps = new DistributionBuilder();
-    run.drones().forEach(drone -> wakeUps.add(drone.probe()));
+    run.drones().forEach(drone -> wakeUps.add(drone.wakeUpLag()));
     return wakeUps.build();
   }
 

@@ -26,14 +26,14 @@ class TimerProbeTest {
     clock.set(from);
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 1) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().wakeUpLag());
       Thread.yield();
     }
     assertThat(seen.max().orElseThrow()).isZero();
     // It stood still for a second, in which it would have looked a hundred times.
     clock.set(from + 1_000 * Bench.MILLI);
     while (seen.count() < 101) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().wakeUpLag());
       Thread.yield();
     }
     probe.stop();
@@ -62,7 +62,7 @@ class TimerProbeTest {
     probe.start();
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 1) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().wakeUpLag());
       Thread.yield();
     }
     probe.stop();
@@ -82,7 +82,7 @@ class TimerProbeTest {
     probe.start();
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 2) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().wakeUpLag());
       Thread.yield();
     }
     probe.stop();

@@ -233,7 +233,7 @@ public final class SimulatedRun {
     Optional<Message.FinalReport> tick(RunAggregator leader) throws InterruptedException {
       long now = time.get();
       for (; probeDue < now; probeDue += 10 * MILLI) {
-        recorder.probe(probeDue, thawed.applyAsLong(probeDue) - probeDue);
+        recorder.wakeUpLag(probeDue, thawed.applyAsLong(probeDue) - probeDue);
       }
       load.tick(now);
       clock.catchUp(load);

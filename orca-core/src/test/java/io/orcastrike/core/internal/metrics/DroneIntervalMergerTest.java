@@ -116,24 +116,24 @@ class DroneIntervalMergerTest {
   private static void assertSums(int seed, List<MetricsSnapshot> intervals, List<Sent> sent) {
     MetricsAggregator expected = new MetricsAggregator();
     DistributionBuilder lag = new DistributionBuilder();
-    DistributionBuilder probe = new DistributionBuilder();
+    DistributionBuilder wakeUpLag = new DistributionBuilder();
     DroneHealth worst = DroneHealthData.UNKNOWN;
     for (Sent part : sent) {
       expected.add(part.snapshot());
       if (part.closes()) {
         lag.add(part.snapshot().drone().lag());
-        probe.add(part.snapshot().drone().probe());
+        wakeUpLag.add(part.snapshot().drone().wakeUpLag());
         worst = worst.worst(part.snapshot().drone().health());
       }
     }
     MetricsAggregator actual = new MetricsAggregator();
     DistributionBuilder actualLag = new DistributionBuilder();
-    DistributionBuilder actualProbe = new DistributionBuilder();
+    DistributionBuilder actualWakeUpLag = new DistributionBuilder();
     DroneHealth actualWorst = DroneHealthData.UNKNOWN;
     for (MetricsSnapshot interval : intervals) {
       actual.add(interval);
       actualLag.add(interval.drone().lag());
-      actualProbe.add(interval.drone().probe());
+      actualWakeUpLag.add(interval.drone().wakeUpLag());
       actualWorst = actualWorst.worst(interval.drone().health());
     }
     assertThat(actual.series(key -> true))
@@ -145,7 +145,7 @@ class DroneIntervalMergerTest {
     assertThat(actual.distributions()).isEqualTo(expected.distributions());
     assertThat(errors(intervals)).isEqualTo(errors(sent.stream().map(Sent::snapshot).toList()));
     assertThat(actualLag.build()).isEqualTo(lag.build());
-    assertThat(actualProbe.build()).isEqualTo(probe.build());
+    assertThat(actualWakeUpLag.build()).isEqualTo(wakeUpLag.build());
     assertThat(actualWorst).isEqualTo(worst);
   }
 

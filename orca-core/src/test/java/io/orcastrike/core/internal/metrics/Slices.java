@@ -288,11 +288,11 @@ public final class Slices {
   }
 
   public Slices generator(
-      Distribution lag, Distribution probe, DroneHealth health, boolean overflowed) {
+      Distribution lag, Distribution wakeUpLag, DroneHealth health, boolean overflowed) {
     generator =
         DroneStatsBuilder.builder()
             .lag(lag)
-            .probe(probe)
+            .wakeUpLag(wakeUpLag)
             .health(health)
             .inFlight(7)
             .users(7)
@@ -306,7 +306,7 @@ public final class Slices {
     generator =
         DroneStatsBuilder.builder()
             .lag(Distribution.EMPTY)
-            .probe(Distribution.EMPTY)
+            .wakeUpLag(Distribution.EMPTY)
             .health(DroneHealthData.UNKNOWN)
             .shortages(shortages)
             .build();

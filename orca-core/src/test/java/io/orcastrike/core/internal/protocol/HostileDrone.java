@@ -165,7 +165,7 @@ final class HostileDrone {
             DroneStatsBuilder.builder()
                 .stoppedMicros(Map.of(name("shoppers"), any(1_000_000)))
                 .lag(distribution(1_000))
-                .probe(distribution(1_000))
+                .wakeUpLag(distribution(1_000))
                 .health(new DroneHealthData(lies() ? Double.NaN : 0.5, 0, any(5)))
                 .inFlight(any(1))
                 .users(any(1))

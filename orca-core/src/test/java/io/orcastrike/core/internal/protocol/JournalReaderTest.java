@@ -90,7 +90,7 @@ class JournalReaderTest {
         .isLastPart(number % 2 == 0)
         .stats(
             new DroneStatsData(
-                of.lag(), of.probe(), DroneHealthData.ifKnown(of.health()), of.users()))
+                of.lag(), of.wakeUpLag(), DroneHealthData.ifKnown(of.health()), of.users()))
         .build();
   }
 

@@ -98,7 +98,7 @@ final class Slices {
         .drone(
             DroneStatsBuilder.builder()
                 .lag(micros(1))
-                .probe(micros(2))
+                .wakeUpLag(micros(2))
                 .health(new DroneHealthData(0.5, 0.25, 64, OptionalDouble.of(1.5)))
                 .inFlight(3)
                 .users(4)
@@ -164,7 +164,7 @@ final class Slices {
         .drone(
             DroneStatsBuilder.builder()
                 .lag(micros(1))
-                .probe(micros(2))
+                .wakeUpLag(micros(2))
                 .health(new DroneHealthData(0.5, 0.25, 64))
                 .inFlight(3)
                 .users(4)

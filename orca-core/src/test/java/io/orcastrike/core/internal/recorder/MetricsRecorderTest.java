@@ -73,7 +73,7 @@ class MetricsRecorderTest {
     scenario.ended(new Call(null, at(1_004), at(1_005), millis(1)), false, 0);
     load.started(false, at(1_001));
     recorder.lag(at(1_001), millis(2));
-    recorder.probe(at(1_002), millis(3));
+    recorder.wakeUpLag(at(1_002), millis(3));
     recorder.value("size", at(1_003), 77, false);
     MetricsSnapshot first = cut(1);
 
@@ -88,7 +88,7 @@ class MetricsRecorderTest {
             new MetricsSnapshot.CustomDistribution(
                 "size", false, Slices.micros(CustomValuesData.scale(77))));
     assertThat(last.drone().lag()).isEqualTo(Slices.micros(2_000));
-    assertThat(last.drone().probe()).isEqualTo(Slices.micros(3_000));
+    assertThat(last.drone().wakeUpLag()).isEqualTo(Slices.micros(3_000));
     assertThat(recorder.cutAll(3, DroneHealthData.UNKNOWN).series()).isEmpty();
   }
 

@@ -56,7 +56,7 @@ final class SimulatedDrone {
       recorder.workload("shoppers").planned(false, due);
       recorder.workload("shoppers").started(false, due);
       recorder.lag(due, random.nextLong(200_000));
-      recorder.probe(due, random.nextLong(200_000));
+      recorder.wakeUpLag(due, random.nextLong(200_000));
     }
     while (!isStalled && ended < started) {
       long due = ended * APART;

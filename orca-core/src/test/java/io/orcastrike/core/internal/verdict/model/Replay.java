@@ -184,7 +184,7 @@ final class Replay {
         double woke = generator.sleep(index, probeDue, noise);
         for (; probeDue <= Math.min(now, woke); probeDue += 0.01) {
           double late = Math.max(0, woke - probeDue - generator.tick()); // as TimerProbe does
-          recorder.probe(nanos(probeDue), nanos(late));
+          recorder.wakeUpLag(nanos(probeDue), nanos(late));
         }
       }
     }
