@@ -146,7 +146,8 @@ public final class CapacityFinder {
             settings.settle(),
             settings.hold(),
             search.ending(trials.trials()),
-            search.conclude(thresholds, trials.trials()));
+            search.conclude(thresholds, trials.trials()),
+            settings.warnings());
     files.write(result, trials.best(), trials.failed());
     return new Result(
         result, verdict(result), trials.best(), trials.failed(), files.written(), files.warnings());

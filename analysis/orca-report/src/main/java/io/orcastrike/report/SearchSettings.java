@@ -181,7 +181,7 @@ record SearchSettings(
           "users were cut off before their iteration ended, so trials may miss its later steps;"
               + " unless they loop forever, set grace(...) to the length of an iteration");
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   private Optional<String> overshoot() {

@@ -49,7 +49,8 @@ class FindTest {
   void findsTheCapacityOfATarget() throws Exception {
     write(COUNTS, "");
     int exitCode = find("--threshold", "errorRate < 1%", "--precision", "10%", "--out", "found");
-    assertThat(console.err() + console.out()).containsOnlyOnce("no latency threshold");
+    assertThat(console.err()).containsOnlyOnce("no latency threshold");
+    assertThat(console.out()).containsOnlyOnce("no latency threshold");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
         .startsWith("FOUND  slots: handles 238 arrivals a second, but not 260")

@@ -2,6 +2,7 @@ package io.orcastrike.report.capacity;
 
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The settings and result of a capacity search.
@@ -30,4 +31,7 @@ public interface CapacitySearchResult {
 
   /** Returns what was found. */
   Capacity capacity();
+
+  /** Returns what trials with these settings may miss, and what the answer leaves out. */
+  List<String> warnings();
 }

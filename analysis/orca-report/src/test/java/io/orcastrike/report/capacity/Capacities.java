@@ -20,7 +20,8 @@ public final class Capacities {
         Duration.ZERO,
         Duration.ofSeconds(30),
         search.ending(capacity.trials()),
-        capacity);
+        capacity,
+        List.of());
   }
 
   public static Capacity of(

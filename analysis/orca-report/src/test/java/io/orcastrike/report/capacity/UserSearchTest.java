@@ -19,12 +19,15 @@ import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Searches for a number of users on two drones. The target serves 50 requests a second. */
 @Timeout(60)
@@ -66,6 +69,23 @@ class UserSearchTest {
     assertThat(trial.outcome()).as(trial.reason()).isEqualTo(Outcome.PASSED);
     assertThat(trial.achieved().orElseThrow()).isBetween(7.0, 13.0);
     assertThat(finder.warnings()).singleElement().asString().startsWith("users were cut off");
+  }
+
+  @Test
+  void warnsOfItsSettingsInEveryOutput(@TempDir Path out) throws Exception {
+    Scenario body =
+        it -> {
+          it.step("page", () -> {});
+          it.pause(Duration.ofMillis(100));
+        };
+    CapacityFinder.Result result =
+        search(2, body, FEW_ERRORS).maxTrials(1).folder(out).build().find();
+
+    assertThat(TextSummary.of(result).brief()).containsOnlyOnce("no latency threshold");
+    assertThat(result.files())
+        .hasSize(3)
+        .allSatisfy(
+            file -> assertThat(Files.readString(file)).containsOnlyOnce("no latency threshold"));
   }
 
   @Test

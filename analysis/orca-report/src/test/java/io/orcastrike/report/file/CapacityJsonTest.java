@@ -84,7 +84,8 @@ class CapacityJsonTest {
                     .reason(Reports.HOSTILE)
                     .runId("run-2")
                     .build()),
-            "in plain words"));
+            "in plain words"),
+        List.of("no latency threshold"));
   }
 
   private static JsonNode document() throws IOException {

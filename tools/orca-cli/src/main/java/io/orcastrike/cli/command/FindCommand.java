@@ -183,7 +183,6 @@ public final class FindCommand implements Callable<Integer> {
       Trials trials = new Trials(finder, inline, guard);
       try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
         result = finder.find(trials);
-        trials.warn();
       }
     } catch (OptionException e) {
       throw e.error;
@@ -230,11 +229,7 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public void planned(String trialTime) {
       console.screen().line(trialTime);
-      warn();
-    }
-
-    /** Prints the warnings about the settings that are new. */
-    void warn() {
+      // The summary repeats these, but a search can take an hour.
       for (String text : finder.warnings()) {
         if (warned.add(text)) {
           console.screen().line("warning: " + text);

@@ -4,9 +4,12 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 
 /** The implementation of {@link CapacitySearchResult}. */
+@RecordBuilder
 public record CapacitySearchResultData(
     String plan,
     String test,
@@ -14,5 +17,6 @@ public record CapacitySearchResultData(
     Duration settle,
     Duration hold,
     SearchOutcome outcome,
-    Capacity capacity)
+    Capacity capacity,
+    List<String> warnings)
     implements CapacitySearchResult {}

@@ -141,7 +141,9 @@ public record CapacityAnswer(
         shown.stream()
             .flatMap(run -> run.warnings().stream().filter(CapacityAnswer::concernsSearch))
             .map(each -> "In the trial that the report shows, " + each.text());
-    return Stream.concat(disturbances().stream(), ofTrial).toList();
+    return Stream.of(disturbances(), ofTrial.toList(), result.warnings())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static boolean concernsSearch(Notice warning) {

@@ -55,7 +55,8 @@ class LowestFailureTest {
             Duration.ZERO,
             Duration.ofSeconds(1),
             SearchOutcome.NEVER_PASSED,
-            capacity);
+            capacity,
+            List.of());
     TextPage page = new TextPage(new TerminalCapabilities(false, false, false), true);
 
     new CapacityText(new CapacityAnswer(result, Optional.empty(), Optional.empty()), List.of())
