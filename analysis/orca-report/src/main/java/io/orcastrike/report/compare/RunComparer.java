@@ -5,6 +5,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
+import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -111,11 +112,7 @@ public final class RunComparer {
     List<String> mismatches = new ArrayList<>();
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
-    addMismatch(
-        mismatches,
-        "selections",
-        all,
-        info -> info.only().isEmpty() ? "the whole plan" : "only " + info.only());
+    addMismatch(mismatches, "selections", all, SelectionWords::of);
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }

@@ -2,6 +2,7 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
@@ -56,7 +57,7 @@ final class SetupDifferences {
     addEach(found, "parameter ", first.parameters(), second.parameters());
     add(found, "scale", first.scale() + "", second.scale() + "");
     add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
-    add(found, "only", String.join(", ", first.only()), String.join(", ", second.only()));
+    add(found, "selection", SelectionWords.of(first), SelectionWords.of(second));
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
     add(found, "steering", steering(before), steering(after));

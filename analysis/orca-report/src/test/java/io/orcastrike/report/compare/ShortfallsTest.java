@@ -101,7 +101,7 @@ class ShortfallsTest {
     assertNotComparable(
         shop(1, run -> {}),
         shop(2, run -> run.only = List.of("buy")),
-        "cannot compare runs of different selections: the whole plan and only [buy]");
+        "cannot compare runs of different selections: the whole plan and only \"buy\" of the plan");
   }
 
   @Test

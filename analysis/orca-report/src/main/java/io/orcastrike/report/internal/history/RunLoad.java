@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
+import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.util.List;
@@ -29,7 +30,7 @@ public record RunLoad(Map<String, String> settings) {
     settings.put("duration", Formats.duration(info.planned()));
     settings.put("scale", Formats.exact(info.scale()));
     settings.put("pause scale", Formats.exact(info.pauseScale()));
-    settings.put("selection", info.only().isEmpty() ? "the whole plan" : "only " + info.only());
+    settings.put("selection", SelectionWords.of(info));
     settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
     return new RunLoad(settings);
   }

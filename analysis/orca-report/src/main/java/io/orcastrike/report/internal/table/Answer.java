@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -213,10 +214,7 @@ public record Answer(RunReport report) {
 
   /** Says which part of the plan ran; empty for the whole plan. */
   public List<String> selection() {
-    List<String> only = report.info().only();
-    return only.isEmpty()
-        ? List.of()
-        : List.of("only \"%s\" of the plan".formatted(String.join("\", \"", only)));
+    return report.info().only().isEmpty() ? List.of() : List.of(SelectionWords.of(report.info()));
   }
 
   private List<String> load() {
