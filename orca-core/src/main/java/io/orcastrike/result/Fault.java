@@ -77,6 +77,8 @@ public interface Fault {
     DRONE_FROZEN,
     /** Users lost up to the share of their time because the drones were late. */
     USERS_DELAYED,
+    /** The load was valid, but the drones' delays could change the outcome of a threshold. */
+    THRESHOLDS_UNDECIDED,
     /** Up to the time of a scenario's p95 may be the drones' own delay. */
     TIMES_INFLATED,
     /** The drone that is the subject used up to the share of its container's CPU limit. */

@@ -2,6 +2,8 @@ package io.orcastrike.result.internal;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
  * The implementation of {@link ThresholdResult}.
  *
  * @param words the metric and its period for people, such as: p95 of "pay"
+ * @param successTimes the figure that it limits, if that is one of the times of successes
  * @param firstBreach the earliest second of the run at which it failed
  */
 @RecordBuilder
@@ -29,6 +32,7 @@ public record ThresholdResultData(
     Optional<String> subject,
     Optional<String> scenario,
     Optional<String> step,
+    Optional<SuccessTimes> successTimes,
     Origin origin,
     Threshold.Comparison comparison,
     double bound,
@@ -51,6 +55,27 @@ public record ThresholdResultData(
     requests = List.copyOf(requests);
   }
 
+  /**
+   * A figure of the times of successes.
+   *
+   * @param percentile 100 for the maximum; empty for the mean
+   */
+  public record SuccessTimes(boolean ofIterations, OptionalDouble percentile) {}
+
+  private static Optional<SuccessTimes> successTimesOf(Metric metric) {
+    if (!(metric instanceof Metric.Latency latency) || latency.includesFailures()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new SuccessTimes(
+            Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS,
+            switch (metric.statistic().orElseThrow()) {
+              case Statistic.Percentile(double percent) -> OptionalDouble.of(percent);
+              case Statistic.Max max -> OptionalDouble.of(100);
+              case Statistic.Mean mean -> OptionalDouble.empty();
+            }));
+  }
+
   /** Returns a builder with the rule and the state set. The rest is empty. */
   public static ThresholdResultDataBuilder builder(
       Threshold threshold, Origin origin, State state) {
@@ -64,6 +89,7 @@ public record ThresholdResultData(
         .subject(metric.subject())
         .scenario(Inspection.selector(metric).scenario())
         .step(Inspection.selector(metric).step())
+        .successTimes(successTimesOf(metric))
         .origin(origin)
         .comparison(threshold.comparison())
         .bound(threshold.bound())

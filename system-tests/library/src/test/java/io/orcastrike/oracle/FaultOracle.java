@@ -68,6 +68,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
           NO_STEPS,
           TOO_MANY_NAMES,
           NOTHING_MEASURED,
+          THRESHOLDS_UNDECIDED,
           CPU_LIMITED,
           TARGET_MACHINE_BUSY,
           TARGET_PAUSED_BY_DUMPS,

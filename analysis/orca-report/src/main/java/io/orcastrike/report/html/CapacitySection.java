@@ -78,7 +78,7 @@ final class CapacitySection {
         .flatMap(run -> run.thresholds().stream())
         .flatMap(each -> ChartedLimit.of(each).stream())
         .filter(ChartedLimit::coversAllRequests)
-        .filter(each -> List.of("p50", "p95", "p99").contains(each.statistic()))
+        .filter(each -> List.of(50.0, 95.0, 99.0).contains(each.times().percentile().orElse(0)))
         .min(Comparator.comparingDouble(each -> each.result().bound()));
   }
 

@@ -42,6 +42,7 @@ import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.SteeringEventData;
+import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -259,6 +260,7 @@ final class RandomReports {
         .metric(text())
         .limit(text())
         .words(Optional.of(text()))
+        .successTimes(maybe(() -> new SuccessTimes(random.nextBoolean(), OptionalDouble.of(95))))
         .kind(any(Threshold.Kind.values()))
         .subject(Optional.of(text()))
         .origin(any(ThresholdResult.Origin.values()))

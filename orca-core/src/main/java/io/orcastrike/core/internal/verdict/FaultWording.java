@@ -32,7 +32,6 @@ public record FaultWording(Measurements run) {
   private static final String NO_STEPS = "scenario \"%s\" recorded no step";
   private static final String ADD_STEPS = "send a request, or wrap the work in step(...)";
 
-  static final Notice NEEDS_CPU = say(Kind.DRONE, TOO_BUSY).advising(REMEDY).notice(List.of());
   static final Notice NOT_EXCUSED =
       Notice.of(Kind.TARGET, "Orca itself had problems, but they do not explain the errors");
 
@@ -201,6 +200,7 @@ public record FaultWording(Measurements run) {
               .advising("keep ids and other changing values out of the names");
       case NOTHING_MEASURED ->
           say(Kind.TEST, "nothing was measured: no request began and ended after the warm-up");
+      case THRESHOLDS_UNDECIDED -> say(Kind.DRONE, TOO_BUSY).advising(REMEDY);
       case DRONES_LATE ->
           tooBusy(
               "%s iterations never started%s"

@@ -70,7 +70,7 @@ final class Notices {
     rules.invalid().forEach(this::addReason);
     boolean isUndecided = wasMeasured && isValid && rules.any(State.UNDECIDED);
     if (isUndecided) {
-      reasons.add(FaultWording.NEEDS_CPU);
+      addReason(fault(Kind.THRESHOLDS_UNDECIDED).build());
     }
     if (verdict == Verdict.INVALID
         && (isUndecided

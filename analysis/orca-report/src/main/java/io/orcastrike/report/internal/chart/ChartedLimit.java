@@ -1,46 +1,45 @@
 package io.orcastrike.report.internal.chart;
 
-import io.orcastrike.api.Inspection;
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Selector;
-import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdResultData.SuccessTimes;
 import java.util.Optional;
-import java.util.Set;
 
 /** A limit on the times of successes, which are the only ones known over time. */
-public record ChartedLimit(ThresholdResult result, Metric.Latency metric) {
-  /** Returns the limit of a threshold, if it is such a limit; for each request, of the worst. */
+public record ChartedLimit(ThresholdResult threshold, SuccessTimes times) {
+  /** Returns the limit of a threshold, if it is such a limit. */
   public static Optional<ChartedLimit> of(ThresholdResult result) {
-    try {
-      return Threshold.parse(result.expression()).metric() instanceof Metric.Latency latency
-              && !latency.includesFailures()
-          ? Optional.of(
-              new ChartedLimit(result.requests().stream().findFirst().orElse(result), latency))
-          : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty(); // a default threshold, or one from a later version
-    }
+    return ((ThresholdResultData) result).successTimes().map(it -> new ChartedLimit(result, it));
   }
 
-  /** Returns the name of the limited figure, such as {@code p95}. */
-  public String statistic() {
-    return metric.statistic().orElseThrow().toString();
+  /** Returns the threshold's result; for each request, that of the worst. */
+  public ThresholdResult result() {
+    return threshold.requests().stream().findFirst().orElse(threshold);
+  }
+
+  /** Returns the limited figure. */
+  public Statistic statistic() {
+    if (times.percentile().isEmpty()) {
+      return Statistic.Mean.MEAN;
+    }
+    double percent = times.percentile().getAsDouble();
+    return percent > 0 && percent < 100 ? new Statistic.Percentile(percent) : Statistic.Max.MAX;
   }
 
   /** Tells whether it applies to all requests, together or name by name. */
   public boolean coversAllRequests() {
-    return Inspection.selector(metric).scenario().isEmpty()
-        && Set.of(Selector.Scope.REQUESTS, Selector.Scope.EACH_REQUEST)
-            .contains(Inspection.selector(metric).scope());
+    return !times.ofIterations()
+        && threshold.scenario().isEmpty()
+        && (threshold.step().isEmpty() || !threshold.requests().isEmpty());
   }
 
   /** Returns the figures that it applies to. */
   public Stats select(Stats run) {
-    Stats within = result.scenario().map(run::scenario).orElse(run);
-    return Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS
+    Stats within = result().scenario().map(run::scenario).orElse(run);
+    return times.ofIterations()
         ? within.iterations()
-        : result.step().map(within::step).orElse(within);
+        : result().step().map(within::step).orElse(within);
   }
 }

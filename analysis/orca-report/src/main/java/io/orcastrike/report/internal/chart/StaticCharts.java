@@ -46,7 +46,7 @@ public final class StaticCharts {
   /** Returns a small chart of a limit and its figure. */
   public HtmlWriter overviewOfTimes(RunReport report, ChartedLimit limit, String limitText) {
     return overviewOfTimes(
-        limit.metric().statistic().orElseThrow(),
+        limit.statistic(),
         limit.select(report.measured()),
         limit.select(report.warmUp()),
         limit.result().bound(),

@@ -172,8 +172,8 @@ public record Answer(RunReport report) {
       boolean isKnown =
           (each.kind() == Notice.Kind.ENDED_BY_THRESHOLD && endedEarly())
               || (report.verdict() == Verdict.INVALID
-                  && each.faults().isEmpty()
-                  && each.advice().isPresent());
+                  && each.faults().stream()
+                      .anyMatch(it -> it.kind() == Fault.Kind.THRESHOLDS_UNDECIDED));
       if (!told.equals(Optional.of(each))
           && !isKnown
           && (threshold.isEmpty() || !each.faults().isEmpty())) {
