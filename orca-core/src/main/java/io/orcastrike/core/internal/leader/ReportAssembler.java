@@ -263,13 +263,6 @@ final class ReportAssembler {
           "all pauses were multiplied by %s, so the load differs from the plan's"
               .formatted(Formats.exact(report.info().pauseScale())));
     }
-    List<String> omitted = results.omittedThresholds(verified);
-    if (!omitted.isEmpty()) {
-      warn(
-          Kind.OMITTED_THRESHOLDS,
-          "only part of the plan ran, so Orca left out %s: %s"
-              .formatted(Formats.plural(omitted.size(), "threshold"), String.join(", ", omitted)));
-    }
     warnings.addAll(report.warnings());
     return RunReportData.toBuilder(report)
         .reasons(Stream.concat(report.reasons().stream(), unsent.stream()).toList())

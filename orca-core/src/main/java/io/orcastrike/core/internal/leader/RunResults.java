@@ -129,11 +129,6 @@ public final class RunResults {
     return evaluator.abortDemanded();
   }
 
-  /** Returns the thresholds that are left out because only part of the plan ran. */
-  public List<String> omittedThresholds(Verified verified) {
-    return evaluator.omitted(measurements(), verified);
-  }
-
   /**
    * Returns the run's progress.
    *

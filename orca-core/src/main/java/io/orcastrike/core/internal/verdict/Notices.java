@@ -137,6 +137,12 @@ final class Notices {
     }
   }
 
+  void addOmitted(List<String> thresholds) {
+    if (!thresholds.isEmpty()) {
+      warnings.addFirst(ThresholdWording.omitted(thresholds));
+    }
+  }
+
   void addOtherWarning(Fault fault) {
     warnings.add(words.notice(fault));
   }

@@ -64,15 +64,12 @@ public final class RunEvaluator {
 
   /** Returns the results of the thresholds while the load runs. */
   public List<ThresholdResult> thresholds(Measurements run) {
-    return thresholds(run, 0, defaults.breaches(run, 0), Verified.NOTHING);
+    return results(run, judge(run, 0, defaults.breaches(run, 0), Verified.NOTHING));
   }
 
   /** Returns the results of the thresholds of ledgers and final checks only. */
   public List<ThresholdResult> finalThresholds(Measurements run, Verified verified) {
-    return afterLoad(verified)
-        .filter(each -> !isLeftOut(each, run))
-        .map(new ThresholdWording(run)::explained)
-        .toList();
+    return results(run, afterLoad(verified).toList());
   }
 
   private Stream<Judgement> afterLoad(Verified verified) {
@@ -81,22 +78,27 @@ public final class RunEvaluator {
         verified.finalChecks().stream().map(Verified.FinalCheck::judgement));
   }
 
-  private List<ThresholdResult> thresholds(
+  private List<Judgement> judge(
       Measurements run, long missing, List<Breach> breaches, Verified verified) {
     return Stream.of(
             evaluators.stream().map(each -> each.result(run, missing)),
             breaches.stream().filter(each -> !each.isWarning()).map(Breach::judgement),
             afterLoad(verified))
         .flatMap(results -> results)
+        .toList();
+  }
+
+  private static List<ThresholdResult> results(Measurements run, List<Judgement> judged) {
+    return judged.stream()
         .filter(each -> !isLeftOut(each, run))
         .map(new ThresholdWording(run)::explained)
         .toList();
   }
 
   /** Returns the thresholds that are left out because only part of the plan ran. */
-  public List<String> omitted(Measurements run, Verified verified) {
+  private static List<String> omitted(Measurements run, List<Judgement> judged) {
     Stream<String> unrecorded =
-        Stream.concat(evaluators.stream().map(each -> each.result(run, 0)), afterLoad(verified))
+        judged.stream()
             .filter(each -> isLeftOut(each, run))
             .map(each -> each.result().expression());
     return Stream.concat(
@@ -135,7 +137,8 @@ public final class RunEvaluator {
   public Evaluation evaluate(
       Measurements run, RunEnd end, GeneratorDelay delay, boolean namesOverflowed) {
     List<Breach> breaches = defaults.breaches(run, end.missing());
-    List<ThresholdResult> results = thresholds(run, end.missing(), breaches, end.verified());
+    List<Judgement> judged = judge(run, end.missing(), breaches, end.verified());
+    List<ThresholdResult> results = results(run, judged);
     ValidityCheck check = new ValidityCheck(run, maxLag);
     VerdictRules rules = new VerdictRules(check, end, results, failedByLag);
     Warnings warnings = new Warnings(run);
@@ -150,6 +153,7 @@ public final class RunEvaluator {
     Notices notices = new Notices(run, rules);
     warnings.poolWait().ifPresent(notices::addWarning);
     notices.addReasons(end, results, check.cpuLimit());
+    notices.addOmitted(omitted(run, judged));
     breaches.stream()
         .filter(Breach::isWarning)
         .forEach(each -> notices.addWarning(each.threshold(), each.judgement().result()));

@@ -109,6 +109,14 @@ public record ThresholdWording(Measurements run) {
         faults);
   }
 
+  static Notice omitted(List<String> thresholds) {
+    return Notice.of(
+        Notice.Kind.OMITTED_THRESHOLDS,
+        "only part of the plan ran, so Orca left out %s: %s"
+            .formatted(
+                Formats.plural(thresholds.size(), "threshold"), String.join(", ", thresholds)));
+  }
+
   /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
   private static String describe(ThresholdResult result) {
     StringBuilder text = new StringBuilder(result.metric());
