@@ -4,9 +4,9 @@ import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.ChartedLimit;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -35,8 +35,7 @@ final class OverviewSection {
       html.element(
           "h2", "Response time and load: " + limit.result().description(), "class", "asked");
       String span = limit.result().windowStart().isPresent() ? "per window" : "for the whole run";
-      html.add(
-          charts.overviewOfTimes(report, limit, "limit %s, %s".formatted(words.bound(), span)));
+      html.add(charts.overviewOfTimes(report, limit, words.limit() + ", " + span));
     } else if (hasTimes(report.measured())) {
       html.element("h2", "Response time and load: p95 of all requests", "class", "asked");
       html.add(charts.overviewOfTimes(report));

@@ -2,10 +2,10 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.util.List;
 import java.util.Locale;
 

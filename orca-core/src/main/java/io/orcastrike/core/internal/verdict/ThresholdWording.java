@@ -20,6 +20,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -120,7 +121,7 @@ public record ThresholdWording(Measurements run) {
   /** Returns a value and its limit, such as {@code errorRate was 66% (default limit 5%)}. */
   private static String describe(ThresholdResult result) {
     StringBuilder text = new StringBuilder(result.metric());
-    boolean isDefault = result.origin() == Origin.DEFAULT;
+    ThresholdWords words = new ThresholdWords(result);
     if (result.observed().isPresent()) {
       text.append(" was ").append(result.observedText());
       if (result.windowEnd().isPresent()) {
@@ -134,8 +135,7 @@ public record ThresholdWording(Measurements run) {
             .append(TimeCounts.FLOOR_MICROS / 1_000)
             .append(" ms");
       }
-      boolean isStrict = !result.comparison().passes(result.bound(), result.bound());
-      if (isDefault && isStrict) { // any other default passes at its limit
+      if (words.mustSucceedOnce()) {
         return text + " (by default, it must succeed at least once)";
       }
       if (result.observed().getAsDouble() == result.bound()
@@ -143,8 +143,7 @@ public record ThresholdWording(Measurements run) {
         text.append(", equal to the limit");
       }
     }
-    String side = result.comparison().isMinimum() ? "minimum" : "limit";
-    return "%s (%s%s %s)".formatted(text, isDefault ? "default " : "", side, result.limit());
+    return "%s (%s)".formatted(text, words.fullLimit());
   }
 
   private static String requests(ThresholdResult result) {

@@ -2,7 +2,6 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.CharacterWidth;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -11,6 +10,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

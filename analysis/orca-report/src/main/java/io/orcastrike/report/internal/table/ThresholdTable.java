@@ -2,19 +2,18 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
  * @param others those that are only counted
  */
 public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> others) {
-  private static final int MAX_DIGITS = 9;
 
   /** Returns all thresholds, those that failed first. Defaults that passed are left out. */
   public static ThresholdTable all(RunReport report, int max) {
@@ -90,7 +88,9 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
             .column(
                 "limit",
                 Column.Kind.NUMBER,
-                each -> new Cell.Figure(limit(each, limitsInSeconds), each.bound()));
+                each ->
+                    new Cell.Figure(
+                        new ThresholdWords(each).limitCell(limitsInSeconds), each.bound()));
     boolean hasTimes =
         shown.stream()
             .anyMatch(each -> each.state() == State.FAILED && each.firstFailedAt().isPresent());
@@ -135,40 +135,7 @@ public record ThresholdTable(List<ThresholdResult> shown, List<ThresholdResult> 
     }
     return result.observed().isEmpty()
         ? result.observedText()
-        : figure(result, result.observed().getAsDouble(), inSeconds);
-  }
-
-  private static String limit(ThresholdResult result, boolean inSeconds) {
-    if (result.kind() == Threshold.Kind.FINAL_CHECK) {
-      return "";
-    }
-    boolean isDefault = result.origin() == Origin.DEFAULT;
-    if (isDefault && !result.comparison().passes(result.bound(), result.bound())) {
-      return "must succeed once";
-    }
-    String exact =
-        switch (result.unit()) {
-          case MILLISECONDS ->
-              Formats.number(result.bound() / (inSeconds ? 1e3 : 1), MAX_DIGITS)
-                  + (inSeconds ? " s" : " ms");
-          case SHARE -> Formats.exact(100 * result.bound()) + "%";
-          case PER_SECOND, NONE ->
-              Formats.number(result.bound(), MAX_DIGITS) + result.unit().symbol();
-        };
-    String side =
-        switch (result.comparison()) {
-          case ABOVE -> "above ";
-          case AT_LEAST -> "at least ";
-          case BELOW -> result.observed().equals(OptionalDouble.of(result.bound())) ? "below " : "";
-          case AT_MOST -> "";
-        };
-    return side + exact + (isDefault ? " by default" : "");
-  }
-
-  private static String figure(ThresholdResult result, double value, boolean inSeconds) {
-    return result.unit() == Threshold.Unit.MILLISECONDS && inSeconds
-        ? Formats.apart(value / 1e3, result.bound() / 1e3) + " s"
-        : result.text(value);
+        : new ThresholdWords(result).value(result.observed().getAsDouble(), inSeconds);
   }
 
   private static String when(ThresholdResult result) {

@@ -1,0 +1,109 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import java.time.Duration;
+import java.util.OptionalDouble;
+
+/** A threshold and its limit, as every output words them. */
+public record ThresholdWords(ThresholdResult result) {
+  private static final int MAX_DIGITS = 9;
+
+  /** Returns the figure that is limited, with its window. */
+  public String figure() {
+    return result.description()
+        + result
+            .windowEnd()
+            .map(
+                end ->
+                    " in a window of "
+                        + Formats.duration(end.minus(result.windowStart().orElse(Duration.ZERO))))
+            .orElse("");
+  }
+
+  /** Says, without figures, how a threshold did not pass. */
+  public String outcome() {
+    if (result.state() != State.FAILED) {
+      return result.description() + " could not be judged";
+    }
+    return switch (result.kind()) {
+      case FINAL_CHECK -> "the " + result.description() + " failed";
+      case LEDGER -> "there were " + result.description();
+      default ->
+          result.description() + " was too " + (result.comparison().isMinimum() ? "low" : "high");
+    };
+  }
+
+  /** Returns the rule, such as {@code p95: limit 1 s}. */
+  public String rule() {
+    return figure() + ": " + limit();
+  }
+
+  /** Returns the measured figure with its limit. */
+  public String breach() {
+    double observed = result.observed().orElse(0);
+    String text =
+        result.observed().isEmpty() ? result.observedText() : value(observed, observed >= 1_000);
+    return "%s was %s, %s".formatted(figure(), text, limit());
+  }
+
+  /** Returns the limit, such as {@code limit 1 s}. */
+  public String limit() {
+    return side() + bound(result.bound() >= 1_000);
+  }
+
+  /** Returns the limit with any window and period, such as {@code default limit 5%}. */
+  public String fullLimit() {
+    return (isDefault() ? "default " : "") + side() + result.limit();
+  }
+
+  /** Tells whether it is the one kind of default that does not pass at its bound. */
+  public boolean mustSucceedOnce() {
+    return isDefault() && !result.comparison().passes(result.bound(), result.bound());
+  }
+
+  /** Returns the limit for a column with that title. */
+  public String limitCell(boolean inSeconds) {
+    if (result.kind() == Threshold.Kind.FINAL_CHECK) {
+      return "";
+    }
+    if (mustSucceedOnce()) {
+      return "must succeed once";
+    }
+    String side =
+        switch (result.comparison()) {
+          case ABOVE -> "above ";
+          case AT_LEAST -> "at least ";
+          case BELOW -> result.observed().equals(OptionalDouble.of(result.bound())) ? "below " : "";
+          case AT_MOST -> "";
+        };
+    return side + bound(inSeconds) + (isDefault() ? " by default" : "");
+  }
+
+  /** Returns a value with enough digits to tell it from the bound. */
+  public String value(double value, boolean inSeconds) {
+    return result.unit() == Threshold.Unit.MILLISECONDS && inSeconds
+        ? Formats.apart(value / 1e3, result.bound() / 1e3) + " s"
+        : result.text(value);
+  }
+
+  private String bound(boolean inSeconds) {
+    return switch (result.unit()) {
+      case MILLISECONDS ->
+          Formats.number(result.bound() / (inSeconds ? 1e3 : 1), MAX_DIGITS)
+              + (inSeconds ? " s" : " ms");
+      case SHARE -> Formats.exact(100 * result.bound()) + "%";
+      case PER_SECOND, NONE -> Formats.number(result.bound(), MAX_DIGITS) + result.unit().symbol();
+    };
+  }
+
+  private boolean isDefault() {
+    return result.origin() == ThresholdResult.Origin.DEFAULT;
+  }
+
+  private String side() {
+    return result.comparison().isMinimum() ? "minimum " : "limit ";
+  }
+}
