@@ -47,6 +47,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case SLOWDOWN -> slowdown();
       case STALL -> stall();
       case TOO_SLOW -> List.of(); // has the figures of its threshold, and is checked with it
+      case THRESHOLDS_UNDECIDED -> List.of(); // has no figures
       case TIMES_INFLATED ->
           List.of(time(new Range(0, 2.0 * drawn.frozen))); // a start and a wake-up
       case USERS_DELAYED -> {
@@ -68,7 +69,6 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
           NO_STEPS,
           TOO_MANY_NAMES,
           NOTHING_MEASURED,
-          THRESHOLDS_UNDECIDED,
           CPU_LIMITED,
           TARGET_MACHINE_BUSY,
           TARGET_PAUSED_BY_DUMPS,

@@ -1,0 +1,41 @@
+package io.orcastrike.report.internal.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.ThresholdWords;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChartedLimitTest {
+  @ParameterizedTest
+  @CsvSource({
+    "p99.9, p99.9, true",
+    "max(each request), max, true",
+    "mean(iterations), mean, false",
+    "p95(step pay), p95, false",
+    "p50(scenario buy), p50, false"
+  })
+  void knowsItsFigureWithoutTheExpression(String metric, String statistic, boolean coversAll) {
+    ChartedLimit limit = ChartedLimit.of(result(metric + " < 1 s")).orElseThrow();
+
+    assertThat(limit.statistic()).hasToString(statistic);
+    assertThat(limit.coversAllRequests()).isEqualTo(coversAll);
+  }
+
+  @Test
+  void labelsTheExactBound() {
+    assertThat(new ThresholdWords(result("p95 < 1234 ms")).limit()).isEqualTo("limit 1.234 s");
+  }
+
+  private static ThresholdResult result(String rule) {
+    return ThresholdResultData.builder(Threshold.parse(rule), Origin.PLAN, State.PASSED)
+        .expression("for people")
+        .build();
+  }
+}
