@@ -8,11 +8,11 @@ import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartedLimit;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.report.internal.table.CapacityAnswer;
 import io.orcastrike.report.internal.table.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +78,7 @@ final class CapacitySection {
         .flatMap(run -> run.thresholds().stream())
         .flatMap(each -> ChartedLimit.of(each).stream())
         .filter(ChartedLimit::coversAllRequests)
-        .filter(each -> List.of("p50", "p95", "p99").contains(each.statistic()))
+        .filter(each -> List.of(50.0, 95.0, 99.0).contains(each.times().percentile().orElse(0)))
         .min(Comparator.comparingDouble(each -> each.result().bound()));
   }
 

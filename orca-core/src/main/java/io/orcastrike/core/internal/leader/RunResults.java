@@ -129,11 +129,6 @@ public final class RunResults {
     return evaluator.abortDemanded();
   }
 
-  /** Returns the thresholds that are left out because only part of the plan ran. */
-  public List<String> omittedThresholds(Verified verified) {
-    return evaluator.omitted(measurements(), verified);
-  }
-
   /**
    * Returns the run's progress.
    *
@@ -162,7 +157,7 @@ public final class RunResults {
               sum.isFinished() ? 0 : sum.last().inFlight(),
               DroneHealthData.ifKnown(sum.last().health()),
               LongStream.concat(
-                      sum.lag().percentile(99).stream(), sum.probe().percentile(99).stream())
+                      sum.lag().percentile(99).stream(), sum.wakeUpLag().percentile(99).stream())
                   .max()));
     }
     Measurements run = measurements();
@@ -207,7 +202,7 @@ public final class RunResults {
         .failedRequests(sum.failedRequests())
         .requestTimesMicros(sum.requestTimes().packed())
         .lagMicros(sum.lag())
-        .wakeUpLagMicros(sum.probe())
+        .wakeUpLagMicros(sum.wakeUpLag())
         .health(DroneHealthData.ifKnown(sum.worst()));
   }
 

@@ -70,7 +70,7 @@ final class Notices {
     rules.invalid().forEach(this::addReason);
     boolean isUndecided = wasMeasured && isValid && rules.any(State.UNDECIDED);
     if (isUndecided) {
-      reasons.add(FaultWording.NEEDS_CPU);
+      addReason(fault(Kind.THRESHOLDS_UNDECIDED).build());
     }
     if (verdict == Verdict.INVALID
         && (isUndecided
@@ -134,6 +134,12 @@ final class Notices {
     if (told.add(fault)) {
       addOtherWarning(fault);
       reasons.add(warnings.getLast());
+    }
+  }
+
+  void addOmitted(List<String> thresholds) {
+    if (!thresholds.isEmpty()) {
+      warnings.addFirst(ThresholdWording.omitted(thresholds));
     }
   }
 

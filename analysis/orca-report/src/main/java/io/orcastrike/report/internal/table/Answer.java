@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
@@ -171,8 +172,8 @@ public record Answer(RunReport report) {
       boolean isKnown =
           (each.kind() == Notice.Kind.ENDED_BY_THRESHOLD && endedEarly())
               || (report.verdict() == Verdict.INVALID
-                  && each.faults().isEmpty()
-                  && each.advice().isPresent());
+                  && each.faults().stream()
+                      .anyMatch(it -> it.kind() == Fault.Kind.THRESHOLDS_UNDECIDED));
       if (!told.equals(Optional.of(each))
           && !isKnown
           && (threshold.isEmpty() || !each.faults().isEmpty())) {
@@ -213,10 +214,7 @@ public record Answer(RunReport report) {
 
   /** Says which part of the plan ran; empty for the whole plan. */
   public List<String> selection() {
-    List<String> only = report.info().only();
-    return only.isEmpty()
-        ? List.of()
-        : List.of("only \"%s\" of the plan".formatted(String.join("\", \"", only)));
+    return report.info().only().isEmpty() ? List.of() : List.of(SelectionWords.of(report.info()));
   }
 
   private List<String> load() {

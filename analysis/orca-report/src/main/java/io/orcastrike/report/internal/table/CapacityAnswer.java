@@ -6,10 +6,10 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.ThresholdWords;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ThresholdWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -141,7 +141,9 @@ public record CapacityAnswer(
         shown.stream()
             .flatMap(run -> run.warnings().stream().filter(CapacityAnswer::concernsSearch))
             .map(each -> "In the trial that the report shows, " + each.text());
-    return Stream.concat(disturbances().stream(), ofTrial).toList();
+    return Stream.of(disturbances(), ofTrial.toList(), result.warnings())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static boolean concernsSearch(Notice warning) {
