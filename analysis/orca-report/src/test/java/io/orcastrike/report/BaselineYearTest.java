@@ -74,8 +74,8 @@ class BaselineYearTest {
 
     assertThat(sum(teams, Count.FALSE_ALARMS))
         .isLessThanOrEqualTo(share(0.02, teams, Count.UNCHANGED));
-    // The aim is none. One team in twenty misses it: it accepts a regression with a run that is a
-    // low outlier, which looks like a revert, and these teams never accept a second time.
+    // The aim is none. A team misses it if it starts, or accepts a regression, with a run that is a
+    // low outlier, because these teams never accept an unchanged build.
     assertThat(redInARow).filteredOn(red -> red > 3).hasSizeLessThanOrEqualTo(count / 20);
     assertThat(sum(teams, Count.CAUGHT))
         .isGreaterThanOrEqualTo(share(0.95, teams, Count.REGRESSIONS));

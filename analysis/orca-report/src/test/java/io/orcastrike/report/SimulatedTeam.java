@@ -1,10 +1,8 @@
 package io.orcastrike.report;
 
-import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -53,7 +51,6 @@ final class SimulatedTeam {
   /** What a job does with the baseline. */
   enum Job {
     MAIN,
-    PULL_REQUEST,
     ACCEPT
   }
 
@@ -63,15 +60,8 @@ final class SimulatedTeam {
 
     static Check in(Path folder) {
       Baseline baseline = Baseline.in(folder);
-      Map<Job, Baseline> byJob =
-          Map.of(
-              Job.MAIN,
-              baseline,
-              Job.PULL_REQUEST,
-              baseline.readOnly(),
-              Job.ACCEPT,
-              baseline.accepting());
-      return (run, job) -> byJob.get(job).check(run).comparison();
+      return (run, job) ->
+          (job == Job.ACCEPT ? baseline.accepting() : baseline).check(run).comparison();
     }
 
     /** Does the same without files, which take most of the time. */
@@ -86,7 +76,7 @@ final class SimulatedTeam {
         if (job == Job.ACCEPT) {
           accepted.add(run.info().runId());
         }
-        if (job == Job.ACCEPT || (job == Job.MAIN && !isRed(comparison))) {
+        if (job == Job.ACCEPT || !isRed(comparison)) {
           kept.add(run);
           kept.subList(0, Math.max(0, kept.size() - BaselineFolder.MAX_RUNS)).clear();
         }
@@ -110,6 +100,20 @@ final class SimulatedTeam {
     }
   }
 
+  /**
+   * How much a figure varies between builds.
+   *
+   * @param deviation the standard deviation of its logarithm
+   * @param regression the factor that must be caught despite that. It is fixed, so that a looser
+   *     limit catches less.
+   */
+  private record Noise(double deviation, double regression) {}
+
+  private static final List<Noise> OF_TIMES =
+      List.of(new Noise(0.03, 1.4), new Noise(0.08, 2), new Noise(0.15, 3));
+  private static final List<Noise> OF_BYTES =
+      List.of(new Noise(0.005, 1.06), new Noise(0.014, 1.14), new Noise(0.03, 1.25));
+
   private static final double OUTLIERS = 0.02;
 
   /** The correlation of the machine's speed in successive builds. */
@@ -119,8 +123,8 @@ final class SimulatedTeam {
   private final Map<Figure, Double> truth = new EnumMap<>(Figure.class);
   private final SplittableRandom random;
   private final Check check;
-  private final double noiseOfTimes;
-  private final double noiseOfBytes;
+  private final Noise noiseOfTimes;
+  private final Noise noiseOfBytes;
   private double machine;
   private int builds;
   private int runs;
@@ -131,8 +135,8 @@ final class SimulatedTeam {
   SimulatedTeam(long seed, Check check) {
     random = new SplittableRandom(seed);
     this.check = check;
-    noiseOfTimes = List.of(0.03, 0.08, 0.15).get(random.nextInt(3));
-    noiseOfBytes = List.of(0.005, 0.014, 0.03).get(random.nextInt(3));
+    noiseOfTimes = OF_TIMES.get(random.nextInt(3));
+    noiseOfBytes = OF_BYTES.get(random.nextInt(3));
     for (Figure figure : Figure.values()) {
       truth.put(figure, figure.start);
     }
@@ -175,7 +179,7 @@ final class SimulatedTeam {
   }
 
   private void regress(Figure figure) {
-    double factor = 1 + 2 * sensitivity(figure);
+    double factor = regression(figure);
     scale(figure, factor);
     boolean isCaught = isRed(build(Job.MAIN));
     add(Count.REGRESSIONS, Count.CAUGHT, isCaught);
@@ -190,7 +194,7 @@ final class SimulatedTeam {
   }
 
   private void gain(Figure figure) {
-    double factor = 1 + 2 * sensitivity(figure);
+    double factor = regression(figure);
     scale(figure, 1 / factor);
     unchanged(8);
     if (random.nextBoolean()) {
@@ -200,9 +204,9 @@ final class SimulatedTeam {
     }
   }
 
-  /** Adds a fifth of the sensitivity in each build, until one is red. The team accepts the sum. */
+  /** Adds a tenth of a regression in each build, until one is red. The team accepts the sum. */
   private void creep(Figure figure) {
-    double factor = Math.pow(1 + sensitivity(figure), 0.2);
+    double factor = Math.pow(regression(figure), 0.1);
     boolean isCaught = false;
     for (int i = 0; i < 15 && !isCaught; i++) {
       scale(figure, factor);
@@ -220,20 +224,13 @@ final class SimulatedTeam {
     build(Job.ACCEPT);
   }
 
-  /** Returns the share that the comment on a pull request says would have been noticed. */
-  private double sensitivity(Figure figure) {
-    Comparison comparison = check.of(run(), Job.PULL_REQUEST).orElseThrow();
-    Selector judged = steps == 0 ? Subjects.requests("visit") : Subjects.iterations("visit");
-    return figure == Figure.TIME
-        ? comparison.changes().stream()
-            .filter(change -> change.key().equals(judged) && change.figure().equals("p95"))
-            .mapToDouble(change -> change.limit() / change.before() - 1)
-            .findFirst()
-            .orElseThrow()
-        : comparison.costs().stream()
-            .filter(cost -> cost.name().equals(figure.cost))
-            .mapToDouble(cost -> cost.limit() / cost.before() - 1)
-            .sum();
+  /** Returns the factor by which a planted regression raises a figure. */
+  private double regression(Figure figure) {
+    return switch (figure) {
+      case TIME, PROCESSOR -> noiseOfTimes.regression;
+      case BYTES -> noiseOfBytes.regression;
+      case SQL -> 1.1;
+    };
   }
 
   private void scale(Figure figure, double factor) {
@@ -256,7 +253,7 @@ final class SimulatedTeam {
 
   private RunReport run() {
     machine = MEMORY * machine + Math.sqrt(1 - MEMORY * MEMORY) * random.nextGaussian();
-    double speed = Math.exp(noiseOfTimes * (machine + outlier()));
+    double speed = Math.exp(noiseOfTimes.deviation * (machine + outlier()));
     double millis = truth.get(Figure.TIME) * speed;
     Distribution whole = times(millis);
     List<Stats> parts = new ArrayList<>(List.of(node(Stats.Kind.ITERATIONS, "", whole)));
@@ -287,7 +284,9 @@ final class SimulatedTeam {
         .costs(
             List.of(
                 cost(Figure.PROCESSOR, speed * Math.exp(0.02 * random.nextGaussian())),
-                cost(Figure.BYTES, Math.exp(noiseOfBytes * (random.nextGaussian() + outlier()))),
+                cost(
+                    Figure.BYTES,
+                    Math.exp(noiseOfBytes.deviation * (random.nextGaussian() + outlier()))),
                 cost(Figure.SQL, Math.exp(0.002 * random.nextGaussian()))))
         .build();
   }
