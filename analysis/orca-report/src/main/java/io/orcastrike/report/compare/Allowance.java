@@ -3,34 +3,35 @@ package io.orcastrike.report.compare;
 import java.util.List;
 
 /**
- * How far a figure may exceed its level: by four times its average change from one stored run to
+ * How far a figure may exceed its level: by a multiple of its average change from one stored run to
  * the next.
  *
  * <p>A change is the logarithm of a ratio. The average includes one assumed change, so the first
  * run already gives a limit. After one, two, three and four equal runs, a time may rise by 82%,
- * 35%, 22% and 20%. {@code RealSeriesTest} and {@code BaselineYearTest} judge the constants.
+ * 35%, 22% and 20%. {@code RealSeriesTest}, {@code BaselineYearTest} and {@code CostComparisonTest}
+ * judge the constants.
  *
+ * @param multiple how many average changes are allowed
  * @param assumed the assumed change
  * @param min the smallest allowance, as a share of the level
  * @param max the largest allowance, likewise
  * @param maxChange the most that one change counts for, so that a real gain does not pass for noise
  */
-record Allowance(double assumed, double min, double max, double maxChange) {
-  static final Allowance PROCESSOR = new Allowance(0.07, 0.1, 1, 0.25);
-  static final Allowance BYTES = new Allowance(0.02, 0.03, 0.25, 0.06);
-  static final Allowance COUNTER = new Allowance(0.01, 0.05, 0.1, 0.05);
-
-  private static final int CHANGES = 4;
+record Allowance(double multiple, double assumed, double min, double max, double maxChange) {
+  static final Allowance PROCESSOR = new Allowance(3.3, 0.058, 0.1, 1, 0.25);
+  static final Allowance BYTES = new Allowance(5, 0.0059, 0.03, 0.25, 0.06);
+  static final Allowance COUNTER = new Allowance(4, 0.01, 0.05, 0.1, 0.05);
 
   /** Returns the allowance of whatever varies with the speed of the machine. */
   static Allowance ofTimes(double min) {
-    return new Allowance(0.15, min, 1, Double.POSITIVE_INFINITY);
+    return new Allowance(4, 0.15, min, 1, Double.POSITIVE_INFINITY);
   }
 
   /** Returns an allowance that is at least the given share after the first run. */
   Allowance startingAt(double share) {
     return new Allowance(
-        Math.max(assumed, Math.log1p(share) / CHANGES),
+        multiple,
+        Math.max(assumed, Math.log1p(share) / multiple),
         min,
         Math.max(max, share),
         Math.max(maxChange, share));
@@ -40,6 +41,6 @@ record Allowance(double assumed, double min, double max, double maxChange) {
   double factor(List<Double> changes) {
     double sum = changes.stream().mapToDouble(each -> Math.min(each, maxChange)).sum();
     double average = (assumed + sum) / (1 + changes.size());
-    return Math.clamp(Math.exp(CHANGES * average), 1 + min, 1 + max);
+    return Math.clamp(Math.exp(multiple * average), 1 + min, 1 + max);
   }
 }

@@ -166,7 +166,7 @@ class CostComparisonTest {
 
   @Test
   void isNotGreenIfChanceHidesLargeRise() {
-    RunReport change = run(cost("processorMillis", 1300));
+    RunReport change = run(cost("processorMillis", 1240));
 
     Comparison comparison = judged(history("processorMillis", 950, 1050, 1000), change);
 
@@ -220,12 +220,24 @@ class CostComparisonTest {
   @Test
   void comparesSeveralRunsOnEachSide() {
     List<RunReport> before = history("processorMillis", 20, 22, 21, 23);
-    List<RunReport> after = history("processorMillis", 33, 35, 34, 36);
+    List<RunReport> after = history("processorMillis", 27, 29, 28, 30);
 
     assertThat(RunComparer.runs(before, after, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.WORSE);
     assertThat(RunComparer.runs(after, before, CompareSettings.DEFAULT).outcome())
         .isEqualTo(Outcome.BETTER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "allocatedBytes, 1029, NOISE", "allocatedBytes, 1031, WORSE",
+    "sqlStatements, 1049, NOISE", "sqlStatements, 1051, WORSE"
+  })
+  void noticesSmallestChangeBetweenTwoRuns(String name, double after, Outcome outcome) {
+    Comparison comparison =
+        RunComparer.runs(history(name, 1000), history(name, after), CompareSettings.DEFAULT);
+
+    assertThat(comparison.outcome()).isEqualTo(outcome);
   }
 
   @Test
