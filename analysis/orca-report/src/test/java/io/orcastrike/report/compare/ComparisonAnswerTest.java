@@ -71,7 +71,9 @@ class ComparisonAnswerTest {
   @Test
   void suggestsProbesIfTheTargetIsSlower() {
     assertThat(outputs(run(new SimulatedRun(1), LOAD), run(new SimulatedRun(2).slower(2), LOAD)))
-        .allMatch(output -> output.contains("find the cause, run again with --jvm and --database"));
+        .allMatch(
+            output ->
+                output.contains("find the cause, run again with the JVM and database probes"));
   }
 
   @Test

@@ -153,8 +153,7 @@ record Advice(RunReport report) {
   Optional<String> useProbes() {
     return report.probes().stream().anyMatch(ProbeResult::hasData)
         ? Optional.empty()
-        : Optional.of(
-            "To find the cause, run again with --jvm and --database, which watch the service.");
+        : Optional.of("To find the cause, run again with the JVM and database probes.");
   }
 
   private boolean hasFailed(Predicate<Threshold.Kind> kind) {

@@ -83,7 +83,7 @@ class AnswerTest {
                         "0.5 ms",
                         SLOW,
                         SEE_THE_LOG,
-                        "run again with --jvm and --database")
+                        "run again with the JVM and database probes")
                     .containsOnlyOnce(PAY));
   }
 
@@ -188,7 +188,7 @@ class AnswerTest {
     assertThat(next(failed("errorRate < 1%").measured(run(scenario("buy", hanging)))))
         .satisfiesExactly(
             first -> assertThat(first).startsWith("Check the address"),
-            second -> assertThat(second).contains("--jvm and --database"));
+            second -> assertThat(second).contains("the JVM and database probes"));
   }
 
   @Test
@@ -198,7 +198,7 @@ class AnswerTest {
     assertThat(next(failed("p95 < 1 ms")))
         .singleElement()
         .asString()
-        .contains("--jvm and --database");
+        .contains("the JVM and database probes");
     assertThat(next(failed("p95 < 1 ms").probes(silent))).isEqualTo(next(failed("p95 < 1 ms")));
   }
 
