@@ -197,8 +197,8 @@ public final class Baseline {
 
   /** Compares a run with the baseline, and stores it if it passed and is no worse or accepted. */
   public Result check(RunReport report) {
-    BaselineFolder runs = new BaselineFolder(folder, ignored);
-    List<RunReport> stored = runs.history(report);
+    BaselineFolder runs = new BaselineFolder(folder, ignored, report);
+    List<RunReport> stored = runs.history();
     List<RunReport> history = stored.stream().map(run -> withParametersOf(report, run)).toList();
     Optional<RunReport> reference =
         stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
@@ -206,10 +206,8 @@ public final class Baseline {
     Optional<Comparison> comparison =
         reference.map(any -> RunComparer.history(history, runs.accepted(), report, settings));
     Optional<RunReport> other =
-        stored.isEmpty() && report.verdict() == Verdict.PASSED
-            ? runs.closest(report)
-            : Optional.empty();
-    List<String> changes = other.map(run -> runs.changes(run, report)).orElse(List.of());
+        stored.isEmpty() && report.verdict() == Verdict.PASSED ? runs.closest() : Optional.empty();
+    List<String> changes = other.map(runs::changesFrom).orElse(List.of());
     if (!stores && other.isPresent()) {
       reference = other;
       comparison = Optional.of(RunComparer.notComparable(other.get(), report, changes));
@@ -223,7 +221,7 @@ public final class Baseline {
       storage = Storage.REJECTED;
     } else {
       try {
-        runs.keep(report, accepts);
+        runs.keep(accepts);
         storage = Storage.STORED;
       } catch (IOException e) {
         warnings.add("cannot save the run to %s: %s".formatted(folder, e));

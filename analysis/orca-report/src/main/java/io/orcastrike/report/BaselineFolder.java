@@ -13,14 +13,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Earlier good runs of a plan, stored in a folder.
+ * The earlier good runs in a folder, read once for the check of one run.
  *
  * <p>Files are written atomically under unique names, so several jobs can share a folder.
  */
@@ -41,29 +41,49 @@ final class BaselineFolder {
   private final Path folder;
   private final Set<String> ignored;
   private final List<String> warnings = new ArrayList<>();
-  private final Set<String> accepted = new HashSet<>();
+  private final RunReport report;
 
-  BaselineFolder(Path folder, Set<String> ignored) {
+  /** The other runs of the same plan and load, the latest first. */
+  private final List<StoredRun> kept = new ArrayList<>();
+
+  private Optional<RunReport> closest = Optional.empty();
+
+  BaselineFolder(Path folder, Set<String> ignored, RunReport report) {
     this.folder = folder;
     this.ignored = ignored;
+    this.report = report;
+    for (Path file : files(report.info())) {
+      read(file)
+          .filter(run -> isGood(run) && run.info().plan().equals(report.info().plan()))
+          .ifPresent(run -> add(file, run));
+    }
+    kept.sort(Comparator.comparing(StoredRun::report, LATEST_FIRST));
+  }
+
+  /** Holds only one run of another load, since all of them may not fit in memory. */
+  private void add(Path file, RunReport run) {
+    if (!changesFrom(run).isEmpty()) {
+      closest =
+          Stream.concat(closest.stream(), Stream.of(run))
+              .min(
+                  Comparator.comparingInt((RunReport each) -> changesFrom(each).size())
+                      .thenComparing(LATEST_FIRST));
+    } else if (!run.info().runId().equals(report.info().runId())) {
+      kept.add(new StoredRun(file, run));
+    }
   }
 
   /** Returns the stored runs with the same plan and load, the oldest first. */
-  List<RunReport> history(RunReport report) {
-    List<StoredRun> kept = kept(report);
-    kept.stream()
-        .filter(run -> name(run.file).endsWith(ACCEPTED))
-        .forEach(run -> accepted.add(run.report.info().runId()));
-    return kept.stream()
-        .map(StoredRun::report)
-        .filter(run -> !run.info().runId().equals(report.info().runId()))
-        .toList()
-        .reversed();
+  List<RunReport> history() {
+    return kept.reversed().stream().map(StoredRun::report).toList();
   }
 
-  /** Returns the ids of the accepted runs that {@link #history} has found. */
+  /** Returns the ids of the accepted runs in the {@link #history}. */
   Set<String> accepted() {
-    return accepted;
+    return kept.stream()
+        .filter(run -> name(run.file).endsWith(ACCEPTED))
+        .map(run -> run.report.info().runId())
+        .collect(Collectors.toSet());
   }
 
   /** Tells whether a run can be a baseline: passed, complete and not steered. */
@@ -73,51 +93,29 @@ final class BaselineFolder {
         && report.steering().stream().noneMatch(SteeringEvent::accepted);
   }
 
-  /** Stores a run, and prunes the oldest runs with the same plan and load. */
-  void keep(RunReport report, boolean isAccepted) throws IOException {
+  /** Stores the run, and prunes the oldest runs with the same plan and load. */
+  void keep(boolean isAccepted) throws IOException {
     String name = prefix(report.info()) + HistoryFolder.safe(report.info().runId());
     ResultJson.write(folder.resolve(name + (isAccepted ? ACCEPTED : ".json")), report);
     Files.deleteIfExists(folder.resolve(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
-    List<StoredRun> kept = kept(report);
-    for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS, kept.size()), kept.size())) {
+    for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS - 1, kept.size()), kept.size())) {
       Files.deleteIfExists(tooMany.file);
     }
   }
 
   /** Returns what could not be read, in plain words. */
   List<String> warnings() {
-    return warnings.stream().distinct().toList();
-  }
-
-  /** Returns the runs of the same plan and load, the latest first. */
-  private List<StoredRun> kept(RunReport like) {
-    RunLoad load = RunLoad.of(like, ignored);
-    return ofPlan(like)
-        .filter(run -> RunLoad.of(run.report, ignored).equals(load))
-        .sorted(Comparator.comparing(StoredRun::report, LATEST_FIRST))
-        .toList();
+    return List.copyOf(warnings);
   }
 
   /** Returns the stored run of the same plan whose load differs least, among those that differ. */
-  Optional<RunReport> closest(RunReport report) {
-    return ofPlan(report)
-        .map(StoredRun::report)
-        .filter(run -> !changes(run, report).isEmpty())
-        .min(
-            Comparator.comparingInt((RunReport run) -> changes(run, report).size())
-                .thenComparing(LATEST_FIRST));
+  Optional<RunReport> closest() {
+    return closest;
   }
 
-  /** Describes how the load changed between two runs. */
-  List<String> changes(RunReport before, RunReport after) {
-    return RunLoad.of(after, ignored).changesFrom(RunLoad.of(before, ignored));
-  }
-
-  /** Reads the runs one at a time, since all of them may not fit in memory. */
-  private Stream<StoredRun> ofPlan(RunReport like) {
-    return files(like.info()).stream()
-        .flatMap(file -> read(file).map(run -> new StoredRun(file, run)).stream())
-        .filter(run -> isGood(run.report) && run.report.info().plan().equals(like.info().plan()));
+  /** Describes how the load has changed since an earlier run. */
+  List<String> changesFrom(RunReport before) {
+    return RunLoad.of(report, ignored).changesFrom(RunLoad.of(before, ignored));
   }
 
   private List<Path> files(RunInfo info) {

@@ -51,7 +51,7 @@ final class ChangeSummary {
   }
 
   /** Selects the changes that a narrower part of their scenario already shows. */
-  private static Predicate<Change> repetitions(List<Change> changes) {
+  static Predicate<Change> repetitions(List<Change> changes) {
     Map<List<?>, Integer> narrowest = new HashMap<>();
     changes.forEach(change -> narrowest.merge(topic(change), breadth(change), Math::min));
     return change -> breadth(change) > narrowest.getOrDefault(topic(change), 0);

@@ -37,6 +37,11 @@ public interface Comparison {
     return ChangeSummary.largest(changes());
   }
 
+  /** Returns the changes without those that a step or the requests of the scenario already show. */
+  default List<Change> narrowestChanges() {
+    return changes().stream().filter(ChangeSummary.repetitions(changes()).negate()).toList();
+  }
+
   /** Returns the costs per iteration that both sides have, whether or not they changed. */
   List<CostChange> costs();
 

@@ -10,9 +10,9 @@ import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.table.Column.Kind;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables of a comparison of two runs. */
@@ -27,30 +27,16 @@ public final class ComparisonTables {
 
   /** Returns the changes that count or, if there are none, the costs and each p95. */
   public static Table<Row> deciding(Comparison comparison) {
+    Set<Change> narrowest = new LinkedHashSet<>(comparison.narrowestChanges());
+    List<Change> largest =
+        comparison.largestChanges().stream().filter(narrowest::contains).toList();
     List<Row> changed =
-        rows(comparison, narrowest(comparison.largestChanges())).stream()
+        rows(comparison, largest).stream()
             .filter(row -> row.outcome() != Outcome.NOISE)
             .sorted(Comparator.comparing(row -> row.outcome() != Outcome.WORSE))
             .toList();
-    List<Change> p95 =
-        comparison.changes().stream().filter(each -> each.figure().equals("p95")).toList();
-    return table(changed.isEmpty() ? rows(comparison, narrowest(p95)) : changed, MAX_CHANGES);
-  }
-
-  /** Leaves out the figures of a whole scenario that its steps already show. */
-  private static List<Change> narrowest(List<Change> changes) {
-    Set<List<?>> ofSteps =
-        changes.stream()
-            .filter(each -> each.key().step().isPresent())
-            .<List<?>>map(ComparisonTables::topic)
-            .collect(Collectors.toSet());
-    return changes.stream()
-        .filter(each -> each.key().step().isPresent() || !ofSteps.contains(topic(each)))
-        .toList();
-  }
-
-  private static List<?> topic(Change change) {
-    return List.of(change.key().scenario(), change.kind(), change.outcome());
+    List<Change> p95 = narrowest.stream().filter(each -> each.figure().equals("p95")).toList();
+    return table(changed.isEmpty() ? rows(comparison, p95) : changed, MAX_CHANGES);
   }
 
   /** Returns the costs and figures that were compared, whether or not they changed. */
