@@ -27,7 +27,8 @@ class ProtocolVersionTest {
           entry(12, "7beb5f693f4b150e"),
           entry(13, "752e9a372f1a3d24"),
           entry(14, "c523d21ff9bf4f46"),
-          entry(15, "8fe3cc73351fc86b"));
+          entry(15, "8fe3cc73351fc86b"),
+          entry(16, "1e048fcfe1d3fdf4"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {
