@@ -191,7 +191,7 @@ public final class RunComparer {
     double minMillis = settings.minDifferenceMicros() / 1e3;
     if (changes.stream()
         .filter(ChangeDetector::isHeadline)
-        .anyMatch(change -> !(change.limit() <= 2 * change.before() + minMillis))) {
+        .anyMatch(change -> !(change.limit() <= 2 * (change.before() + minMillis)))) {
       notes.add("Too few or erratic times leave p95 with a wide limit, or none. Run longer.");
     }
     notes.addAll(detector.notes());

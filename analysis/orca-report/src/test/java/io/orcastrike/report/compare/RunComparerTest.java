@@ -291,6 +291,17 @@ class RunComparerTest {
   }
 
   @Test
+  void doesNotBlameTheTimesForALargeMinDifference() {
+    RunReport run = new SimulatedRun(1).errors(0.01).report();
+    CompareSettings coarse = CompareSettings.DEFAULT.minDifference(Duration.ofMinutes(1));
+    Comparison comparison = RunComparer.runs(List.of(run), List.of(run), coarse);
+    Change p95 = change(comparison, "p95");
+
+    assertThat(p95.limit()).isGreaterThan(60_000 + 2 * p95.before());
+    assertThat(comparison.notes()).noneMatch(note -> note.contains("Run longer"));
+  }
+
+  @Test
   void doesNotCallStepsGoneThatFailuresKeptFromRunning() {
     RunReport down = new SimulatedRun(2).steps(1).errors(1).report();
     assertThat(compare(new SimulatedRun(1).steps(2).report(), down).notes())
