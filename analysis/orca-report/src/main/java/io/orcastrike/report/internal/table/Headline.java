@@ -27,7 +27,11 @@ record Headline(String text, Optional<Notice> quoted) {
   private static final int MAX_LENGTH = 92;
 
   private static final Set<Fault.Kind> BUSY =
-      Set.of(Fault.Kind.DRONES_LATE, Fault.Kind.DRONE_FROZEN, Fault.Kind.USERS_DELAYED);
+      Set.of(
+          Fault.Kind.DRONES_LATE,
+          Fault.Kind.DRONE_FROZEN,
+          Fault.Kind.USERS_DELAYED,
+          Fault.Kind.THRESHOLDS_UNDECIDED);
 
   /** Takes the reasons why a run did not pass, or the warnings of one that did. */
   static Headline of(RunReport report, List<Notice> reasons) {
@@ -123,11 +127,9 @@ record Headline(String text, Optional<Notice> quoted) {
   private static String general(RunReport report) {
     long own = report.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).count();
     boolean wasBusy =
-        (report.invalid().isEmpty()
-                && report.thresholds().stream().anyMatch(each -> each.state() == State.UNDECIDED))
-            || report.reasons().stream()
-                .flatMap(each -> each.faults().stream())
-                .anyMatch(each -> BUSY.contains(each.kind()));
+        report.reasons().stream()
+            .flatMap(each -> each.faults().stream())
+            .anyMatch(each -> BUSY.contains(each.kind()));
     return switch (report.verdict()) {
       case PASSED ->
           switch (Math.clamp(own, 0, 3)) {
