@@ -8,7 +8,7 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -139,15 +139,16 @@ public final class CapacityFinder {
     CapacitySearch search = settings.search();
     List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
     CapacitySearchResult result =
-        new CapacitySearchResultData(
-            settings.plan().name(),
-            test,
-            search,
-            settings.settle(),
-            settings.hold(),
-            search.ending(trials.trials()),
-            search.conclude(thresholds, trials.trials()),
-            settings.warnings());
+        CapacitySearchResultDataBuilder.builder()
+            .plan(settings.plan().name())
+            .test(test)
+            .search(search)
+            .settle(settings.settle())
+            .hold(settings.hold())
+            .outcome(search.ending(trials.trials()))
+            .capacity(search.conclude(thresholds, trials.trials()))
+            .warnings(settings.warnings())
+            .build();
     files.write(result, trials.best(), trials.failed());
     return new Result(
         result, verdict(result), trials.best(), trials.failed(), files.written(), files.warnings());
