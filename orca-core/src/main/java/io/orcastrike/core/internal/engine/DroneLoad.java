@@ -49,6 +49,10 @@ public final class DroneLoad {
   private final Map<String, Long> announced = new HashMap<>();
 
   private RunPlan plan;
+
+  /** When the last workload with a duration ends. Fixed iterations hold until then. */
+  private long timedEnd;
+
   private Optional<RequestLog> requestLog = Optional.empty();
   private boolean stoppedEarly;
   private boolean aborted;
@@ -106,6 +110,7 @@ public final class DroneLoad {
     this.t0 = t0;
     Pauses pauses = new Pauses(clock, loops);
     this.plan = plan;
+    this.timedEnd = timedEnd();
     this.runs =
         schedule -> new WorkloadRun(schedule, partition, clock, lease, t0, recorder, pauses);
     addParts(plan.schedules());
@@ -160,7 +165,7 @@ public final class DroneLoad {
   /** Changes the arrival rates until the next change. */
   public void steer(LoadChange change) {
     changes.add(change);
-    plan = plan.with(changes, announced);
+    updatePlan();
     for (Part part : parts) {
       Schedule steered = plan.schedule(name(part));
       part.run.steer(steered);
@@ -170,6 +175,9 @@ public final class DroneLoad {
 
   /** Returns the workloads that others wait for, and that have finished on this drone. */
   public List<String> finished() {
+    if (!plan.waits()) {
+      return List.of();
+    }
     return plan.schedules().stream()
         .filter(Schedule::waits)
         .map(follower -> plan.schedule(follower.workload().after().orElseThrow()))
@@ -190,7 +198,7 @@ public final class DroneLoad {
       return;
     }
     announced.put(workload, instant);
-    plan = plan.with(changes, announced);
+    updatePlan();
     if (!stoppedEarly) {
       addParts(plan.followers(plan.schedule(workload))).forEach(this::start);
     }
@@ -229,7 +237,6 @@ public final class DroneLoad {
   public void tick(long now) {
     probe.recordOverdue(now);
     parts.forEach(part -> tick(part, now));
-    long timedEnd = timedEnd();
     if (now >= timedEnd) {
       parts.stream()
           .filter(part -> part.run.start() < timedEnd)
@@ -240,7 +247,11 @@ public final class DroneLoad {
     }
   }
 
-  /** Returns when the last workload with a duration ends. Fixed iterations hold until then. */
+  private void updatePlan() {
+    plan = plan.with(changes, announced);
+    timedEnd = timedEnd();
+  }
+
   private long timedEnd() {
     return plan.schedules().stream()
         .filter(each -> each.starts() && !(each.profile() instanceof Iterations))

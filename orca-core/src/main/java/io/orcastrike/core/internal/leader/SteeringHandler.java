@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Turns new rates into load changes and tracks their effect on the plan.
@@ -24,6 +25,9 @@ final class SteeringHandler {
 
   private final LeaderStateMachine machine;
   private RunPlan plan;
+
+  /** How many changes and finished workloads the plan includes. */
+  private int announcements;
 
   SteeringHandler(RunPlan plan, LeaderStateMachine machine) {
     this.plan = plan;
@@ -68,7 +72,12 @@ final class SteeringHandler {
 
   /** Returns the plan with steering applied, and with the starts that are known by now. */
   RunPlan plan() {
-    plan = plan.with(machine.steering(), machine.finished());
+    List<LoadChange> changes = machine.steering();
+    Map<String, Long> finished = machine.finished();
+    if (changes.size() + finished.size() != announcements) { // both only grow
+      announcements = changes.size() + finished.size();
+      plan = plan.with(changes, finished);
+    }
     return plan;
   }
 

@@ -41,11 +41,13 @@ public final class RunPlan {
   private final Plan plan;
   private final List<Schedule> schedules;
   private final Map<String, Schedule> byName = new HashMap<>();
+  private final boolean waits;
 
   private RunPlan(PlanPart part, Plan plan, List<Schedule> schedules) {
     this.part = part;
     this.plan = plan;
     this.schedules = List.copyOf(schedules);
+    this.waits = schedules.stream().anyMatch(Schedule::waits);
     schedules.forEach(each -> byName.put(each.workload().name(), each));
   }
 
@@ -121,7 +123,7 @@ public final class RunPlan {
 
   /** Tells whether any workload still waits for another. */
   public boolean waits() {
-    return schedules.stream().anyMatch(Schedule::waits);
+    return waits;
   }
 
   /** Tells whether any workload has an arrival rate, which steering can change. */
