@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.format;
 
 import io.orcastrike.result.RunInfo;
 
-/** Says which part of its plan a run had. The names of history files depend on these words. */
+/** Says which part of its plan a run had. */
 public final class SelectionWords {
   private SelectionWords() {}
 

@@ -22,8 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -60,7 +62,12 @@ public record HistoryFolder(Path path, String suffix) {
    */
   public static HistoryFolder of(Path baseline, RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    String load = info.plan() + RunLoad.requested(info, ignored);
+    Map<String, String> parameters = new TreeMap<>(info.parameters());
+    parameters.keySet().removeAll(ignored);
+    // Not the words of RunLoad: rewording them must not start a new history.
+    String load =
+        List.of(info.plan(), parameters, info.planned(), info.scale(), info.pauseScale())
+            + String.join("\n", info.only());
     UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
     return new HistoryFolder(
         baseline.resolve("history").resolve(safe(info.plan())),

@@ -23,13 +23,7 @@ public record RunLoad(Map<String, String> settings) {
 
   /** Returns the load of a run, without the ignored parameters. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
-    Map<String, String> settings = requested(report.info(), ignored);
-    settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
-    return new RunLoad(settings);
-  }
-
-  /** Returns the settings that are known even of a run that never started its workloads. */
-  static Map<String, String> requested(RunInfo info, Set<String> ignored) {
+    RunInfo info = report.info();
     Map<String, String> settings = new TreeMap<>();
     info.parameters().forEach((name, value) -> settings.put("parameter " + name, value));
     ignored.forEach(name -> settings.remove("parameter " + name));
@@ -37,7 +31,8 @@ public record RunLoad(Map<String, String> settings) {
     settings.put("scale", Formats.exact(info.scale()));
     settings.put("pause scale", Formats.exact(info.pauseScale()));
     settings.put("selection", SelectionWords.of(info));
-    return settings;
+    settings.put("workloads", String.join(", ", new TreeSet<>(report.workloads().keySet())));
+    return new RunLoad(settings);
   }
 
   /** Describes each setting that differs from an earlier load. */
