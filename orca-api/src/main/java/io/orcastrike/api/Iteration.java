@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * needs; but {@link #row} and whatever uses {@link #random} are for the iteration's own thread.
  *
  * <p>Steps, requests and phases are not counted once the iteration has ended. On the thread of
- * another iteration they throw {@link UsageException}, so do not keep an iteration in a field or in
- * user state. On any other thread, a late step or request causes a warning if the body had returned
- * normally.
+ * another iteration of the same workload they throw {@link UsageException}, so do not keep an
+ * iteration in a field or in user state. On any other thread, a late step or request causes a
+ * warning if the body had returned normally.
  *
  * <p>Only Orca implements this interface, and methods may be added to it.
  */

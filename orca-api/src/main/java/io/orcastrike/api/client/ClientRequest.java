@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One request that a client makes. {@link ClientIteration#request} returns it. The client reports
  * what it learns to this object, which is recorded once: by {@link #run}, or by {@link #record} if
- * no thread waits for the response.
+ * no thread waits for the response. A client may also do neither, as when it only adds a phase to a
+ * stream that it has recorded before; the request is then not counted.
  *
  * <pre>{@code
  * ClientRequest request = ClientIteration.of(it).request("get").timeout(timeout);
@@ -33,7 +34,7 @@ public interface ClientRequest {
   /**
    * Reports the timeout that the client applies; Orca does not enforce it. After the load, the
    * request does not count as stuck before it has passed. Of several, the longest counts. Call it
-   * before or during {@link #run}.
+   * before or during {@link #run}. A request that does not run uses {@link #mayWait} instead.
    *
    * @return this request
    */
@@ -117,9 +118,10 @@ public interface ClientRequest {
   <T extends @Nullable Object> T untimed(Callable<T> work) throws Exception;
 
   /**
-   * Returns by how much this request began late. Until it runs, it counts as begun when it was
-   * created. The delay is part of its time, and is zero except for an arrival's first request. A
-   * client adds it to a time that users wait for, such as that to a stream's first event.
+   * Returns by how much this request began late. An arrival's delay is part of the time of the
+   * first request that it runs or records, and all others have none. Unless this request has begun
+   * to run, the result is the delay that it would have had when it was created. A client adds the
+   * delay to a time that users wait for, such as that to a stream's first event.
    */
   Duration delay();
 
