@@ -14,7 +14,7 @@
     <dependency>
       <groupId>io.gatling.highcharts</groupId>
       <artifactId>gatling-charts-highcharts</artifactId>
-      <version>3.15.1</version>
+      <version>3.16.0</version>
     </dependency>
   </dependencies>
 </project>
