@@ -153,7 +153,9 @@ record Advice(RunReport report) {
   Optional<String> useProbes() {
     return report.probes().stream().anyMatch(ProbeResult::hasData)
         ? Optional.empty()
-        : Optional.of("To find the cause, run again with the JVM and database probes.");
+        : Optional.of(
+            "To find the cause, run again with the JVM and database probes. On the command line,"
+                + " add --jvm and --database.");
   }
 
   private boolean hasFailed(Predicate<Threshold.Kind> kind) {
